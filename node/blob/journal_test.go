@@ -135,8 +135,11 @@ func TestSinceKnowsWhatCameLately(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	then := time.Now().Add(-time.Minute) // never a later day than the one on which the objects come
 	put("notes/old", "old")
-	then := time.Now().Add(time.Hour)
+	if err := os.Chtimes(s.path("notes/old"), time.Time{}, then.Add(-time.Hour)); err != nil {
+		t.Fatal(err)
+	}
 	came := func(want ...string) {
 		t.Helper()
 		var got []string
@@ -147,18 +150,9 @@ func TestSinceKnowsWhatCameLately(t *testing.T) {
 			t.Errorf("since then came %q, want %q", got, want)
 		}
 	}
-	date := func(key string) {
-		t.Helper()
-		at := then.Add(time.Minute)
-		if err := os.Chtimes(s.path(key), at, at); err != nil {
-			t.Fatal(err)
-		}
-	}
 	put("notes/small", "small")
 	put("notes/large", strings.Repeat("large", 100_000))
 	put("notes/gone", "gone")
-	date("notes/small")
-	date("notes/large")
 	if err := s.Delete(t.Context(), "notes/gone"); err != nil {
 		t.Fatal(err)
 	}
@@ -169,7 +163,7 @@ func TestSinceKnowsWhatCameLately(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(root, latelyDir, "2020-01-01"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	keys, complete, err := s.CameSince(t.Context(), time.Now())
+	keys, complete, err := s.CameSince(t.Context(), then)
 	if want := []string{"notes/gone", "notes/large", "notes/old", "notes/small"}; !complete || err != nil || !slices.Equal(keys, want) {
 		t.Errorf("written down: %q, %v, %v; want %q", keys, complete, err, want)
 	}
