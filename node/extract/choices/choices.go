@@ -17,7 +17,7 @@ import (
 
 // Reader reads the candidates of fields off one page. What it has worked out it keeps; it is not safe for concurrent use.
 type Reader struct {
-	*page.Page
+	Page *page.Page
 
 	Party *party.Reader
 	Taxes *taxes.Reader
@@ -25,7 +25,7 @@ type Reader struct {
 	prose *prose.Reader
 	Sums  *sums.Reader
 
-	memo     map[int][]page.Scored     // see Choices
+	memo     map[int][]page.Scored     // see Of
 	supports map[int]map[int64]float64 // see Support
 }
 
@@ -36,14 +36,14 @@ func New(p *page.Page) *Reader {
 	return &Reader{Page: p, Party: party.New(p), Taxes: t, Items: i, prose: prose.New(p), Sums: sums.New(p, t, i)}
 }
 
-// Choices gives the candidates of field i; the caller does not change them.
-func (r *Reader) Choices(i int) []page.Scored {
+// Of gives the candidates of field i; the caller does not change them.
+func (r *Reader) Of(i int) []page.Scored {
 	if r.memo == nil {
 		r.memo = map[int][]page.Scored{}
 	}
 	list, ok := r.memo[i]
 	if !ok {
-		list = r.candidatesFor(i, r.Fields[i])
+		list = r.candidatesFor(i, r.Page.Fields[i])
 		r.memo[i] = list
 	}
 	return list
@@ -66,19 +66,19 @@ func (r *Reader) candidatesFor(i int, spec doc.FieldSpec) []page.Scored {
 	case spec.Hint == "customer":
 		return r.customer(i, spec)
 	case spec.Hint == "bank code":
-		return r.BankCodes(i, spec)
+		return r.Page.BankCodes(i, spec)
 	case spec.Type == doc.IBAN:
-		return r.Accounts(i)
+		return r.Page.Accounts(i)
 	case spec.Hint == "payable":
 		return r.payable(i, spec)
 	case spec.Hint == "payment":
-		return r.BestOfEach(append(r.Rank(i), r.payments(spec)...))
+		return r.Page.BestOfEach(append(r.Page.Rank(i), r.payments(spec)...))
 	case spec.Hint == "document kind":
 		return r.kind(i, spec)
 	case spec.Hint == "top" && (spec.Type == doc.Name || spec.Type == doc.Address):
 		return r.atTop(i, spec)
 	}
-	return r.Rank(i)
+	return r.Page.Rank(i)
 }
 
 // atTop gives the names or addresses at the head of the page: those that the rules find, and for a scorer that learned all
@@ -88,9 +88,9 @@ func (r *Reader) atTop(i int, spec doc.FieldSpec) []page.Scored {
 	if spec.Type == doc.Address {
 		find = r.Party.HeadAddress
 	}
-	out := r.BestOfEach(append(r.Rank(i), find(spec)...))
-	if r.Wide {
-		out = r.BestOfEach(append(out, r.Party.HeadRuns(spec)...))
+	out := r.Page.BestOfEach(append(r.Page.Rank(i), find(spec)...))
+	if r.Page.Wide {
+		out = r.Page.BestOfEach(append(out, r.Party.HeadRuns(spec)...))
 	}
 	return out
 }

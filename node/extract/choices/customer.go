@@ -12,19 +12,19 @@ const addresseeScore = 0.4
 // customer gives the candidates for whom a document is made out to: beside labels, as the term that
 // an agreement defines ("Ash Motors (the “Advertiser”)"), or else as the addressee.
 func (r *Reader) customer(i int, spec doc.FieldSpec) []page.Scored {
-	out := r.Rank(i)
+	out := r.Page.Rank(i)
 	for _, a := range r.prose.Announcements(i, termsOf(spec)) {
 		out = append(out, r.prose.NameAt(spec, a)...)
 	}
 	if len(out) > 0 {
-		return r.BestOfEach(out)
+		return r.Page.BestOfEach(out)
 	}
 	p := r.Party.Parties().Buyer
-	if p == nil || p.Name.Row == nil || r.Captioned(p.Name.Text) {
+	if p == nil || p.Name.Row == nil || r.Page.Captioned(p.Name.Text) {
 		return nil
 	}
 	name, at := party.TrimName(party.Line{Row: p.Name.Row, At: p.Name.At, Text: p.Name.Text})
-	return r.BestOfEach([]page.Scored{r.LineValue(spec.Type, p.Name.Row, at, name, addresseeScore)})
+	return r.Page.BestOfEach([]page.Scored{r.Page.LineValue(spec.Type, p.Name.Row, at, name, addresseeScore)})
 }
 
 // termsOf is a field with those of its labels that are defined terms.

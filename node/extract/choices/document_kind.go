@@ -30,8 +30,8 @@ var (
 // kind ranks the code of the document's heading: the one printed behind it in
 // brackets, else the one the heading stands for.
 func (r *Reader) kind(i int, spec doc.FieldSpec) []page.Scored {
-	out := r.Rank(i)
-	for n, rw := range r.Layout.Rows {
+	out := r.Page.Rank(i)
+	for n, rw := range r.Page.Layout.Rows {
 		if n >= kindRows || rw.Page > 0 {
 			break
 		}
@@ -49,11 +49,11 @@ func (r *Reader) kind(i int, spec doc.FieldSpec) []page.Scored {
 				code, score = rw.Text[m[1]+p[2]:m[1]+p[3]], 0.9
 				s = s.With(rw.SpanAt(m[1]+p[0], m[1]+p[1]))
 			}
-			c := r.LineValue(spec.Type, rw, s, rw.TextOf(s), score)
+			c := r.Page.LineValue(spec.Type, rw, s, rw.TextOf(s), score)
 			c.Value = code
 			out = append(out, c)
 			break
 		}
 	}
-	return r.BestOfEach(out)
+	return r.Page.BestOfEach(out)
 }

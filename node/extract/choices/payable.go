@@ -20,16 +20,16 @@ const payableScore = 0.85 // above that of a label before a date that has a disc
 // payable ranks the dates by which an invoice is to be paid: by their labels, and by what is said
 // behind them. The day up to which there is a discount is not the last one.
 func (r *Reader) payable(i int, spec doc.FieldSpec) []page.Scored {
-	out := r.Rank(i)
+	out := r.Page.Rank(i)
 	behind := func(c page.Candidate) string {
-		rw := r.Layout.Rows[c.Row]
+		rw := r.Page.Layout.Rows[c.Row]
 		cell := rw.Cells[rw.Tokens[c.At.From].Cell]
 		if k := rw.Tokens[c.At.From].Cell + 1; c.At.To == cell.To && k < len(rw.Cells) {
 			cell.To = rw.Cells[k].To // terms in columns
 		}
 		text := rw.TextOf(layout.Span{From: c.At.To, To: max(c.At.To, cell.To)})
-		if c.At.From > cell.From && c.Row+1 < len(r.Layout.Rows) && r.Layout.Rows[c.Row+1].Page == rw.Page {
-			text += " " + r.Layout.Rows[c.Row+1].Text // sentences go on
+		if c.At.From > cell.From && c.Row+1 < len(r.Page.Layout.Rows) && r.Page.Layout.Rows[c.Row+1].Page == rw.Page {
+			text += " " + r.Page.Layout.Rows[c.Row+1].Text // sentences go on
 		}
 		return text
 	}
@@ -38,12 +38,12 @@ func (r *Reader) payable(i int, spec doc.FieldSpec) []page.Scored {
 			out[k].Score = page.MinScore / 2
 		}
 	}
-	for _, c := range r.Candidates {
+	for _, c := range r.Page.Candidates {
 		if c.Type == doc.Date && lastToPay.MatchString(behind(c)) {
-			s := r.Score(spec, c, r.FeaturesOf(c))
+			s := r.Page.Score(spec, c, r.Page.FeaturesOf(c))
 			s.Score, s.Method = payableScore, "label"
 			out = append(out, s)
 		}
 	}
-	return r.BestOfEach(out)
+	return r.Page.BestOfEach(out)
 }

@@ -17,16 +17,16 @@ const paymentScore = 0.6
 // handed over for it: one that stands on the document again, or that the change proves.
 func (r *Reader) payments(spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.Page.Layout.Rows {
 		m := payment.FindStringSubmatchIndex(rw.Text)
 		if m == nil {
 			continue
 		}
-		for _, c := range r.OnRow(rw.Index, doc.Money) {
+		for _, c := range r.Page.OnRow(rw.Index, doc.Money) {
 			n, ok := value.Minor(c.Value)
-			if ok && n != 0 && c.Decimals == 2 && (r.Tender[n] == -1 || r.Repeats[string(c.Type)+c.Value] > 1) {
+			if ok && n != 0 && c.Decimals == 2 && (r.Page.Tender[n] == -1 || r.Page.Repeats[string(c.Type)+c.Value] > 1) {
 				at := rw.SpanAt(m[2], m[3])
-				out = append(out, r.LineValue(spec.Type, rw, at, rw.Text[m[2]:m[3]], paymentScore))
+				out = append(out, r.Page.LineValue(spec.Type, rw, at, rw.Text[m[2]:m[3]], paymentScore))
 				break
 			}
 		}

@@ -23,8 +23,8 @@ func (r *Reader) Support(i int) map[int64]float64 {
 	}
 	out := map[int64]float64{}
 	r.supports[i] = out
-	for _, c := range r.Type.Checks {
-		terms, ok := check.ParseSum(r.Type, c)
+	for _, c := range r.Page.Type.Checks {
+		terms, ok := check.ParseSum(r.Page.Type, c)
 		if !ok {
 			continue
 		}
@@ -41,7 +41,7 @@ func (r *Reader) Support(i int) map[int64]float64 {
 // handed over, where what was to be paid and the change add up to it.
 func (r *Reader) OtherSupport(i int, n int64) float64 {
 	best := 0.0
-	for j, spec := range r.Fields {
+	for j, spec := range r.Page.Fields {
 		if j != i && spec.Type == doc.Money {
 			best = max(best, r.Support(j)[n])
 		}
@@ -77,10 +77,10 @@ func (r *Reader) solve(terms []check.Term, k int, out map[int64]float64) {
 
 // ruled gives the first candidates of an amount as the rules rank them.
 func (r *Reader) ruled(i int) []page.Scored {
-	if r.Fields[i].Type != doc.Money {
+	if r.Page.Fields[i].Type != doc.Money {
 		return nil
 	}
-	list := r.Choices(i)
+	list := r.Of(i)
 	for k, c := range list {
 		if k == supportDepth || c.Score < 0.3 {
 			return list[:k]

@@ -23,11 +23,11 @@ type Finder struct{ r *reader }
 
 // NewFinder makes a Finder of a reading for fields of type t.
 func NewFinder(reading doc.Reading, t doc.Type) *Finder {
-	return &Finder{&reader{lesson.New(reading, t).Widened()}}
+	return &Finder{newReader(lesson.New(reading, t).Widened())}
 }
 
 // Hints says how the document writes its values.
-func (f *Finder) Hints() value.Hints { return f.r.Hints }
+func (f *Finder) Hints() value.Hints { return f.r.page.Hints }
 
 // Find gives the place where the canonical value of a field most likely stands:
 // as a candidate for that field, as a value of its type, or as these letters in
@@ -35,17 +35,17 @@ func (f *Finder) Hints() value.Hints { return f.r.Hints }
 func (f *Finder) Find(spec doc.FieldSpec, v string) (Place, bool) {
 	want := value.CompareForm(spec.Type, v)
 	same := func(c page.Candidate) bool { return value.CompareForm(spec.Type, c.Value) == want }
-	for i := range f.r.Fields {
-		if f.r.Fields[i].Name != spec.Name {
+	for i := range f.r.page.Fields {
+		if f.r.page.Fields[i].Name != spec.Name {
 			continue
 		}
-		for _, c := range f.r.Choices(i) {
+		for _, c := range f.r.choices.Of(i) {
 			if same(c.Candidate) {
 				return f.place(c.Page, c.Box, c.Raw), true
 			}
 		}
 	}
-	for _, c := range f.r.Candidates {
+	for _, c := range f.r.page.Candidates {
 		if c.Type == spec.Type && same(c) {
 			return f.place(c.Page, c.Box, c.Raw), true
 		}
@@ -74,7 +74,7 @@ func (f *Finder) findsAll(spec doc.FieldSpec, label string) bool {
 
 func (f *Finder) place(page int, box doc.Box, raw string) Place {
 	p := Place{Page: page + 1, Box: box, Raw: raw}
-	if n := f.r.Layout.Pages[page].Number; n > 0 {
+	if n := f.r.page.Layout.Pages[page].Number; n > 0 {
 		p.Page = n
 	}
 	return p
@@ -85,7 +85,7 @@ func (f *Finder) letters(want string) (Place, bool) {
 	if want == "" {
 		return Place{}, false
 	}
-	for _, rw := range f.r.Layout.Rows {
+	for _, rw := range f.r.page.Layout.Rows {
 		for from := range rw.Tokens {
 			if box, raw, ok := f.follow(rw, from, want); ok {
 				return f.place(rw.Page, box, raw), true
@@ -98,7 +98,7 @@ func (f *Finder) letters(want string) (Place, bool) {
 // follow spells want from a word on: along its line, then on lines below it that
 // begin at about the same left edge.
 func (f *Finder) follow(rw *layout.Row, from int, want string) (box doc.Box, raw string, ok bool) {
-	left, slack := rw.Tokens[from].Box[0], 2*f.r.Layout.Heights[rw.Page]
+	left, slack := rw.Tokens[from].Box[0], 2*f.r.page.Layout.Heights[rw.Page]
 	var words []string
 	for {
 		to, rest := layout.SpellOut(rw, from, want)
@@ -119,7 +119,7 @@ func (f *Finder) follow(rw *layout.Row, from int, want string) (box doc.Box, raw
 
 // lineBelow gives the nearest of the next lines that has a word at the left edge.
 func (f *Finder) lineBelow(rw *layout.Row, left, slack int) (*layout.Row, int) {
-	for _, next := range f.r.Layout.Below(rw, 2) {
+	for _, next := range f.r.page.Layout.Below(rw, 2) {
 		for k, t := range next.Tokens {
 			if d := t.Box[0] - left; d >= -slack && d <= slack {
 				return next, k

@@ -30,7 +30,7 @@ func (r *reader) keyValues(t doc.Type) []doc.Field {
 	}
 	var out []doc.Field
 	add := func(rw *layout.Row, key layout.Span, value string, at layout.Piece, confidence float64) (last int) {
-		answer, boxes, ticks := forms.Reader{Page: r.Page}.Answer(at.Row, at.At)
+		answer, boxes, ticks := forms.Reader{Page: r.page}.Answer(at.Row, at.At)
 		if ticks {
 			value, at = answer, layout.Piece{Row: at.Row, At: boxes, Text: at.Row.TextOf(boxes)}
 		}
@@ -47,7 +47,7 @@ func (r *reader) keyValues(t doc.Type) []doc.Field {
 		}
 		return last
 	}
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		for k := 0; k < len(rw.Cells); k++ {
 			cell := rw.Cells[k]
 			colons := false
@@ -97,7 +97,7 @@ func (r *reader) bareValue(rw *layout.Row, k int) int {
 		return k
 	}
 	key, v := rw.BoxOf(rw.Cells[k]), rw.BoxOf(rw.Cells[k+1])
-	if v[0]-key[2] > valueReach*r.Layout.Heights[rw.Page] || !value.HasAlnum(rw.TextOf(rw.Cells[k+1])) || holdsKey(rw, rw.Cells[k+1]) {
+	if v[0]-key[2] > valueReach*r.page.Layout.Heights[rw.Page] || !value.HasAlnum(rw.TextOf(rw.Cells[k+1])) || holdsKey(rw, rw.Cells[k+1]) {
 		return k
 	}
 	to := k + 1
@@ -177,7 +177,7 @@ func (r *reader) valueOf(rw *layout.Row, key layout.Span) (val string, at layout
 			}
 		}
 		gap := first.Box[0] - rw.Tokens[key.To-1].Box[2]
-		if to > key.To && gap < valueReach*r.Layout.Heights[rw.Page] {
+		if to > key.To && gap < valueReach*r.page.Layout.Heights[rw.Page] {
 			s := layout.Span{From: key.To, To: to}
 			v := value.Tidy(strings.Trim(rw.TextOf(s), ":;_ "))
 			return v, layout.Piece{Row: rw, At: s, Text: rw.TextOf(s)}, value.HasAlnum(v)
@@ -187,13 +187,13 @@ func (r *reader) valueOf(rw *layout.Row, key layout.Span) (val string, at layout
 	if at, ok := r.besideOf(rw, b); ok {
 		return value.Tidy(at.Text), at, true
 	}
-	for _, under := range r.Layout.Below(rw, 1) {
-		if under.Box[1]-b[3] > 2*r.Layout.Heights[rw.Page] {
+	for _, under := range r.page.Layout.Below(rw, 1) {
+		if under.Box[1]-b[3] > 2*r.page.Layout.Heights[rw.Page] {
 			break
 		}
 		for _, c := range under.Cells {
 			cb := under.BoxOf(c)
-			if value.Abs(int64(cb[0]-b[0])) < int64(2*r.Layout.Heights[rw.Page]) && !holdsKey(under, c) {
+			if value.Abs(int64(cb[0]-b[0])) < int64(2*r.page.Layout.Heights[rw.Page]) && !holdsKey(under, c) {
 				v := value.Tidy(under.TextOf(c))
 				return v, layout.Piece{Row: under, At: c, Text: v}, value.HasAlnum(v)
 			}
@@ -206,14 +206,14 @@ func (r *reader) valueOf(rw *layout.Row, key layout.Span) (val string, at layout
 // what a typewriter put into a printed form.
 func (r *reader) besideOf(rw *layout.Row, key doc.Box) (layout.Piece, bool) {
 	for _, i := range []int{rw.Index - 1, rw.Index + 1} {
-		if i < 0 || i >= len(r.Layout.Rows) || r.Layout.Rows[i].Page != rw.Page {
+		if i < 0 || i >= len(r.page.Layout.Rows) || r.page.Layout.Rows[i].Page != rw.Page {
 			continue
 		}
-		next := r.Layout.Rows[i]
+		next := r.page.Layout.Rows[i]
 		for _, c := range next.Cells {
 			b := next.BoxOf(c)
 			gap, shared := b[0]-key[2], min(b[3], key[3])-max(b[1], key[1])
-			if gap > 0 && gap < valueReach*r.Layout.Heights[rw.Page] && 4*shared >= key.H() && !holdsKey(next, c) && value.HasAlnum(next.TextOf(c)) {
+			if gap > 0 && gap < valueReach*r.page.Layout.Heights[rw.Page] && 4*shared >= key.H() && !holdsKey(next, c) && value.HasAlnum(next.TextOf(c)) {
 				return layout.Piece{Row: next, At: c, Text: next.TextOf(c)}, true
 			}
 		}
@@ -233,11 +233,11 @@ func indices(s layout.Span) []int {
 func (r *reader) pair(name, v string, at layout.Piece, confidence float64) doc.Field {
 	box := at.Row.BoxOf(at.At)
 	f := doc.Field{
-		Name: name, Value: v, Raw: at.Text, Type: doc.Text, Confidence: confidence, Page: r.PageNumber(at.Row.Page), Box: &box,
-		Source: layout.SourceOf(r.Layout.Pages[at.Row.Page]), Method: "key", Checks: []string{"found-on-page"},
+		Name: name, Value: v, Raw: at.Text, Type: doc.Text, Confidence: confidence, Page: r.page.PageNumber(at.Row.Page), Box: &box,
+		Source: layout.SourceOf(r.page.Layout.Pages[at.Row.Page]), Method: "key", Checks: []string{"found-on-page"},
 	}
 	several := at.Row.Tokens[at.At.From].Cell != at.Row.Tokens[at.At.To-1].Cell // figures of a table, no one value
-	for _, c := range r.ByRow[at.Row.Index] {
+	for _, c := range r.page.ByRow[at.Row.Index] {
 		if several || c.At.From < at.At.From || c.At.To > at.At.To || len(value.Compact(c.Raw)) < len(value.Compact(v)) {
 			continue
 		}

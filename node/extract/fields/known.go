@@ -24,25 +24,25 @@ const knownName = 0.99
 // PickAt is PickWith for a document that came to a site. It says who sent it, too, where the site knows them.
 func PickAt(reading doc.Reading, t doc.Type, k lesson.Knowledge, s *site.Site) ([]doc.Field, party.Sender) {
 	reading, turned := layout.Straight(reading)
-	r := &reader{lesson.NewTaught(reading, t, k.WordingOf, k.Model != nil).At(s)}
-	if vendor := k.Memory.VendorOf(r.Reader); vendor != nil {
-		if !r.Wide { // memory knows places that no label leads to
-			r = &reader{r.Widened()}
+	r := newReader(lesson.NewTaught(reading, t, k.WordingOf, k.Model != nil).At(s))
+	if vendor := k.Memory.VendorOf(r.lesson); vendor != nil {
+		if !r.page.Wide { // memory knows places that no label leads to
+			r = newReader(r.lesson.Widened())
 		}
-		r = &reader{r.As(vendor)}
+		r = newReader(r.lesson.As(vendor))
 	}
-	r = &reader{r.AsKnown()}
+	r = newReader(r.lesson.AsKnown())
 	fs := r.prove(t, r.known(t, r.pick(t, k)))
-	k.Memory.AsConfirmed(r.Layout, fs)
-	return turned.Back(k.AtSite(fs)), r.Party.Sender()
+	k.Memory.AsConfirmed(r.page.Layout, fs)
+	return turned.Back(k.AtSite(fs)), r.party.Sender()
 }
 
 // known gives the fields with what the site says of the sender, and of itself where the page says nothing.
 func (r *reader) known(t doc.Type, fs []doc.Field) []doc.Field {
-	if r.Site == nil {
+	if r.page.Site == nil {
 		return fs
 	}
-	s := r.Party.Sender()
+	s := r.party.Sender()
 	for _, spec := range t.Fields {
 		switch {
 		case isSender(spec) && s.Supplier != nil && s.Proven:
@@ -68,8 +68,8 @@ func isSender(spec doc.FieldSpec) bool {
 // senderName gives the supplier's own name at the place where the page has it, or else where what proves him stands.
 func (r *reader) senderName(spec doc.FieldSpec, fs []doc.Field, s party.Sender) doc.Field {
 	at := s.At
-	p, box := r.Layout.Pages[at.Row.Page], at.Row.BoxOf(at.At)
-	f := doc.Field{Name: spec.Name, Value: s.Name, Raw: at.Text, Type: spec.Type, Confidence: knownName, Page: r.PageNumber(at.Row.Page), Box: &box,
+	p, box := r.page.Layout.Pages[at.Row.Page], at.Row.BoxOf(at.At)
+	f := doc.Field{Name: spec.Name, Value: s.Name, Raw: at.Text, Type: spec.Type, Confidence: knownName, Page: r.page.PageNumber(at.Row.Page), Box: &box,
 		Source: layout.SourceOf(p), Method: BySupplier, Checks: []string{"derived", page.Proven}}
 	if value.Squash(at.Text) == value.Squash(s.Name) {
 		f.Checks[0] = page.FoundOnPage
@@ -92,16 +92,16 @@ func (r *reader) homeOf(s party.Sender) string {
 	if s.Supplier != nil && s.Proven {
 		return s.Country
 	}
-	if len(r.Site.Companies()) > 0 {
-		return r.Site.Companies()[0].Country
+	if len(r.page.Site.Companies()) > 0 {
+		return r.page.Site.Companies()[0].Country
 	}
 	return ""
 }
 
 // moneyKnown says whether a currency is the usual one of the sender or the site, on a page that nobody abroad wrote.
 func (r *reader) moneyKnown(currency string) bool {
-	return r.Hints.Money == value.Known && r.Hints.Currency == currency && !slices.ContainsFunc(r.Layout.Rows, func(rw *layout.Row) bool {
-		return slices.ContainsFunc(slices.Concat(r.Shown(rw), locale.Reached(rw.Text), value.TaxedIn(rw.Text)), func(e *locale.Entry) bool {
+	return r.page.Hints.Money == value.Known && r.page.Hints.Currency == currency && !slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
+		return slices.ContainsFunc(slices.Concat(r.page.Shown(rw), locale.Reached(rw.Text), value.TaxedIn(rw.Text)), func(e *locale.Entry) bool {
 			return len(e.Currencies) > 0 && e.Currencies[0].Code != currency
 		})
 	})
@@ -110,14 +110,14 @@ func (r *reader) moneyKnown(currency string) bool {
 // accountProven says whether an account is the one to pay: the site trusts it for the sender, or no other one is printed.
 // One of the buyer's never is, nor one that the sender did not have before.
 func (r *reader) accountProven(iban string) bool {
-	if s := r.Party.Sender(); s.Supplier != nil && s.Proven {
+	if s := r.party.Sender(); s.Supplier != nil && s.Proven {
 		if trusted, changed := s.Pays(iban); trusted || changed {
 			return trusted
 		}
 	}
 	paidTo := func(c page.Candidate) bool {
-		return c.Type == doc.IBAN && value.IBANHolds(c.Value) && r.PaidTo(c) && !r.Party.IsBuyers(r.Layout.Rows[c.Row], c.At)
+		return c.Type == doc.IBAN && value.IBANHolds(c.Value) && r.page.PaidTo(c) && !r.party.IsBuyers(r.page.Layout.Rows[c.Row], c.At)
 	}
-	return site.LikeIBAN(iban) && slices.ContainsFunc(r.Candidates, func(c page.Candidate) bool { return c.Value == iban && paidTo(c) }) &&
-		!slices.ContainsFunc(r.Candidates, func(c page.Candidate) bool { return c.Value != iban && paidTo(c) })
+	return site.LikeIBAN(iban) && slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Value == iban && paidTo(c) }) &&
+		!slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Value != iban && paidTo(c) })
 }

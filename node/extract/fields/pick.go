@@ -13,18 +13,34 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/choices"
 	"github.com/recto-edge/recto/node/extract/forms"
+	"github.com/recto-edge/recto/node/extract/items"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/party"
 	"github.com/recto-edge/recto/node/extract/sums"
+	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/trees"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // reader chooses the fields of one document.
-type reader struct{ *lesson.Reader }
+type reader struct {
+	page    *page.Page
+	party   *party.Reader
+	taxes   *taxes.Reader
+	items   *items.Reader
+	sums    *sums.Reader
+	choices *choices.Reader
+	lesson  *lesson.Reader
+}
+
+func newReader(l *lesson.Reader) *reader {
+	c := l.Choices
+	return &reader{page: l.Page, party: c.Party, taxes: c.Taxes, items: c.Items, sums: c.Sums, choices: c, lesson: l}
+}
 
 // minLearnedScore is the probability under which what something learned has chosen
 // is no answer: a doubtful value to look at is worth more to a person than none.
@@ -100,7 +116,7 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 		}
 		out = append(out, a.Field)
 	}
-	for _, spec := range r.Fields { // with the captions that were learned
+	for _, spec := range r.page.Fields { // with the captions that were learned
 		if spec.Type == doc.Table {
 			if f, ok := r.table(spec, changes); ok {
 				out = append(out, f)
@@ -118,16 +134,16 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 func (r *reader) table(spec doc.FieldSpec, changes map[int]bool) (doc.Field, bool) {
 	priced := slices.ContainsFunc(spec.Columns, func(c doc.FieldSpec) bool { return c.Name == "line_total" })
 	if spec.Hint != "" || priced {
-		items, ok := r.Items.Table(spec, changes)
+		items, ok := r.items.Table(spec, changes)
 		if spec.Hint != "" {
 			return items, ok
 		}
-		if f, found := (forms.Reader{Page: r.Page}).Table(spec); !ok || found && len(f.Rows) > len(items.Rows) {
+		if f, found := (forms.Reader{Page: r.page}).Table(spec); !ok || found && len(f.Rows) > len(items.Rows) {
 			return f, found
 		}
 		return items, ok
 	}
-	return forms.Reader{Page: r.Page}.Table(spec)
+	return forms.Reader{Page: r.page}.Table(spec)
 }
 
 // inOrder puts fields in the order of their type; others stay behind.
@@ -145,7 +161,7 @@ func inOrder(t doc.Type, fs []doc.Field) []doc.Field {
 // field of t, no readable page.
 func Learn(t doc.Type, lessons []lesson.Lesson, o lesson.LearnOptions) (*lesson.Model, error) {
 	return lesson.Learn(t, lessons, o, func(r *lesson.Reader, t doc.Type, k lesson.Knowledge) []lesson.Answer {
-		out, _ := (&reader{r}).answers(t, k)
+		out, _ := newReader(r).answers(t, k)
 		return out
 	})
 }
@@ -153,15 +169,15 @@ func Learn(t doc.Type, lessons []lesson.Lesson, o lesson.LearnOptions) (*lesson.
 // answers gives the fields of t that are no tables, with what the judge of confidence sees of them,
 // and the rows that a sum has proven to be discounts or charges: these are no line items.
 func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Answer, changes map[int]bool) {
-	vendor := k.Memory.VendorOf(r.Reader)
+	vendor := k.Memory.VendorOf(r.lesson)
 	ranked := make([][]page.Scored, len(t.Fields))
 	for i := range t.Fields {
-		ranked[i] = k.Model.Rank(r.Reader, i, vendor)
+		ranked[i] = k.Model.Rank(r.lesson, i, vendor)
 	}
-	r.Party.KeepApart(ranked)
+	r.party.KeepApart(ranked)
 	for i, spec := range t.Fields {
 		if vendor == nil && spec.Type == doc.Name && (spec.Hint == "seller name" || spec.Hint == "top") {
-			ranked[i] = r.Party.Vouched(ranked[i])
+			ranked[i] = r.party.Vouched(ranked[i])
 		}
 	}
 	r.issuedBeforeDue(ranked)
@@ -170,14 +186,14 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Answer, c
 	r.shareDates(ranked)
 	r.dropOthersNumbers(ranked)
 	r.numberOverTitle(ranked)
-	proof := r.Sums.Settle(t, ranked)
+	proof := r.sums.Settle(t, ranked)
 	r.currencyOfTotal(t, ranked)
 	for i, spec := range t.Fields {
 		if spec.Type == doc.Table || !likelyEnough(spec, ranked[i]) && !(proof.Proven[i] && (mayChange(t, i, ranked[i]) || completes(t, i, ranked))) {
 			continue
 		}
 		for _, one := range page.EachValue(spec, ranked[i]) {
-			out = append(out, lesson.Answer{Field: r.field(spec, one, proof.Proven[i]), View: r.ConfidenceView(i, one, proof.Proven[i])})
+			out = append(out, lesson.Answer{Field: r.field(spec, one, proof.Proven[i]), View: r.lesson.ConfidenceView(i, one, proof.Proven[i])})
 		}
 	}
 	return r.withCurrency(t, out), proof.Changes
@@ -189,8 +205,8 @@ func (r *reader) field(spec doc.FieldSpec, ranked []page.Scored, sum bool) doc.F
 	box := c.Box
 	f := doc.Field{Name: spec.Name, Value: c.Value, Raw: c.Raw, Type: spec.Type, Page: c.Page + 1, Box: &box,
 		Source: doc.FromOCR, Method: c.Method, Checks: []string{page.FoundOnPage}}
-	if c.Page < len(r.Layout.Pages) {
-		p := r.Layout.Pages[c.Page]
+	if c.Page < len(r.page.Layout.Pages) {
+		p := r.page.Layout.Pages[c.Page]
 		f.Source = layout.SourceOf(p)
 		if p.Number > 0 {
 			f.Page = p.Number
@@ -212,7 +228,7 @@ func (r *reader) field(spec doc.FieldSpec, ranked []page.Scored, sum bool) doc.F
 	if spec.Type == doc.Money {
 		f.Currency = c.Currency
 		if f.Currency == "" {
-			f.Currency = r.Hints.Currency
+			f.Currency = r.page.Hints.Currency
 		}
 	}
 	next := 0.0
@@ -235,16 +251,16 @@ const settled = 0.95
 
 // readsOtherwise says whether what is printed may mean another day, amount or currency, and nothing tells which.
 func (r *reader) readsOtherwise(spec doc.FieldSpec, c page.Scored) bool {
-	if c.Page < len(r.Layout.Pages) && layout.SourceOf(r.Layout.Pages[c.Page]) == doc.FromText && c.Conf > 0 && c.Conf < settled {
+	if c.Page < len(r.page.Layout.Pages) && layout.SourceOf(r.page.Layout.Pages[c.Page]) == doc.FromText && c.Conf > 0 && c.Conf < settled {
 		return true // the text layer says otherwise than the picture, or too little
 	}
 	switch spec.Type {
 	case doc.Date:
-		return r.Hints.Order == value.Guessed && value.TwoDays(c.Raw)
+		return r.page.Hints.Order == value.Guessed && value.TwoDays(c.Raw)
 	case doc.Money:
-		return value.TwoAmounts(c.Raw, r.Hints)
+		return value.TwoAmounts(c.Raw, r.page.Hints)
 	case doc.Currency:
-		return r.Hints.Money == value.Guessed && len(value.SharedSign(strings.TrimRight(c.Raw, " .0123456789"))) > 0
+		return r.page.Hints.Money == value.Guessed && len(value.SharedSign(strings.TrimRight(c.Raw, " .0123456789"))) > 0
 	}
 	return false
 }
@@ -262,17 +278,17 @@ func confidence(score, next float64, sum bool) float64 {
 // currencyOfTotal puts the currency that the row of the total names first: others are named where
 // amounts were converted.
 func (r *reader) currencyOfTotal(t doc.Type, ranked [][]page.Scored) {
-	total := r.FieldHinted("largest")
+	total := r.page.FieldHinted("largest")
 	if total < 0 || len(ranked[total]) == 0 || ranked[total][0].Score < sums.ProvenScore {
 		return
 	}
-	rw := r.Layout.Rows[ranked[total][0].Row]
-	cs := value.FindCurrencies(rw.Text, r.Hints)
+	rw := r.page.Layout.Rows[ranked[total][0].Row]
+	cs := value.FindCurrencies(rw.Text, r.page.Hints)
 	for i, spec := range t.Fields {
 		if spec.Type == doc.Currency && len(cs) == 1 && cs[0].Value != "" && !strings.Contains(rw.Text, "$") {
-			c := r.LineValue(spec.Type, rw, rw.SpanAt(cs[0].Start, cs[0].End), rw.Text[cs[0].Start:cs[0].End], currencyScore)
+			c := r.page.LineValue(spec.Type, rw, rw.SpanAt(cs[0].Start, cs[0].End), rw.Text[cs[0].Start:cs[0].End], currencyScore)
 			c.Value = cs[0].Value
-			ranked[i] = r.BestOfEach(append(ranked[i], c))
+			ranked[i] = r.page.BestOfEach(append(ranked[i], c))
 		}
 	}
 }
@@ -286,15 +302,15 @@ func (r *reader) withCurrency(t doc.Type, fs []lesson.Answer) []lesson.Answer {
 		if spec.Type != doc.Currency {
 			continue
 		}
-		if answered(fs, spec.Name) || r.Hints.Currency == "" {
+		if answered(fs, spec.Name) || r.page.Hints.Currency == "" {
 			continue
 		}
-		f := doc.Field{Name: spec.Name, Value: r.Hints.Currency, Type: doc.Currency, Confidence: 0.8, Source: doc.FromOCR, Method: "sign"}
-		if rw, s, ok := r.signOf(r.Hints.Currency); ok {
+		f := doc.Field{Name: spec.Name, Value: r.page.Hints.Currency, Type: doc.Currency, Confidence: 0.8, Source: doc.FromOCR, Method: "sign"}
+		if rw, s, ok := r.signOf(r.page.Hints.Currency); ok {
 			box := rw.BoxOf(s)
-			f.Raw, f.Page, f.Box, f.Source = rw.TextOf(s), r.Layout.Pages[rw.Page].Number, &box, layout.SourceOf(r.Layout.Pages[rw.Page])
+			f.Raw, f.Page, f.Box, f.Source = rw.TextOf(s), r.page.Layout.Pages[rw.Page].Number, &box, layout.SourceOf(r.page.Layout.Pages[rw.Page])
 			f.Checks = []string{page.FoundOnPage}
-			if r.Hints.Money == value.Guessed && len(value.SharedSign(f.Raw)) > 0 {
+			if r.page.Hints.Money == value.Guessed && len(value.SharedSign(f.Raw)) > 0 {
 				f.Checks = []string{"derived"} // the sign is that of several currencies
 			}
 		}
@@ -309,8 +325,8 @@ func (r *reader) withCurrency(t doc.Type, fs []lesson.Answer) []lesson.Answer {
 
 // signOf finds the first place where the currency is named.
 func (r *reader) signOf(code string) (*layout.Row, layout.Span, bool) {
-	for _, rw := range r.Layout.Rows {
-		for _, c := range value.FindCurrencies(rw.Text, r.Hints) {
+	for _, rw := range r.page.Layout.Rows {
+		for _, c := range value.FindCurrencies(rw.Text, r.page.Hints) {
 			if c.Value == code {
 				return rw, rw.SpanAt(c.Start, c.End), true
 			}

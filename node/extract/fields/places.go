@@ -13,18 +13,18 @@ type Choice struct {
 }
 
 // Text gives the document as rows of cells.
-func (f *Finder) Text() *layout.Text { return f.r.Layout }
+func (f *Finder) Text() *layout.Text { return f.r.page.Layout }
 
 // Best gives the likeliest values of a field by its captions and its place, best first, each
 // once and n at most.
 func (f *Finder) Best(field string, n int) []Choice {
 	var out []Choice
 	seen := map[string]bool{}
-	for i, spec := range f.r.Fields {
+	for i, spec := range f.r.page.Fields {
 		if spec.Name != field {
 			continue
 		}
-		for _, c := range f.r.Choices(i) {
+		for _, c := range f.r.choices.Of(i) {
 			key := value.CompareForm(spec.Type, c.Value)
 			if len(out) < n && !seen[key] {
 				seen[key] = true
@@ -38,7 +38,7 @@ func (f *Finder) Best(field string, n int) []Choice {
 // Holds gives the row and the place where a box of a page lies; false when no row does.
 func (f *Finder) Holds(p Place) (row int, ok bool) {
 	best := 0
-	for _, rw := range f.r.Layout.Rows {
+	for _, rw := range f.r.page.Layout.Rows {
 		if f.place(rw.Page, rw.Box, "").Page != p.Page {
 			continue
 		}

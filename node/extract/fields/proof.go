@@ -81,7 +81,7 @@ func (r *reader) proves(t doc.Type, fs []doc.Field, f doc.Field) bool {
 	case f.Type == doc.Money:
 		return r.partProven(t, fs, f) && !r.isService(f)
 	case f.Type == doc.Currency:
-		return r.MoneyProven(f.Value) && !r.dollarsAbroad(f.Value) || r.moneyKnown(f.Value) || printed && r.currencyOfAll(t, fs, f)
+		return r.page.MoneyProven(f.Value) && !r.dollarsAbroad(f.Value) || r.moneyKnown(f.Value) || printed && r.currencyOfAll(t, fs, f)
 	case !printed:
 		return false
 	case f.Type == doc.IBAN:
@@ -92,7 +92,7 @@ func (r *reader) proves(t doc.Type, fs []doc.Field, f doc.Field) bool {
 	case f.Type == doc.Identifier && spec.Required:
 		return f.Confidence >= sureNumber && !isVAT(f.Value) && (r.inHead(t, fs, f) || r.alsoInHead(t, fs, f)) && r.captioned(f) && !r.maybeMisread(f)
 	case spec.Hint == "seller name":
-		return r.Party.Proven(spec, f.Value, f.Confidence)
+		return r.party.Proven(spec, f.Value, f.Confidence)
 	}
 	return false
 }
@@ -122,7 +122,7 @@ func (r *reader) inHead(t doc.Type, fs []doc.Field, f doc.Field) bool {
 // alsoInHead says whether a number that was read off a payment slip or the next page stands as a word above the total, too.
 func (r *reader) alsoInHead(t doc.Type, fs []doc.Field, f doc.Field) bool {
 	number := value.Compact(f.Value)
-	return slices.ContainsFunc(r.Layout.Rows, func(rw *layout.Row) bool {
+	return slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
 		return slices.ContainsFunc(rw.Tokens, func(w layout.Token) bool {
 			return value.Compact(w.Text) == number && r.overTotal(t, fs, rw.Page, w.Box)
 		})
@@ -133,7 +133,7 @@ func (r *reader) overTotal(t doc.Type, fs []doc.Field, on int, box doc.Box) bool
 	return !slices.ContainsFunc(fs, func(o doc.Field) bool {
 		spec, _ := t.Field(o.Name)
 		above, below, others := false, false, false
-		for _, c := range r.Candidates {
+		for _, c := range r.page.Candidates {
 			is, over := c.Value == o.Value, c.Page < on || c.Page == on && c.Box[1] < box[1]
 			if c.Type == doc.Money {
 				above, below, others = above || is && over, below || is && !over, others || !is && over && c.Decimals == 2
@@ -169,9 +169,9 @@ func (r *reader) currencyOfAll(t doc.Type, fs []doc.Field, f doc.Field) bool {
 			return true
 		}
 	}
-	return r.AmountsSay(f.Value) && slices.ContainsFunc(fs, func(o doc.Field) bool {
+	return r.page.AmountsSay(f.Value) && slices.ContainsFunc(fs, func(o doc.Field) bool {
 		spec, _ := t.Field(o.Name)
-		return spec.Hint == "largest" && slices.ContainsFunc(r.Candidates, func(c page.Candidate) bool {
+		return spec.Hint == "largest" && slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
 			return c.Type == doc.Money && c.Value == o.Value && r.signed(c.Row, f.Value)
 		})
 	})
@@ -180,12 +180,12 @@ func (r *reader) currencyOfAll(t doc.Type, fs []doc.Field, f doc.Field) bool {
 // dollarsAbroad says whether a page has only a sign that other money shares, and goes to another country: who bills abroad in "$" may mean those
 // of the United States.
 func (r *reader) dollarsAbroad(currency string) bool {
-	home := locale.Country(r.Party.BuyerCountry())
+	home := locale.Country(r.party.BuyerCountry())
 	if currency == "USD" || home == nil || len(home.Currencies) == 0 || home.Currencies[0].Code == currency {
 		return false
 	}
 	shared := false
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		for _, c := range value.FindCurrencies(rw.Text, value.Hints{}) {
 			others := value.SharedSign(rw.Text[c.Start:c.End])
 			if len(others) == 0 && c.Value == currency {
@@ -199,14 +199,14 @@ func (r *reader) dollarsAbroad(currency string) bool {
 
 // signed says whether a row has a sign or the code of a currency that no other has.
 func (r *reader) signed(row int, currency string) bool {
-	text := r.Layout.Rows[row].Text
+	text := r.page.Layout.Rows[row].Text
 	return slices.ContainsFunc(value.FindCurrencies(text, value.Hints{}), func(c value.Found) bool {
 		return c.Value == currency && len(value.SharedSign(text[c.Start:c.End])) == 0
 	})
 }
 
 func (r *reader) fieldNamed(name string) int {
-	return slices.IndexFunc(r.Fields, func(s doc.FieldSpec) bool { return s.Name == name })
+	return slices.IndexFunc(r.page.Fields, func(s doc.FieldSpec) bool { return s.Name == name })
 }
 
 // captioned says whether a number stands right beside or under a caption that only its field has, as no other does, and is
@@ -222,12 +222,12 @@ func (r *reader) captioned(f doc.Field) bool {
 	}
 	c, others := r.atCaptions(i, f.Value, isNumber)
 	if c != nil { // "Cust. No.: 4711" under "Invoice 08.26" has a caption of its own
-		rw := r.Layout.Rows[c.Row]
+		rw := r.page.Layout.Rows[c.Row]
 		if strings.Contains(f.Value, ":") || c.Relation == page.Below && c.At.From > rw.Cells[rw.Tokens[c.At.From].Cell].From {
 			return false
 		}
 	}
-	return c != nil && !others && endsAt(r.Layout.Rows[c.Row], c.At) && !r.otherwiseCaptioned(i, *c)
+	return c != nil && !others && endsAt(r.page.Layout.Rows[c.Row], c.At) && !r.otherwiseCaptioned(i, *c)
 }
 
 // otherwiseCaptioned says whether words between a caption and its value make it the caption of something else: "Number KSeF: …".
@@ -235,8 +235,8 @@ func (r *reader) otherwiseCaptioned(i int, c page.Scored) bool {
 	if c.Relation != page.RightOf {
 		return false
 	}
-	rw, end := r.Layout.Rows[c.Row], -1
-	for _, m := range r.OnLabels(rw) {
+	rw, end := r.page.Layout.Rows[c.Row], -1
+	for _, m := range r.page.OnLabels(rw) {
 		if m.Field == i && m.At.To <= c.At.From {
 			end = max(end, m.At.To)
 		}
@@ -255,8 +255,8 @@ var takenOff = locale.NewPattern(`(?i)^\W*{less}(?:\W|$)`)
 // that fits does so too. One under a caption says nothing against one beside its own, nor does one at a much weaker caption.
 func (r *reader) atCaptions(i int, v string, fits func(string) bool) (own *page.Scored, others bool) {
 	var at []page.Scored
-	for _, c := range r.Choices(i) {
-		if c.Relation == page.NoLabel || c.Between > 0 || c.Label < exactCaption || c.Strength < ownCaption || takenOff.MatchString(r.Layout.Rows[c.Row].Text) || c.Value != v && r.refersBack(r.Layout.Rows[c.Row]) {
+	for _, c := range r.choices.Of(i) {
+		if c.Relation == page.NoLabel || c.Between > 0 || c.Label < exactCaption || c.Strength < ownCaption || takenOff.MatchString(r.page.Layout.Rows[c.Row].Text) || c.Value != v && r.refersBack(r.page.Layout.Rows[c.Row]) {
 			continue
 		}
 		if c.Value == v && (own == nil || c.Relation < own.Relation) {
@@ -291,9 +291,9 @@ var service = locale.NewPattern(`(?i){service}`)
 // isService says whether an amount stands beside a word for service, and at no caption of its own field.
 func (r *reader) isService(f doc.Field) bool {
 	i := r.fieldNamed(f.Name)
-	return i >= 0 && slices.ContainsFunc(r.Candidates, func(c page.Candidate) bool {
-		return f.Box != nil && c.Type == doc.Money && c.Value == f.Value && c.Page+1 == f.Page && c.Box == *f.Box && service.MatchString(r.Layout.Rows[c.Row].Text)
-	}) && !slices.ContainsFunc(r.Choices(i), func(c page.Scored) bool { return c.Value == f.Value && c.Relation != page.NoLabel })
+	return i >= 0 && slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
+		return f.Box != nil && c.Type == doc.Money && c.Value == f.Value && c.Page+1 == f.Page && c.Box == *f.Box && service.MatchString(r.page.Layout.Rows[c.Row].Text)
+	}) && !slices.ContainsFunc(r.choices.Of(i), func(c page.Scored) bool { return c.Value == f.Value && c.Relation != page.NoLabel })
 }
 
 // isDue says whether a day is the one on which the document is to be paid.

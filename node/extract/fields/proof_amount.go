@@ -47,34 +47,34 @@ func (r *reader) totalProofs(t doc.Type, fs []doc.Field, f doc.Field) proofs {
 	}
 	var p proofs
 	own, cents := page.Scored{}, r.centsOf(f)
-	for _, c := range r.Choices(i) {
+	for _, c := range r.choices.Of(i) {
 		if c.Relation != page.NoLabel && c.Label >= nearCaption && c.Between == 0 && c.Value == f.Value && c.Strength >= own.Strength {
 			own, p.said = c, true
 		}
 	}
-	for _, c := range r.Choices(i) {
+	for _, c := range r.choices.Of(i) {
 		m, _ := value.Minor(c.Value)
 		if value.Abs(m-n) <= page.MaxTwin || c.Relation == page.NoLabel || c.Label < exactCaption || c.Between > 0 || c.Decimals != 2 && c.Decimals != cents {
 			continue
 		}
-		p.parts = p.parts || m < n && r.FieldHinted("payable") >= 0 && c.Relation == page.RightOf && c.Page == f.Page-1 && c.Box[3] <= f.Box[1]
-		p.rival = p.rival || p.said && r.isTwin(own, c) || c.Strength >= own.Strength && m > n && r.Tender[m] != -1
+		p.parts = p.parts || m < n && r.page.FieldHinted("payable") >= 0 && c.Relation == page.RightOf && c.Page == f.Page-1 && c.Box[3] <= f.Box[1]
+		p.rival = p.rival || p.said && r.isTwin(own, c) || c.Strength >= own.Strength && m > n && r.page.Tender[m] != -1
 	}
-	p.partly = r.FieldHinted("payable") >= 0 && slices.ContainsFunc(r.Totals(), func(c page.Candidate) bool {
+	p.partly = r.page.FieldHinted("payable") >= 0 && slices.ContainsFunc(r.page.Totals(), func(c page.Candidate) bool {
 		m, _ := value.Minor(c.Value)
-		return m > n+page.MaxTwin && (c.Decimals == 2 || c.Decimals == cents) && r.Tender[m] != -1 && c.Page == f.Page-1 && c.Box[1] >= f.Box[3]
+		return m > n+page.MaxTwin && (c.Decimals == 2 || c.Decimals == cents) && r.page.Tender[m] != -1 && c.Page == f.Page-1 && c.Box[1] >= f.Box[3]
 	})
 	p.taxed = r.taxedSum(t, fs, f.Name)
 	p.said = p.said || (p.taxed || r.untaxed(t, fs)) && r.saidDue(t, f) // "To pay"
 	p.added = (p.said || r.totalSaid(f)) && r.columnAdds(f)
-	p.handed = r.Tender[n] == 1
-	p.most = (p.taxed || !r.unexplained(t, fs) && (p.handed || len(r.over(f)) < 2)) && !slices.ContainsFunc(r.Candidates, func(c page.Candidate) bool {
+	p.handed = r.page.Tender[n] == 1
+	p.most = (p.taxed || !r.unexplained(t, fs) && (p.handed || len(r.over(f)) < 2)) && !slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
 		m, ok := value.Minor(c.Value)
-		return ok && c.Type == doc.Money && (c.Decimals == 2 || c.Decimals == cents) && m > n && r.Tender[m] != -1
+		return ok && c.Type == doc.Money && (c.Decimals == 2 || c.Decimals == cents) && m > n && r.page.Tender[m] != -1
 	})
-	p.paid = slices.ContainsFunc(r.Candidates, func(c page.Candidate) bool {
-		return c.Type == doc.Money && c.Value == f.Value && (c.Page > f.Page-1 || c.Box[1] > f.Box[3]) && payingWord.MatchString(r.Layout.Rows[c.Row].Text)
-	}) || slices.ContainsFunc(r.Totals(), func(c page.Candidate) bool {
+	p.paid = slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
+		return c.Type == doc.Money && c.Value == f.Value && (c.Page > f.Page-1 || c.Box[1] > f.Box[3]) && payingWord.MatchString(r.page.Layout.Rows[c.Row].Text)
+	}) || slices.ContainsFunc(r.page.Totals(), func(c page.Candidate) bool {
 		return c.Value == f.Value && (c.Page != f.Page-1 || c.Box[1] > f.Box[3] || c.Box[3] < f.Box[1])
 	})
 	return p
@@ -82,7 +82,7 @@ func (r *reader) totalProofs(t doc.Type, fs []doc.Field, f doc.Field) proofs {
 
 // centsOf is how many decimals the amounts of a document have: forints have none.
 func (r *reader) centsOf(f doc.Field) int {
-	if k := r.printedAt(f); k >= 0 && r.Candidates[k].Decimals == 0 {
+	if k := r.printedAt(f); k >= 0 && r.page.Candidates[k].Decimals == 0 {
 		return 0
 	}
 	return 2
@@ -90,13 +90,13 @@ func (r *reader) centsOf(f doc.Field) int {
 
 // printedAt gives the amount that a field was read from, as an index of the candidates; -1 for none.
 func (r *reader) printedAt(f doc.Field) int {
-	return slices.IndexFunc(r.Candidates, func(c page.Candidate) bool { return c.Type == doc.Money && c.Page == f.Page-1 && c.Box == *f.Box })
+	return slices.IndexFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Type == doc.Money && c.Page == f.Page-1 && c.Box == *f.Box })
 }
 
 // saidDue says whether a total stands at the caption of what is due: where nothing was paid before, many invoices print no other.
 func (r *reader) saidDue(t doc.Type, f doc.Field) bool {
 	_, _, due, ok := check.PaidCheck(t)
-	return ok && slices.ContainsFunc(r.Choices(due), func(c page.Scored) bool {
+	return ok && slices.ContainsFunc(r.choices.Of(due), func(c page.Scored) bool {
 		return c.Relation != page.NoLabel && c.Label >= nearCaption && c.Between == 0 && c.Value == f.Value && c.Box == *f.Box
 	})
 }
@@ -106,13 +106,13 @@ const besideSlip = 8
 
 // isTwin says whether another total is that of a second slip on the same sheet: at the same caption, or in another column.
 func (r *reader) isTwin(own, c page.Scored) bool {
-	rw := r.Layout.Rows[c.Row]
+	rw := r.page.Layout.Rows[c.Row]
 	last := c.At.To == len(rw.Tokens) || value.HasLetters(rw.Tokens[c.At.To].Text, 2) // sums by rate have more amounts on their row
 	if !last || c.Relation != page.RightOf || own.Relation != page.RightOf || c.Minor() <= page.MaxTwin {
 		return false
 	}
-	aside := value.Abs(int64(c.Box[2]-own.Box[2])) > int64(besideSlip*r.Layout.Heights[c.Page])
-	return c.Strength == own.Strength && c.LabelLen == own.LabelLen && r.AmountsOn(rw) == 1 || aside && r.FieldHinted("payable") < 0 && c.Strength >= ownCaption
+	aside := value.Abs(int64(c.Box[2]-own.Box[2])) > int64(besideSlip*r.page.Layout.Heights[c.Page])
+	return c.Strength == own.Strength && c.LabelLen == own.LabelLen && r.page.AmountsOn(rw) == 1 || aside && r.page.FieldHinted("payable") < 0 && c.Strength >= ownCaption
 }
 
 // unexplained says whether a net sum or a tax was found, and nothing is known of how they come to the total.
@@ -168,8 +168,8 @@ func (r *reader) unnamedChange(fs []doc.Field, name string) bool {
 	if k < 0 || fs[k].Box == nil {
 		return false
 	}
-	return slices.ContainsFunc(r.Candidates, func(c page.Candidate) bool {
-		text := r.Layout.Rows[c.Row].Text
+	return slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
+		text := r.page.Layout.Rows[c.Row].Text
 		return c.Type == doc.Money && c.Page == fs[k].Page-1 && c.Box == *fs[k].Box && !taxes.Adjusts(text) && !taxes.CarriageStart.MatchString(text)
 	})
 }
@@ -233,7 +233,7 @@ func (r *reader) restOf(total, rest doc.Field) bool {
 	}
 	left, _ := value.Minor(total.Value)
 	want, _ := value.Minor(rest.Value)
-	for _, c := range r.Candidates {
+	for _, c := range r.page.Candidates {
 		if c.Type != doc.Money || c.Decimals != 2 || c.Page != total.Page-1 || c.Box[1] < total.Box[3] || c.Box[3] > rest.Box[1] {
 			continue
 		}
@@ -253,11 +253,11 @@ func (r *reader) settledBelow(fs []doc.Field, total doc.Field) bool {
 	for _, f := range fs {
 		known[f.Value] = true
 	}
-	for _, x := range r.Taxes.Find() {
+	for _, x := range r.taxes.Find() {
 		known[x.Amount.Value], known[x.Basis.Value] = true, true
 	}
-	for _, rw := range r.Layout.Rows {
-		nothing := slices.ContainsFunc(r.OnRow(rw.Index, doc.Money), func(c page.Candidate) bool { return c.Value == "0.00" }) // "Paid 0.00"
+	for _, rw := range r.page.Layout.Rows {
+		nothing := slices.ContainsFunc(r.page.OnRow(rw.Index, doc.Money), func(c page.Candidate) bool { return c.Value == "0.00" }) // "Paid 0.00"
 		stamped := slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return sums.PaidStamp.MatchString(rw.TextOf(c)) })
 		if (wasPaid.MatchString(rw.Text) || stamped) && !nothing {
 			return true
@@ -266,9 +266,9 @@ func (r *reader) settledBelow(fs []doc.Field, total doc.Field) bool {
 	if r.balanced(total) || r.paidBy(total) {
 		return true
 	}
-	return slices.ContainsFunc(r.Candidates, func(c page.Candidate) bool {
+	return slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
 		return c.Type == doc.Money && c.Decimals == 2 && !known[c.Value] && c.Page == total.Page-1 && total.Box != nil && c.Box[1] >= total.Box[3] &&
-			value.Abs(int64(c.Box[2]-total.Box[2])) <= int64(2*r.Layout.Heights[c.Page])
+			value.Abs(int64(c.Box[2]-total.Box[2])) <= int64(2*r.page.Layout.Heights[c.Page])
 	})
 }
 
@@ -278,21 +278,21 @@ const balancedWithin = 5
 // balanced says whether nothing is left of a total: the line under it comes to 0.00, is no tax, and the total does not stand again below.
 func (r *reader) balanced(total doc.Field) bool {
 	nothing, again := false, false
-	for _, c := range r.Candidates {
+	for _, c := range r.page.Candidates {
 		if c.Type != doc.Money || total.Box == nil || c.Page != total.Page-1 || c.Box[1] < total.Box[3] {
 			continue
 		}
-		again = again || c.Value == total.Value && len(r.OnRow(c.Row, doc.Percent)) == 0 // a tax says what it is of
-		nothing = nothing || c.Value == "0.00" && c.Box[1]-total.Box[3] < balancedWithin*r.Layout.Heights[c.Page] && !taxes.TaxWord.MatchString(r.Layout.Rows[c.Row].Text)
+		again = again || c.Value == total.Value && len(r.page.OnRow(c.Row, doc.Percent)) == 0 // a tax says what it is of
+		nothing = nothing || c.Value == "0.00" && c.Box[1]-total.Box[3] < balancedWithin*r.page.Layout.Heights[c.Page] && !taxes.TaxWord.MatchString(r.page.Layout.Rows[c.Row].Text)
 	}
 	return nothing && !again
 }
 
 // paidBy says whether a total stands again under itself or behind it on its row, beside a way to pay: "iDEAL on 21 April 717.97".
 func (r *reader) paidBy(total doc.Field) bool {
-	return total.Box != nil && slices.ContainsFunc(r.Candidates, func(c page.Candidate) bool {
-		rw, from := r.Layout.Rows[c.Row], 0
-		for _, o := range r.OnRow(c.Row, doc.Money) {
+	return total.Box != nil && slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
+		rw, from := r.page.Layout.Rows[c.Row], 0
+		for _, o := range r.page.OnRow(c.Row, doc.Money) {
 			if o.At.To <= c.At.From {
 				from = max(from, o.At.To) // what stands before another amount is said of that
 			}

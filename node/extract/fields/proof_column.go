@@ -35,7 +35,7 @@ func (r *reader) columnAdds(f doc.Field) bool {
 // totalSaid says whether a total stands at its caption: amounts add up to others as well.
 func (r *reader) totalSaid(f doc.Field) bool {
 	i := r.fieldNamed(f.Name)
-	return i >= 0 && f.Box != nil && slices.ContainsFunc(r.Choices(i), func(c page.Scored) bool {
+	return i >= 0 && f.Box != nil && slices.ContainsFunc(r.choices.Of(i), func(c page.Scored) bool {
 		return c.Value == f.Value && c.Relation != page.NoLabel && c.Label >= nearCaption && c.Box == *f.Box
 	})
 }
@@ -62,19 +62,19 @@ func (r *reader) explainSums(t doc.Type, fs []doc.Field) {
 // over gives the amounts over another one that end where it does, the nearest first.
 func (r *reader) over(f doc.Field) []page.Candidate {
 	on := f.Page - 1
-	if on < 0 || on >= len(r.Layout.Heights) {
+	if on < 0 || on >= len(r.page.Layout.Heights) {
 		return nil
 	}
-	slack, cents := r.Layout.Heights[on], r.centsOf(f)
+	slack, cents := r.page.Layout.Heights[on], r.centsOf(f)
 	cell := func(c page.Candidate) int { // where it ends with its currency: "12.00 EUR"
-		rw := r.Layout.Rows[c.Row]
+		rw := r.page.Layout.Rows[c.Row]
 		return rw.BoxOf(rw.Cells[rw.Tokens[c.At.From].Cell])[2]
 	}
 	end := f.Box[2]
 	if k := r.printedAt(f); k >= 0 {
-		end = cell(r.Candidates[k])
+		end = cell(r.page.Candidates[k])
 	}
-	out := slices.DeleteFunc(slices.Clone(r.Candidates), func(c page.Candidate) bool {
+	out := slices.DeleteFunc(slices.Clone(r.page.Candidates), func(c page.Candidate) bool {
 		return c.Type != doc.Money || c.Decimals != cents || c.Page != on || c.Box[3] > f.Box[1]+slack/2 ||
 			min(value.Abs(int64(c.Box[2]-f.Box[2])), value.Abs(int64(cell(c)-end))) > int64(slack)
 	})

@@ -27,15 +27,15 @@ const (
 // daysStanding gives for each day on the pages, and for what only looks like one, how well its best place stands.
 func (r *reader) daysStanding(i int) map[string]standing {
 	out, items := map[string]standing{}, r.itemDays()
-	for _, c := range r.Candidates {
+	for _, c := range r.page.Candidates {
 		if c.Type == doc.Date && !items[c.Row] {
 			out[c.Value] = max(out[c.Value], r.standingOf(i, c))
 		}
 	}
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		for _, m := range dayLike.FindAllStringIndex(rw.Text, -1) {
 			at := rw.SpanAt(m[0], m[1])
-			if c := (page.Candidate{Type: doc.Date, Page: rw.Page, Row: rw.Index, At: at, Box: rw.BoxOf(at), Raw: rw.Text[m[0]:m[1]]}); !page.OverlapsAny(at, r.OnRow(rw.Index, doc.Date)) {
+			if c := (page.Candidate{Type: doc.Date, Page: rw.Page, Row: rw.Index, At: at, Box: rw.BoxOf(at), Raw: rw.Text[m[0]:m[1]]}); !page.OverlapsAny(at, r.page.OnRow(rw.Index, doc.Date)) {
 				out[c.Raw] = max(out[c.Raw], r.standingOf(i, c))
 			}
 		}
@@ -47,35 +47,35 @@ func (r *reader) daysStanding(i int) map[string]standing {
 var dayLike = regexp.MustCompile(`\b\d{1,2}([./-])\d{1,2}[./-](?:\d{4}|\d{2,3})\b`)
 
 func (r *reader) standingOf(i int, c page.Candidate) standing {
-	if c.Range > 0 || r.refersBack(r.Layout.Rows[c.Row]) {
+	if c.Range > 0 || r.refersBack(r.page.Layout.Rows[c.Row]) {
 		return otherwise // the time that is charged, or the day of another invoice
 	}
 	rw, at := r.wordsBefore(c)
 	own, others := false, false
 	said := rw.TextOf(at)
-	for _, m := range r.OnLabels(rw) {
+	for _, m := range r.page.OnLabels(rw) {
 		if m.At.From < at.To && at.From < m.At.To {
 			own = own || m.Field == i && len(m.Form) > preposition && r.whole(rw, at, m)
-			ft := r.Fields[m.Field].Type
+			ft := r.page.Fields[m.Field].Type
 			others = others || m.Field != i && (ft == doc.Date || ft == doc.Identifier && !value.HasDigit(said)) // "Invoice no. 12/02/2026"
 		}
 	}
 	_, letters := value.Counts(said)
-	f := r.FeaturesOf(c)
+	f := r.page.FeaturesOf(c)
 	switch {
 	case own, f.BesideID && !r.otherDays(i, rw, at): // "Rechnung      Zahlbar bis 15.12.2026"
 		return captioned
-	case others || otherDay.MatchString(said) || prize.MatchString(r.Layout.Rows[c.Row].Text):
+	case others || otherDay.MatchString(said) || prize.MatchString(r.page.Layout.Rows[c.Row].Text):
 		return otherwise
-	case f.Clock && clock.MatchString(r.Layout.Rows[c.Row].Text):
+	case f.Clock && clock.MatchString(r.page.Layout.Rows[c.Row].Text):
 		return clocked
 	case rw.Index != c.Row && letters > 2:
 		return otherwise // what stands over it says so
-	case r.Placed(c):
+	case r.page.Placed(c):
 		return placed
 	case rw.Index == c.Row && r.inSentence(rw):
 		return otherwise
-	case letters <= 2 || weekday.MatchString(said) || numberEnds.MatchString(said) && !page.OverlapsAny(at, r.OnRow(rw.Index, doc.Date)): // the words are the number's
+	case letters <= 2 || weekday.MatchString(said) || numberEnds.MatchString(said) && !page.OverlapsAny(at, r.page.OnRow(rw.Index, doc.Date)): // the words are the number's
 		return bare
 	}
 	return otherwise
@@ -89,7 +89,7 @@ func (r *reader) inSentence(rw *layout.Row) bool {
 	if rw.Index == 0 {
 		return false
 	}
-	above, h := r.Layout.Rows[rw.Index-1], r.Layout.Heights[rw.Page]
+	above, h := r.page.Layout.Rows[rw.Index-1], r.page.Layout.Heights[rw.Page]
 	text := strings.TrimSpace(above.Text)
 	return above.Page == rw.Page && len(above.Cells) == 1 && rw.Box[1]-above.Box[3] < h && value.Abs(int64(rw.Box[0]-above.Box[0])) < int64(h) &&
 		len(strings.Fields(text)) >= sentenceWords && !strings.ContainsAny(text[len(text)-1:], ".:!?")
@@ -122,7 +122,7 @@ var weekday = locale.NewPattern(`(?i)^\W*(?:den|the|vom|von|{weekdays}[.,]?)\W*$
 // wordsBefore gives what a reader takes for the caption of a day: the words before it in its cell, else the cell before it,
 // or over it.
 func (r *reader) wordsBefore(c page.Candidate) (*layout.Row, layout.Span) {
-	rw := r.Layout.Rows[c.Row]
+	rw := r.page.Layout.Rows[c.Row]
 	k := rw.Tokens[c.At.From].Cell
 	if cell := rw.Cells[k]; value.HasAlnum(rw.TextOf(layout.Span{From: cell.From, To: c.At.From})) { // ": 14.03.2026" has its caption in the cell before
 		before := layout.Span{From: cell.From, To: c.At.From}
@@ -145,12 +145,12 @@ func (r *reader) wordsBefore(c page.Candidate) (*layout.Row, layout.Span) {
 // in the next column. They are no caption of days, and the day is in no table.
 func (r *reader) headsDay(above *layout.Piece, rw *layout.Row, k int) bool {
 	ofDay := func(on *layout.Row, at layout.Span) bool {
-		return slices.ContainsFunc(r.OnLabels(on), func(m page.LabelMatch) bool {
-			return m.Sim == 1 && m.At.From >= at.From && m.At.To == at.To && r.Fields[m.Field].Type == doc.Date
+		return slices.ContainsFunc(r.page.OnLabels(on), func(m page.LabelMatch) bool {
+			return m.Sim == 1 && m.At.From >= at.From && m.At.To == at.To && r.page.Fields[m.Field].Type == doc.Date
 		})
 	}
-	return above != nil && r.AmountsOn(rw) == 0 && ofDay(above.Row, above.At) && !ofDay(rw, rw.Cells[k-1]) &&
-		value.Abs(int64(above.Row.BoxOf(above.At)[0]-rw.BoxOf(rw.Cells[k])[0])) < int64(r.Layout.Heights[rw.Page])
+	return above != nil && r.page.AmountsOn(rw) == 0 && ofDay(above.Row, above.At) && !ofDay(rw, rw.Cells[k-1]) &&
+		value.Abs(int64(above.Row.BoxOf(above.At)[0]-rw.BoxOf(rw.Cells[k])[0])) < int64(r.page.Layout.Heights[rw.Page])
 }
 
 // secondOfTwo is a number before a day where both have one caption over them: "Invoice no. / date" over "4711 / 14.03.2026".
@@ -165,15 +165,15 @@ const (
 // captionOver gives what heads a cell from above: a caption, or words right over it in a table or on a stamp.
 func (r *reader) captionOver(rw *layout.Row, c layout.Span) *layout.Piece {
 	b := rw.BoxOf(c)
-	for i := rw.Index - 1; i >= max(0, rw.Index-overRows) && r.Layout.Rows[i].Page == rw.Page; i-- {
-		above := r.Layout.Rows[i]
+	for i := rw.Index - 1; i >= max(0, rw.Index-overRows) && r.page.Layout.Rows[i].Page == rw.Page; i-- {
+		above := r.page.Layout.Rows[i]
 		for _, o := range above.Cells {
 			x, text := above.BoxOf(o), above.TextOf(o)
 			if x[0] >= b[2] || x[2] <= b[0] || value.HasDigit(text) {
 				continue
 			}
 			near := i == rw.Index-1 && (len(rw.Cells) > 1 || r.isStamp(rw, b, x, o, text))
-			if near || slices.ContainsFunc(r.OnLabels(above), func(m page.LabelMatch) bool { return m.At.From >= o.From && m.At.To == o.To }) {
+			if near || slices.ContainsFunc(r.page.OnLabels(above), func(m page.LabelMatch) bool { return m.At.From >= o.From && m.At.To == o.To }) {
 				return &layout.Piece{Row: above, At: o, Text: text}
 			}
 		}
@@ -183,7 +183,7 @@ func (r *reader) captionOver(rw *layout.Row, c layout.Span) *layout.Piece {
 
 // isStamp says whether a word or two stand so close over the only thing on a line of an invoice that they belong to it.
 func (r *reader) isStamp(rw *layout.Row, b, over doc.Box, o layout.Span, text string) bool {
-	return r.FieldHinted("payable") >= 0 && o.To-o.From <= stampWords && b[1]-over[3] < r.Layout.Heights[rw.Page] && !invoiceTitle.MatchString(text)
+	return r.page.FieldHinted("payable") >= 0 && o.To-o.From <= stampWords && b[1]-over[3] < r.page.Layout.Heights[rw.Page] && !invoiceTitle.MatchString(text)
 }
 
 // invoiceTitle may stand over the day of an invoice.
@@ -216,7 +216,7 @@ func byRules(c page.Scored) float64 {
 
 // readClearly says whether some place of a day was read beyond doubt.
 func (r *reader) readClearly(f doc.Field) bool {
-	return slices.ContainsFunc(r.Candidates, func(c page.Candidate) bool { return c.Type == doc.Date && c.Value == f.Value && c.Conf >= clearDay })
+	return slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Type == doc.Date && c.Value == f.Value && c.Conf >= clearDay })
 }
 
 // numberEnds is of what stands before the day of a slip: "Bon 4711".
@@ -230,7 +230,7 @@ const wholeYear = 4
 
 // preferPlaced puts the day that its place speaks for before one that stands among words which say something else.
 func (r *reader) preferPlaced(ranked [][]page.Scored) {
-	for i, spec := range r.Fields {
+	for i, spec := range r.page.Fields {
 		if spec.Type != doc.Date || spec.Hint != "first" || len(ranked[i]) < 2 {
 			continue
 		}
@@ -254,7 +254,7 @@ func (r *reader) preferPlaced(ranked [][]page.Scored) {
 
 // otherDays says whether a piece of a row is the caption of another day than field i.
 func (r *reader) otherDays(i int, rw *layout.Row, at layout.Span) bool {
-	return slices.ContainsFunc(r.OnLabels(rw), func(m page.LabelMatch) bool {
-		return m.At.From < at.To && at.From < m.At.To && m.Field != i && r.Fields[m.Field].Type == doc.Date
+	return slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool {
+		return m.At.From < at.To && at.From < m.At.To && m.Field != i && r.page.Fields[m.Field].Type == doc.Date
 	})
 }

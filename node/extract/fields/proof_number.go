@@ -40,7 +40,7 @@ func (r *reader) maybeMisread(f doc.Field) bool {
 // timesPrinted counts where a number stands, also within a longer word: in a reference for the payment, or a web address.
 func (r *reader) timesPrinted(number string) int {
 	n := 0
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		n += strings.Count(value.Compact(rw.TextOf(layout.Span{From: 0, To: len(rw.Tokens)})), value.Compact(number))
 	}
 	return n
@@ -52,15 +52,15 @@ const overTitleScore = 0.5
 // numberOverTitle gives a document that has no number at any caption the one that heads it: large, by itself, and right over what the
 // document is, as the print of Polish e-invoices has it.
 func (r *reader) numberOverTitle(ranked [][]page.Scored) {
-	for i, spec := range r.Fields {
+	for i, spec := range r.page.Fields {
 		if spec.Type != doc.Identifier || !spec.Required || likelyEnough(spec, ranked[i]) {
 			continue
 		}
-		for k, rw := range r.Layout.Rows[:max(0, len(r.Layout.Rows)-1)] {
+		for k, rw := range r.page.Layout.Rows[:max(0, len(r.page.Layout.Rows)-1)] {
 			for _, c := range rw.Cells {
 				digits, _ := value.Counts(rw.TextOf(c))
-				if rw.Page == 0 && c.To-c.From == 1 && digits >= leastDigits && rw.BoxOf(c).H() > r.Layout.Heights[0] && titleUnder(rw.BoxOf(c), r.Layout.Rows[k+1]) {
-					ranked[i] = append([]page.Scored{r.LineValue(spec.Type, rw, c, rw.TextOf(c), overTitleScore)}, ranked[i]...)
+				if rw.Page == 0 && c.To-c.From == 1 && digits >= leastDigits && rw.BoxOf(c).H() > r.page.Layout.Heights[0] && titleUnder(rw.BoxOf(c), r.page.Layout.Rows[k+1]) {
+					ranked[i] = append([]page.Scored{r.page.LineValue(spec.Type, rw, c, rw.TextOf(c), overTitleScore)}, ranked[i]...)
 					return
 				}
 			}

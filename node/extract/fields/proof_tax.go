@@ -62,7 +62,7 @@ func (r *reader) roundedSum(t doc.Type, fs []doc.Field) []int {
 		n, _ := value.Minor(fs[k].Value)
 		at, off = append(at, k), off+x.sign*n
 	}
-	if off == 0 || !slices.ContainsFunc(r.RoundedBy, func(n int64) bool { return value.Abs(n) == value.Abs(off) }) {
+	if off == 0 || !slices.ContainsFunc(r.page.RoundedBy, func(n int64) bool { return value.Abs(n) == value.Abs(off) }) {
 		return nil
 	}
 	return at
@@ -74,7 +74,7 @@ func (r *reader) isTax(f doc.Field) bool {
 	n, _ := value.Minor(f.Value)
 	rows, sum := 0, int64(0)
 	one := false
-	for _, x := range r.Taxes.Find() {
+	for _, x := range r.taxes.Find() {
 		if x.Basis.Value == f.Value && x.Amount.Value != f.Value {
 			return false // it is what the tax is taken of
 		}
@@ -91,27 +91,27 @@ func (r *reader) isTax(f doc.Field) bool {
 	if all, part := r.ratesAddTo(n); all || part {
 		return all
 	}
-	return slices.ContainsFunc(r.Candidates, func(c page.Candidate) bool {
+	return slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
 		if c.Type != doc.Money || c.Value != f.Value {
 			return false
 		}
-		rw := r.Layout.Rows[c.Row]
-		if slices.ContainsFunc(r.OnRow(c.Row, doc.Money), func(o page.Candidate) bool { return smaller(o, n) }) {
+		rw := r.page.Layout.Rows[c.Row]
+		if slices.ContainsFunc(r.page.OnRow(c.Row, doc.Money), func(o page.Candidate) bool { return smaller(o, n) }) {
 			return false // so it is here: "7 % VAT in 12.00  0.79"
 		}
-		return taxes.TaxWord.MatchString(rw.Text) || taxes.TaxWord.MatchString(r.Layout.TextOver(rw, rw.Cells[rw.Tokens[c.At.From].Cell])) || r.endsTaxColumn(rw, c)
+		return taxes.TaxWord.MatchString(rw.Text) || taxes.TaxWord.MatchString(r.page.Layout.TextOver(rw, rw.Cells[rw.Tokens[c.At.From].Cell])) || r.endsTaxColumn(rw, c)
 	})
 }
 
 // endsTaxColumn says whether an amount stands between a net sum and the total at the end of a table, in a column that is headed as a tax.
 func (r *reader) endsTaxColumn(rw *layout.Row, c page.Candidate) bool {
-	on := r.OnRow(rw.Index, doc.Money)
+	on := r.page.OnRow(rw.Index, doc.Money)
 	if len(on) != 3 || on[1].At != c.At || on[0].Minor()+on[1].Minor() != on[2].Minor() {
 		return false
 	}
-	for i := rw.Index - 1; i >= 0 && r.Layout.Rows[i].Page == rw.Page; i-- {
-		for _, cell := range r.Layout.Rows[i].Cells {
-			if b := r.Layout.Rows[i].BoxOf(cell); b[0] < c.Box[2] && c.Box[0] < b[2] && taxes.TaxWord.MatchString(r.Layout.Rows[i].TextOf(cell)) {
+	for i := rw.Index - 1; i >= 0 && r.page.Layout.Rows[i].Page == rw.Page; i-- {
+		for _, cell := range r.page.Layout.Rows[i].Cells {
+			if b := r.page.Layout.Rows[i].BoxOf(cell); b[0] < c.Box[2] && c.Box[0] < b[2] && taxes.TaxWord.MatchString(r.page.Layout.Rows[i].TextOf(cell)) {
 				return true
 			}
 		}
@@ -122,11 +122,11 @@ func (r *reader) endsTaxColumn(rw *layout.Row, c page.Candidate) bool {
 // ratesAddTo says whether the taxes by rate, one a row, come to a sum, or whether that is only one of them.
 func (r *reader) ratesAddTo(sum int64) (all, part bool) {
 	n, got := 0, int64(0)
-	known := r.Taxes.Find()
-	for _, rw := range r.Layout.Rows {
-		on := slices.DeleteFunc(slices.Clone(r.OnRow(rw.Index, doc.Money)), func(c page.Candidate) bool { return c.Decimals != 2 }) // "8.1 %"
+	known := r.taxes.Find()
+	for _, rw := range r.page.Layout.Rows {
+		on := slices.DeleteFunc(slices.Clone(r.page.OnRow(rw.Index, doc.Money)), func(c page.Candidate) bool { return c.Decimals != 2 }) // "8.1 %"
 		based := slices.IndexFunc(known, func(x taxes.Row) bool { return x.Amount.Row == rw.Index && x.Basis.Row == rw.Index })
-		if len(r.OnRow(rw.Index, doc.Percent)) != 1 || len(on) == 0 || based < 0 && len(on) != 1 || !taxes.TaxWord.MatchString(rw.Text) {
+		if len(r.page.OnRow(rw.Index, doc.Percent)) != 1 || len(on) == 0 || based < 0 && len(on) != 1 || !taxes.TaxWord.MatchString(rw.Text) {
 			continue
 		}
 		m, _ := value.Minor(on[len(on)-1].Value)
@@ -144,9 +144,9 @@ func (r *reader) taxWithin(t doc.Type, fs []doc.Field, tax doc.Field) bool {
 	k := slices.IndexFunc(fs, func(f doc.Field) bool { return f.Name == t.Fields[gross].Name })
 	total, _ := value.Minor(fs[k].Value)
 	n, _ := value.Minor(tax.Value)
-	return n > page.MaxTwin && slices.ContainsFunc(r.Candidates, func(c page.Candidate) bool {
-		return c.Type == doc.Money && c.Value == tax.Value && taxes.TaxWord.MatchString(r.Layout.Rows[c.Row].Text) &&
-			slices.ContainsFunc(r.OnRow(c.Row, doc.Percent), func(p page.Candidate) bool { return taxes.Within(total, n, value.Hundredths(p.Value)) })
+	return n > page.MaxTwin && slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
+		return c.Type == doc.Money && c.Value == tax.Value && taxes.TaxWord.MatchString(r.page.Layout.Rows[c.Row].Text) &&
+			slices.ContainsFunc(r.page.OnRow(c.Row, doc.Percent), func(p page.Candidate) bool { return taxes.Within(total, n, value.Hundredths(p.Value)) })
 	})
 }
 
@@ -167,15 +167,15 @@ func (r *reader) untaxed(t doc.Type, fs []doc.Field) bool {
 		return false
 	}
 	none := of(tax) == "" // and no row speaks of one
-	for _, rw := range r.Layout.Rows {
-		if of(tax) == "" && taxes.TaxWord.MatchString(rw.Text) && r.AmountsOn(rw) > 0 {
+	for _, rw := range r.page.Layout.Rows {
+		if of(tax) == "" && taxes.TaxWord.MatchString(rw.Text) && r.page.AmountsOn(rw) > 0 {
 			return false
 		}
 		if !taxes.TaxWord.MatchString(rw.Text) && !taxes.Exempt.MatchString(rw.Text) {
 			continue
 		}
 		none = none || taxes.Exempt.MatchString(rw.Text)
-		for _, p := range r.OnRow(rw.Index, doc.Percent) {
+		for _, p := range r.page.OnRow(rw.Index, doc.Percent) {
 			if value.Hundredths(p.Value) != 0 {
 				return false
 			}

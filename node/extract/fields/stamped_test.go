@@ -38,7 +38,7 @@ func TestDayProven(t *testing.T) {
 				x += 10 * (len(w) + 1)
 			}
 		}
-		r := &reader{lesson.New(doc.Reading{Pages: []doc.Page{p}}, receipt)}
+		r := newReader(lesson.New(doc.Reading{Pages: []doc.Page{p}}, receipt))
 		if proven, doubted := r.dayProven(receipt, nil, doc.Field{Name: "date", Value: "2026-03-14"}); proven != c.proven || doubted != c.doubted {
 			t.Errorf("%s: proven %v, doubted %v", name, proven, doubted)
 		}

@@ -27,7 +27,7 @@ func receiptOf(lines ...string) *reader {
 			}
 		}
 	}
-	return &reader{lesson.New(doc.Reading{Pages: []doc.Page{p}}, t)}
+	return newReader(lesson.New(doc.Reading{Pages: []doc.Page{p}}, t))
 }
 
 // TestLikelyEnough: a field that each document has is answered by the one candidate that
@@ -64,8 +64,8 @@ func TestLikelyEnough(t *testing.T) {
 func TestTenderedOfRoundedSum(t *testing.T) {
 	t.Parallel()
 	r := receiptOf("Tea|2.28", "Sum|2.28", "Cash|5.00", "Change|2.70")
-	if len(r.Tender) != 0 || r.TenderRounded[228] != 1 || r.TenderRounded[500] != -1 {
-		t.Errorf("exactly %v, nearly %v", r.Tender, r.TenderRounded)
+	if len(r.page.Tender) != 0 || r.page.TenderRounded[228] != 1 || r.page.TenderRounded[500] != -1 {
+		t.Errorf("exactly %v, nearly %v", r.page.Tender, r.page.TenderRounded)
 	}
 }
 
@@ -89,7 +89,7 @@ func TestTendered(t *testing.T) {
 		{"a balance before and after", []string{"Before|1.90", "Reload|30.00", "After|31.90", "Sum|30.00"}, 0, 0},
 		{"basis and tax on one row", []string{"Beans|36.67", "GST|2.20", "Total|38.87", "SR|36.67|2.20"}, 0, 0},
 	} {
-		got := receiptOf(c.lines...).Tender
+		got := receiptOf(c.lines...).page.Tender
 		if c.due == 0 && len(got) == 0 {
 			continue
 		}
@@ -105,7 +105,7 @@ func TestRoundedSum(t *testing.T) {
 	t.Parallel()
 	r := receiptOf("Net|138.80", "Tax|8.33", "Total|S$ 147.13", "Rounding|0.02", "Total due|S$ 147.15")
 	got := map[string]string{}
-	answers, _ := r.answers(r.Type, lesson.Knowledge{})
+	answers, _ := r.answers(r.page.Type, lesson.Knowledge{})
 	for _, a := range answers {
 		got[a.Field.Name] = a.Field.Value
 	}

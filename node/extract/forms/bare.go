@@ -18,15 +18,15 @@ func (r Reader) bare(spec doc.FieldSpec) (doc.Field, bool) {
 	f := doc.Field{Name: spec.Name, Type: doc.Table, Method: "table", Confidence: bareSure}
 	var best []*layout.Row
 	var run []*layout.Row
-	for i, row := range r.Layout.Rows {
+	for i, row := range r.Page.Layout.Rows {
 		if len(run) > 0 && sumOnly.MatchString(row.TextOf(row.Cells[0])) {
 			continue
 		}
-		if _, ok := r.inOrder(spec, row); !ok || len(r.OnLabels(row)) > 0 {
+		if _, ok := r.inOrder(spec, row); !ok || len(r.Page.OnLabels(row)) > 0 {
 			run = nil
 			continue
 		}
-		if i == 0 || len(run) > 0 && (run[len(run)-1].Page != row.Page || float64(row.Box[1]-run[len(run)-1].Box[3]) > rowApart*float64(r.Layout.Heights[row.Page])) {
+		if i == 0 || len(run) > 0 && (run[len(run)-1].Page != row.Page || float64(row.Box[1]-run[len(run)-1].Box[3]) > rowApart*float64(r.Page.Layout.Heights[row.Page])) {
 			run = nil
 		}
 		if run = append(run, row); len(run) > len(best) {
@@ -58,7 +58,7 @@ func (r Reader) bare(spec doc.FieldSpec) (doc.Field, bool) {
 		cells = append(cells, r.captioned(spec, row, cells)...)
 		f.Rows, box = append(f.Rows, cells), box.Union(row.Box)
 	}
-	f.Page, f.Box, f.Source = r.PageNumber(best[0].Page), &box, layout.SourceOf(r.Layout.Pages[best[0].Page])
+	f.Page, f.Box, f.Source = r.Page.PageNumber(best[0].Page), &box, layout.SourceOf(r.Page.Layout.Pages[best[0].Page])
 	return f, true
 }
 
@@ -139,9 +139,9 @@ func (r Reader) holds(t doc.FieldType, text string) bool {
 	if t == doc.Number && value.HasLetters(text, mostUnit+1) {
 		return false // "1 Cheeseburger" is no quantity
 	}
-	v, ok := value.Canonical(t, text, r.Hints)
+	v, ok := value.Canonical(t, text, r.Page.Hints)
 	if !ok && t == doc.Number {
-		_, ok = value.ParseMoney(text, r.Hints)
+		_, ok = value.ParseMoney(text, r.Page.Hints)
 		return ok
 	}
 	return ok && v != "" && value.HasDigit(text)

@@ -24,8 +24,8 @@ func (r Reader) right(m page.LabelMatch) (line, bool) {
 		return line{}, false
 	}
 	if row.Tokens[from].Cell != row.Tokens[m.At.To-1].Cell {
-		most := far * r.Layout.Heights[row.Page]
-		if w, _ := r.Extent(r.Layout.Pages[row.Page]); m.Edge {
+		most := far * r.Page.Layout.Heights[row.Page]
+		if w, _ := r.Page.Extent(r.Page.Layout.Pages[row.Page]); m.Edge {
 			most = max(most, w*9/20)
 		}
 		if row.Tokens[from].Box[0]-row.Tokens[from-1].Box[2] > most {
@@ -43,14 +43,14 @@ func (r Reader) right(m page.LabelMatch) (line, bool) {
 // numbersBox says whether all of a span is the number of the box whose caption follows.
 func (r Reader) numbersBox(row *layout.Row, from, to int) bool {
 	return boxNumber.MatchString(row.TextOf(layout.Span{From: from, To: to})) &&
-		slices.ContainsFunc(r.OnLabels(row), func(o page.LabelMatch) bool { return o.At.From == to })
+		slices.ContainsFunc(r.Page.OnLabels(row), func(o page.LabelMatch) bool { return o.At.From == to })
 }
 
 // onlyCaptions says whether a span is captions one after another, as above boxes that stand side by side.
 func (r Reader) onlyCaptions(row *layout.Row, from, to int) bool {
 	for from < to {
 		next := from
-		for _, o := range r.OnLabels(row) {
+		for _, o := range r.Page.OnLabels(row) {
 			if o.At.From == from || o.At.From == from+1 && boxNumber.MatchString(row.Tokens[from].Text) {
 				next = max(next, o.At.To)
 			}
@@ -87,7 +87,7 @@ func (r Reader) beforeCaption(row *layout.Row, from, to int) int {
 	if r.onlyCaptions(row, from, to) {
 		return from
 	}
-	for _, o := range r.OnLabels(row) {
+	for _, o := range r.Page.OnLabels(row) {
 		// A text may begin with the word of a caption: "Defendant damaged the rear axle".
 		if o.At.From >= from && o.At.From < to && (o.Edge || o.At.From == from && to-o.At.To <= mostBehind) {
 			to = o.At.From
@@ -104,8 +104,8 @@ const mostBehind = 3
 
 // under gives the first line under a caption, in its column.
 func (r Reader) under(m page.LabelMatch) (line, bool) {
-	caption, h := m.Row.BoxOf(m.At), r.Layout.Heights[m.Row.Page]
-	for _, b := range r.Layout.Below(m.Row, 4) {
+	caption, h := m.Row.BoxOf(m.At), r.Page.Layout.Heights[m.Row.Page]
+	for _, b := range r.Page.Layout.Below(m.Row, 4) {
 		if b.Box[1]-caption[3] > page.Reach*h {
 			break
 		}
@@ -133,7 +133,7 @@ func (r Reader) unitOf(m page.LabelMatch) string {
 		return u
 	}
 	caption := m.Row.BoxOf(m.At)
-	for _, b := range r.Layout.Below(m.Row, 1) {
+	for _, b := range r.Page.Layout.Below(m.Row, 1) {
 		for _, c := range b.Cells {
 			if box := b.BoxOf(c); box[0] < caption[2] && box[2] > caption[0] && explains(b.TextOf(c)) {
 				return value.UnitSaid(b.TextOf(c))
@@ -166,7 +166,7 @@ func (r Reader) first(m page.LabelMatch) (line, page.Relation, bool) {
 	beside, isBeside := r.right(m)
 	under, isUnder := r.under(m)
 	switch {
-	case isBeside && (sameCell(m, beside) && (m.Edge || value.HasDigit(beside.text())) || !(isUnder && (over(m, beside, under) || r.Boxed(m)))):
+	case isBeside && (sameCell(m, beside) && (m.Edge || value.HasDigit(beside.text())) || !(isUnder && (over(m, beside, under) || r.Page.Boxed(m)))):
 		return beside, page.RightOf, true
 	case isUnder:
 		return under, page.Below, true

@@ -60,17 +60,17 @@ func (r Reader) yesNo(m page.LabelMatch, spec doc.FieldSpec) []found {
 	}
 	var said []option
 	for _, o := range options {
-		if _, ok := value.Canonical(doc.YesNo, o.text(), r.Hints); ok {
+		if _, ok := value.Canonical(doc.YesNo, o.text(), r.Page.Hints); ok {
 			said = append(said, o)
 		}
 	}
 	for _, o := range said {
-		if v, _ := value.Canonical(doc.YesNo, o.text(), r.Hints); o.on {
+		if v, _ := value.Canonical(doc.YesNo, o.text(), r.Page.Hints); o.on {
 			return answer(o.line, v, relation)
 		}
 	}
 	if len(said) == 1 { // "[ ] yes"
-		v, _ := value.Canonical(doc.YesNo, said[0].text(), r.Hints)
+		v, _ := value.Canonical(doc.YesNo, said[0].text(), r.Page.Hints)
 		return answer(said[0].line, map[string]string{"yes": "no", "no": "yes"}[v], relation)
 	}
 	if len(said) > 1 {
@@ -94,7 +94,7 @@ func (r Reader) yesNo(m page.LabelMatch, spec doc.FieldSpec) []found {
 		return nil
 	}
 	word, _, _ := strings.Cut(first.text(), ",")
-	if v, ok := value.Canonical(doc.YesNo, word, r.Hints); ok {
+	if v, ok := value.Canonical(doc.YesNo, word, r.Page.Hints); ok {
 		return answer(first, v, relation)
 	}
 	return nil
@@ -119,9 +119,9 @@ func (r Reader) options(m page.LabelMatch) ([]option, page.Relation) {
 	}
 	lines := []line{first}
 	caption := m.Row.BoxOf(m.At)
-	for _, row := range r.Layout.Below(first.row, optionRows) {
+	for _, row := range r.Page.Layout.Below(first.row, optionRows) {
 		last := lines[len(lines)-1].box()
-		h := r.Layout.Heights[row.Page]
+		h := r.Page.Layout.Heights[row.Page]
 		i := slices.IndexFunc(row.Tokens, func(t layout.Token) bool { return t.Box[0] >= first.box()[0]-h && t.Box[0] <= first.box()[0]+h })
 		if float64(row.Box[1]-last[3]) > optionLine*float64(h) {
 			break
@@ -147,7 +147,7 @@ func (r Reader) optionsFrom(row *layout.Row, from int) (line, bool) {
 	for from < len(row.Tokens) && !value.HasAlnum(row.Tokens[from].Text) && !isTick(row, from) {
 		from++
 	}
-	h, to, boxes := r.Layout.Heights[row.Page], from, 0
+	h, to, boxes := r.Page.Layout.Heights[row.Page], from, 0
 	for to < len(row.Tokens) {
 		if begins := to > from && row.Tokens[to].Cell != row.Tokens[to-1].Cell; begins {
 			gap := row.Tokens[to].Box[0] - row.Tokens[to-1].Box[2]

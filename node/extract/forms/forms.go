@@ -18,7 +18,7 @@ import (
 )
 
 // Reader reads the values of forms off one page.
-type Reader struct{ *page.Page }
+type Reader struct{ Page *page.Page }
 
 // Reads says whether values of a field are read here.
 func Reads(spec doc.FieldSpec) bool {
@@ -53,17 +53,17 @@ type found struct {
 // Find gives the candidates of field i, best first.
 func (r Reader) Find(i int, spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
-	for _, m := range r.Matches {
+	for _, m := range r.Page.Matches {
 		if m.Field != i || m.At.From > r.cellOf(m).From && !m.Edge && !r.ticked(m) && !columnar(m) {
 			continue // a word of running text
 		}
 		for _, f := range r.valuesAt(m, spec) {
-			s := r.Score(spec, f.Candidate, r.Labelled(m, f.Candidate, f.relation, 0))
+			s := r.Page.Score(spec, f.Candidate, r.Page.Labelled(m, f.Candidate, f.relation, 0))
 			s.Score = page.Clamp(s.Score - f.doubt)
 			out = append(out, s)
 		}
 	}
-	return r.BestOfEach(out)
+	return r.Page.BestOfEach(out)
 }
 
 func (r Reader) cellOf(m page.LabelMatch) layout.Span {
@@ -109,9 +109,9 @@ func (r Reader) texts(m page.LabelMatch, spec doc.FieldSpec) []found {
 // first line is the name, and the others are the address. Fields stand in the order of their type.
 func (r Reader) share(m page.LabelMatch, lines []line) []line {
 	before, behind := 0, 0
-	for _, o := range r.OnLabels(m.Row) {
+	for _, o := range r.Page.OnLabels(m.Row) {
 		switch {
-		case o.At != m.At || r.Fields[o.Field].Type != doc.Text:
+		case o.At != m.At || r.Page.Fields[o.Field].Type != doc.Text:
 		case o.Field < m.Field:
 			before++
 		case o.Field > m.Field:
@@ -119,7 +119,7 @@ func (r Reader) share(m page.LabelMatch, lines []line) []line {
 		}
 	}
 	switch {
-	case before+behind == 0 && len(lines) > 1 && nameOnly(m.Row.TextOf(r.cellOf(m)), r.Fields[m.Field].Title):
+	case before+behind == 0 && len(lines) > 1 && nameOnly(m.Row.TextOf(r.cellOf(m)), r.Page.Fields[m.Field].Title):
 		return lines[:1]
 	case len(lines) <= before+behind:
 		return lines
@@ -150,7 +150,7 @@ func (r Reader) textOf(spec doc.FieldSpec, lines []line, relation page.Relation)
 		c.Box, c.Conf = c.Box.Union(l.box()), min(c.Conf, l.row.ConfOf(l.at))
 	}
 	c.Raw = strings.Join(raw, " ")
-	v, ok := value.Canonical(spec.Type, strings.Trim(c.Raw, ":_ "), r.Hints)
+	v, ok := value.Canonical(spec.Type, strings.Trim(c.Raw, ":_ "), r.Page.Hints)
 	if c.Value = v; !ok || !value.HasAlnum(v) {
 		return nil
 	}
@@ -169,10 +169,10 @@ const (
 // in the line of its caption, where the caption does.
 func (r Reader) goingOn(m page.LabelMatch, first line) []line {
 	out := []line{first}
-	last, h := first.box(), float64(max(r.Layout.Heights[first.row.Page], first.box().H()*3/4))
+	last, h := first.box(), float64(max(r.Page.Layout.Heights[first.row.Page], first.box().H()*3/4))
 	caption := m.Row.BoxOf(m.At)
 	inline := sameCell(m, first)
-	for _, row := range r.Layout.Below(first.row, mostLines) {
+	for _, row := range r.Page.Layout.Below(first.row, mostLines) {
 		left := first.box()[0]
 		if inline && r.reachesEdge(last, first.row.Page) {
 			left = caption[0]
@@ -211,9 +211,9 @@ func captioned(l line) bool {
 
 // reachesEdge says whether a line goes so far to the right that its text was broken there.
 func (r Reader) reachesEdge(last doc.Box, pageIndex int) bool {
-	first, to := r.RowsOfPage(pageIndex)
+	first, to := r.Page.RowsOfPage(pageIndex)
 	edge := 0
-	for _, row := range r.Layout.Rows[first : to+1] {
+	for _, row := range r.Page.Layout.Rows[first : to+1] {
 		edge = max(edge, row.Box[2])
 	}
 	return float64(last[2]) >= fullLine*float64(edge)
@@ -249,8 +249,8 @@ const wordsBefore = 2
 
 func (r Reader) numberOn(m page.LabelMatch, spec doc.FieldSpec, l line, relation page.Relation) (found, bool) {
 	text := l.text()
-	qs := value.FindQuantities(text, r.Hints)
-	if a, ok := value.ParseMoney(text, r.Hints); ok && len(qs) == 0 { // an amount, where people asked for a number
+	qs := value.FindQuantities(text, r.Page.Hints)
+	if a, ok := value.ParseMoney(text, r.Page.Hints); ok && len(qs) == 0 { // an amount, where people asked for a number
 		c := page.CandidateAt(l.row, spec.Type, l.row.Starts[l.at.From], l.row.Starts[l.at.From]+len(text), value.TrimZeros(a.Value))
 		return found{Candidate: c, relation: relation}, true
 	}
@@ -277,7 +277,7 @@ func (r Reader) behindRate(spec doc.FieldSpec, rate found, l line) found {
 	}
 	for ok := true; ok; l, ok = r.next(l) {
 		text, start := l.text(), l.row.Starts[l.at.From]
-		for _, a := range value.Find(doc.Money, text, r.Hints) {
+		for _, a := range value.Find(doc.Money, text, r.Page.Hints) {
 			if raw := text[a.Start:a.End]; value.CentsForm.MatchString(raw) || strings.ContainsFunc(raw, isCurrency) {
 				rate.Candidate = page.CandidateAt(l.row, spec.Type, start+a.Start, start+a.End, value.TrimZeros(a.Value))
 			}

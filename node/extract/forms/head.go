@@ -25,7 +25,7 @@ func named(columns []column) int {
 
 // headAt gives the columns that a row heads, left to right, and the last row of the head: captions may take several lines.
 func (r Reader) headAt(x *page.LabelIndex, i int) ([]column, int) {
-	row := r.Layout.Rows[i]
+	row := r.Page.Layout.Rows[i]
 	if len(row.Text) > mostHeight {
 		return nil, i
 	}
@@ -79,11 +79,11 @@ func (r Reader) stack(columns []column, i int) ([]column, int) {
 // headLine adds row k, which is next to row from, to the columns of a head. Beside captions of two lines those of one stand
 // half way between them: rows that overlap may have captions of their own.
 func (r Reader) headLine(columns []column, k, from int, put func(c *column, text string)) ([]column, bool) {
-	if k < 0 || k >= len(r.Layout.Rows) || r.Layout.Rows[k].Page != r.Layout.Rows[from].Page {
+	if k < 0 || k >= len(r.Page.Layout.Rows) || r.Page.Layout.Rows[k].Page != r.Page.Layout.Rows[from].Page {
 		return nil, false
 	}
-	o, edge := r.Layout.Rows[k], r.Layout.Rows[from]
-	h := r.Layout.Heights[o.Page]
+	o, edge := r.Page.Layout.Rows[k], r.Page.Layout.Rows[from]
+	h := r.Page.Layout.Heights[o.Page]
 	gap := max(o.Box[1]-edge.Box[3], edge.Box[1]-o.Box[3])
 	half := gap < -h/6
 	if gap > h/2 || value.HasDigit(o.Text) || !half && (len(o.Cells) > len(columns) || k > from && len(o.Cells) == len(columns)) {

@@ -17,13 +17,13 @@ const pairApart = 1.2
 // pairAt gives the columns of the two rows of such a head, of which row i is the first, and how many of them the type names: one
 // caption stands under another, and both are columns of their own.
 func (r Reader) pairAt(x *page.LabelIndex, i int) (pair [2][]column, both int) {
-	if i+1 >= len(r.Layout.Rows) || r.Layout.Rows[i+1].Page != r.Layout.Rows[i].Page ||
-		float64(r.Layout.Rows[i+1].Box[1]-r.Layout.Rows[i].Box[3]) > pairApart*float64(r.Layout.Heights[r.Layout.Rows[i].Page]) {
+	if i+1 >= len(r.Page.Layout.Rows) || r.Page.Layout.Rows[i+1].Page != r.Page.Layout.Rows[i].Page ||
+		float64(r.Page.Layout.Rows[i+1].Box[1]-r.Page.Layout.Rows[i].Box[3]) > pairApart*float64(r.Page.Layout.Heights[r.Page.Layout.Rows[i].Page]) {
 		return pair, 0
 	}
 	under := false
 	for k := range pair {
-		row := r.Layout.Rows[i+k]
+		row := r.Page.Layout.Rows[i+k]
 		if len(row.Text) > mostHeight || value.HasDigit(row.Text) {
 			return pair, 0
 		}
@@ -49,10 +49,10 @@ func (r Reader) pairAt(x *page.LabelIndex, i int) (pair [2][]column, both int) {
 
 // pairsUnder reads the entries under a head of two rows, of which the second is row i.
 func (r Reader) pairsUnder(spec doc.FieldSpec, pair [2][]column, i int) (out [][]doc.Field, next int, box doc.Box) {
-	head := r.Layout.Rows[i]
-	last, h := head.Box, float64(r.Layout.Heights[head.Page])
-	for next = i + 1; next+1 < len(r.Layout.Rows); next += 2 {
-		first, second := r.Layout.Rows[next], r.Layout.Rows[next+1]
+	head := r.Page.Layout.Rows[i]
+	last, h := head.Box, float64(r.Page.Layout.Heights[head.Page])
+	for next = i + 1; next+1 < len(r.Page.Layout.Rows); next += 2 {
+		first, second := r.Page.Layout.Rows[next], r.Page.Layout.Rows[next+1]
 		if second.Page != head.Page || float64(first.Box[1]-last[3]) > rowApart*h || r.ends(spec, pair[0], first, 0) {
 			break
 		}
@@ -84,9 +84,9 @@ func (r Reader) begins(spec doc.FieldSpec, columns []column, above, parts [][]li
 
 // wordsBelow says whether nothing but words of a column stands right below row i.
 func (r Reader) wordsBelow(i int, c column) bool {
-	row := r.Layout.Rows[i]
-	for _, b := range r.Layout.Below(row, 1) {
-		if float64(b.Box[1]-row.Box[3]) < wrapApart*float64(r.Layout.Heights[row.Page]) {
+	row := r.Page.Layout.Rows[i]
+	for _, b := range r.Page.Layout.Below(row, 1) {
+		if float64(b.Box[1]-row.Box[3]) < wrapApart*float64(r.Page.Layout.Heights[row.Page]) {
 			return len(b.Cells) == 1 && across(b.Box, c.box) && !value.HasDigit(b.Text)
 		}
 	}

@@ -44,7 +44,7 @@ func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 	f := doc.Field{Name: spec.Name, Type: doc.Table, Method: "table", Confidence: tableSure}
 	var box doc.Box
 	head := 0
-	for i := 0; i < len(r.Layout.Rows) && len(f.Rows) < mostRows; {
+	for i := 0; i < len(r.Page.Layout.Rows) && len(f.Rows) < mostRows; {
 		columns, under := r.headAt(x, i)
 		n := named(columns)
 		if n > 1 {
@@ -72,9 +72,9 @@ func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 				head, f.Rows, box = n, nil, doc.Box{}
 			}
 			if len(f.Rows) == 0 {
-				f.Page, f.Source = r.PageNumber(r.Layout.Rows[i].Page), layout.SourceOf(r.Layout.Pages[r.Layout.Rows[i].Page])
+				f.Page, f.Source = r.Page.PageNumber(r.Page.Layout.Rows[i].Page), layout.SourceOf(r.Page.Layout.Pages[r.Page.Layout.Rows[i].Page])
 			}
-			if f.Rows = append(f.Rows, rows...); f.Page == r.PageNumber(r.Layout.Rows[i].Page) {
+			if f.Rows = append(f.Rows, rows...); f.Page == r.Page.PageNumber(r.Page.Layout.Rows[i].Page) {
 				box = box.Union(at)
 			}
 		}
@@ -89,8 +89,8 @@ func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 
 // rowsUnder reads the rows under the head on row i, and gives the row with which the table is over.
 func (r Reader) rowsUnder(spec doc.FieldSpec, columns []column, i int) (out [][]doc.Field, next int, box doc.Box) {
-	head := r.Layout.Rows[i]
-	h := float64(r.Layout.Heights[head.Page])
+	head := r.Page.Layout.Rows[i]
+	h := float64(r.Page.Layout.Heights[head.Page])
 	last, box := head.Box, head.Box
 	var cells [][]line   // of the row that is being read, by column
 	most, over := 0, 0.0 // cells of a row; how far its first line is from what stands above
@@ -100,8 +100,8 @@ func (r Reader) rowsUnder(spec doc.FieldSpec, columns []column, i int) (out [][]
 		}
 		cells = nil
 	}
-	for next = i + 1; next < len(r.Layout.Rows); next++ {
-		row := r.Layout.Rows[next]
+	for next = i + 1; next < len(r.Page.Layout.Rows); next++ {
+		row := r.Page.Layout.Rows[next]
 		gap := float64(row.Box[1] - last[3])
 		parts := split(row, columns)
 		if row.Page == head.Page && !inNamed(parts, columns) {
@@ -188,7 +188,7 @@ func (r Reader) goesOn(spec doc.FieldSpec, columns []column, i, most int) bool {
 	if most < 2 {
 		return false
 	}
-	for _, next := range r.Layout.Below(r.Layout.Rows[i], headLines) {
+	for _, next := range r.Page.Layout.Below(r.Page.Layout.Rows[i], headLines) {
 		if len(next.Cells) > 2 && !value.HasDigit(next.Text) {
 			return false // the head of another table
 		}
@@ -205,11 +205,11 @@ func (r Reader) ends(spec doc.FieldSpec, columns []column, row *layout.Row, most
 	if r.isSum(row, columns, most) || strings.HasSuffix(row.TextOf(first), ":") {
 		return true
 	}
-	if len(row.Cells) == 1 && len(columns) > 1 && (row.Box[0] < columns[0].box[0]-r.Layout.Heights[row.Page] || len(row.Tokens) > sentence && row.Box[2] > columns[1].box[2]) {
+	if len(row.Cells) == 1 && len(columns) > 1 && (row.Box[0] < columns[0].box[0]-r.Page.Layout.Heights[row.Page] || len(row.Tokens) > sentence && row.Box[2] > columns[1].box[2]) {
 		return true
 	}
-	return slices.ContainsFunc(r.OnLabels(row), func(m page.LabelMatch) bool {
-		f := r.Fields[m.Field]
+	return slices.ContainsFunc(r.Page.OnLabels(row), func(m page.LabelMatch) bool {
+		f := r.Page.Fields[m.Field]
 		return f.Name != spec.Name && m.Sim == 1 && m.At.From == first.From && (m.Edge || len(row.Cells) < len(columns))
 	})
 }
@@ -336,31 +336,31 @@ func (r Reader) cell(col doc.FieldSpec, parts []line, unit string) (doc.Field, b
 	ok := false
 	switch col.Type {
 	case doc.Number:
-		if qs := value.FindQuantities(c.Raw, r.Hints); len(qs) > 0 {
+		if qs := value.FindQuantities(c.Raw, r.Page.Hints); len(qs) > 0 {
 			c.Value, c.Unit, ok = qs[0].Value, qs[0].Unit, true
-		} else if m, is := value.ParseMoney(c.Raw, r.Hints); is { // an amount, where people asked for a number
+		} else if m, is := value.ParseMoney(c.Raw, r.Page.Hints); is { // an amount, where people asked for a number
 			c.Value, ok = value.TrimZeros(m.Value), true
 		}
 		if c.Unit == "" {
 			c.Unit = unit
 		}
 	case doc.Date, doc.Money, doc.Percent:
-		if c.Value, ok = value.Canonical(col.Type, c.Raw, r.Hints); !ok {
-			if found := value.Find(col.Type, c.Raw, r.Hints); len(found) > 0 {
+		if c.Value, ok = value.Canonical(col.Type, c.Raw, r.Page.Hints); !ok {
+			if found := value.Find(col.Type, c.Raw, r.Page.Hints); len(found) > 0 {
 				c.Value, ok = found[0].Value, true
 			}
 		}
 	case doc.YesNo:
-		if c.Value, ok = value.Canonical(col.Type, c.Raw, r.Hints); !ok && isTick(l.row, l.at.From) {
+		if c.Value, ok = value.Canonical(col.Type, c.Raw, r.Page.Hints); !ok && isTick(l.row, l.at.From) {
 			c.Value, ok = map[bool]string{true: "yes", false: "no"}[l.row.Tokens[l.at.From].Text == "☒"], true
 		}
 	default:
-		c.Value, ok = value.Canonical(col.Type, c.Raw, r.Hints)
+		c.Value, ok = value.Canonical(col.Type, c.Raw, r.Page.Hints)
 	}
 	if !ok || c.Value == "" {
 		return doc.Field{}, false
 	}
-	f := r.NewCell(col, c, tableSure, "table")
+	f := r.Page.NewCell(col, c, tableSure, "table")
 	f.Unit = c.Unit
 	return f, true
 }

@@ -20,7 +20,7 @@ func (r *Reader) bareHead(spec doc.FieldSpec) (head, bool) {
 	}
 	var h head
 	found, lastRow := 0, -1
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		if r.tableEnds(rw) {
 			if found > 1 {
 				break
@@ -32,7 +32,7 @@ func (r *Reader) bareHead(spec doc.FieldSpec) (head, bool) {
 		if !ok {
 			continue
 		}
-		if found > 0 && (rw.Page != h.page || rw.Index-lastRow > 6 || !h.under(boxes, r.Layout.Heights[rw.Page])) {
+		if found > 0 && (rw.Page != h.page || rw.Index-lastRow > 6 || !h.under(boxes, r.page.Layout.Heights[rw.Page])) {
 			if found > 1 {
 				break
 			}
@@ -73,7 +73,7 @@ func (h *head) under(boxes [4]doc.Box, height int) bool {
 // productRow finds on a row the places of a quantity, a price, their product and
 // the longest text.
 func (r *Reader) productRow(rw *layout.Row) (boxes [4]doc.Box, ok bool) {
-	if len(rw.Tokens) > mostHeadWords || figuresOn(rw) < 3 || r.AmountsOn(rw) < 2 {
+	if len(rw.Tokens) > mostHeadWords || figuresOn(rw) < 3 || r.page.AmountsOn(rw) < 2 {
 		return boxes, false
 	}
 	var places []layout.Span

@@ -50,11 +50,11 @@ func figuresOn(rw *layout.Row) int {
 // bodyRows gives the rows under a head down to the totals, over page breaks, and
 // the index at which to look for the next table.
 func (r *Reader) bodyRows(h head) (rows []*layout.Row, next int) {
-	prev := r.Layout.Rows[max(h.last, 0)] // items may begin a page that has no head
+	prev := r.page.Layout.Rows[max(h.last, 0)] // items may begin a page that has no head
 	i := h.last + 1
-	for ; i < len(r.Layout.Rows); i++ {
-		rw := r.Layout.Rows[i]
-		height := r.Layout.Heights[rw.Page]
+	for ; i < len(r.page.Layout.Rows); i++ {
+		rw := r.page.Layout.Rows[i]
+		height := r.page.Layout.Heights[rw.Page]
 		switch {
 		case rw.Page != prev.Page:
 			if !r.goesOn(h, rw) {
@@ -72,7 +72,7 @@ func (r *Reader) bodyRows(h head) (rows []*layout.Row, next int) {
 			return rows, i
 		}
 		prev = rw
-		heading := sectionHead.MatchString(rw.Text) || r.AmountsOn(rw) == 0 && noteHead.MatchString(rw.Text) || r.headsNumbers(rw)
+		heading := sectionHead.MatchString(rw.Text) || r.page.AmountsOn(rw) == 0 && noteHead.MatchString(rw.Text) || r.headsNumbers(rw)
 		if !ends && !heading && !(carriedOver.MatchString(rw.Text) && figuresOn(rw) < 3) && len(rw.Tokens) <= 3*mostHeadWords {
 			rows = append(rows, rw)
 		}
@@ -88,12 +88,12 @@ func (r *Reader) goesOn(h head, top *layout.Row) bool {
 		return false
 	}
 	last := h.columns[len(h.columns)-1]
-	for i := top.Index; i < len(r.Layout.Rows) && i < top.Index+15 && r.Layout.Rows[i].Page == top.Page; i++ {
-		rw := r.Layout.Rows[i]
+	for i := top.Index; i < len(r.page.Layout.Rows) && i < top.Index+15 && r.page.Layout.Rows[i].Page == top.Page; i++ {
+		rw := r.page.Layout.Rows[i]
 		if r.tableEnds(rw) || otherHead(rw, h) {
 			return false
 		}
-		if r.AmountsOn(rw) > 0 && figuresOn(rw) >= 2 && rw.Box[2] > last.x0 && rw.Box[0] < h.columns[max(0, len(h.columns)-2)].x0 {
+		if r.page.AmountsOn(rw) > 0 && figuresOn(rw) >= 2 && rw.Box[2] > last.x0 && rw.Box[0] < h.columns[max(0, len(h.columns)-2)].x0 {
 			return true
 		}
 	}
@@ -105,7 +105,7 @@ const maxTablePages = 50
 
 // tableEnds says whether the totals or the table of taxes begin at a row.
 func (r *Reader) tableEnds(rw *layout.Row) bool {
-	amounts := r.AmountsOn(rw)
+	amounts := r.page.AmountsOn(rw)
 	if amounts == 0 && r.headsTotals(rw) {
 		return true
 	}
@@ -116,8 +116,8 @@ func (r *Reader) tableEnds(rw *layout.Row) bool {
 		return true
 	}
 	few := figuresOn(rw) <= 3
-	for _, m := range r.OnLabels(rw) {
-		if r.Fields[m.Field].Type != doc.Money || m.Sim < 1 || strings.HasPrefix(rw.Tokens[m.At.From].Text, "(") {
+	for _, m := range r.page.OnLabels(rw) {
+		if r.page.Fields[m.Field].Type != doc.Money || m.Sim < 1 || strings.HasPrefix(rw.Tokens[m.At.From].Text, "(") {
 			continue // in brackets it tells which price a price is
 		}
 		if _, priced := r.productRow(rw); priced && !m.Edge {
@@ -132,12 +132,12 @@ func (r *Reader) tableEnds(rw *layout.Row) bool {
 
 // headsTotals says whether nothing but names of sums and taxes stand on a row, over their amounts.
 func (r *Reader) headsTotals(rw *layout.Row) bool {
-	if len(rw.Cells) < 2 || rw.Index+1 >= len(r.Layout.Rows) || r.AmountsOn(r.Layout.Rows[rw.Index+1]) < 2 {
+	if len(rw.Cells) < 2 || rw.Index+1 >= len(r.page.Layout.Rows) || r.page.AmountsOn(r.page.Layout.Rows[rw.Index+1]) < 2 {
 		return false
 	}
 	return !slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
-		sum := slices.ContainsFunc(r.OnLabels(rw), func(m page.LabelMatch) bool {
-			return m.At.From == c.From && m.Sim == 1 && r.Fields[m.Field].Type == doc.Money
+		sum := slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool {
+			return m.At.From == c.From && m.Sim == 1 && r.page.Fields[m.Field].Type == doc.Money
 		})
 		return !sum && !taxes.TaxWord.MatchString(rw.TextOf(c))
 	})
@@ -267,7 +267,7 @@ func (r *Reader) body(h *head, rows []*layout.Row, sure func(i int) bool) []tabl
 		}
 		return 0.02
 	})
-	if h.headsLeft(shown, sure, r.Layout.Heights[h.page]/2) {
+	if h.headsLeft(shown, sure, r.page.Layout.Heights[h.page]/2) {
 		h.bandsByHeads()
 	}
 	out := make([]tableLine, len(rows))
@@ -324,7 +324,7 @@ func (h *head) isUnit(rw *layout.Row, k, column int) bool {
 // onlyText says whether a row is one line of text, which may have a number in it and run on under
 // the next columns.
 func (r *Reader) onlyText(rw *layout.Row) bool {
-	return len(rw.Cells) == 1 && value.HasLetters(rw.Tokens[0].Text, 3) && figuresOn(rw) < 2 && r.AmountsOn(rw) == 0
+	return len(rw.Cells) == 1 && value.HasLetters(rw.Tokens[0].Text, 3) && figuresOn(rw) < 2 && r.page.AmountsOn(rw) == 0
 }
 
 // hasText says whether the words of the cell before token k, as far as they went

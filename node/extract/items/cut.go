@@ -16,7 +16,7 @@ func (r *Reader) cut(h *head, lines []tableLine, g columnRoles) []item {
 	if len(anchors) == 0 {
 		return nil
 	}
-	height := r.Layout.Heights[h.page]
+	height := r.page.Layout.Heights[h.page]
 	starts := []int{0}
 	if r.eachOnOne(lines, anchors, g) {
 		starts[0] = anchors[0] // what stands above speaks of all items
@@ -89,7 +89,7 @@ func (r *Reader) hasAmount(l tableLine, c int) bool {
 		return false
 	}
 	for _, p := range l.cells[c] {
-		if a, ok := value.ParseMoney(p.Text, r.Hints); ok && (a.Decimals > 0 || !r.Decimals()) {
+		if a, ok := value.ParseMoney(p.Text, r.page.Hints); ok && (a.Decimals > 0 || !r.Decimals()) {
 			return true
 		}
 	}
@@ -97,7 +97,7 @@ func (r *Reader) hasAmount(l tableLine, c int) bool {
 }
 
 // Decimals says whether the document's amounts have decimals at all.
-func (r *Reader) Decimals() bool { return r.Largest > 0 }
+func (r *Reader) Decimals() bool { return r.page.Largest > 0 }
 
 // filled says whether a line has a figure in column c.
 func (r *Reader) filled(l tableLine, c int) bool {
@@ -147,7 +147,7 @@ func (r *Reader) textAbove(above []tableLine, anchor tableLine, g columnRoles) b
 	if g.text < 0 {
 		return false
 	}
-	height := r.Layout.Heights[anchor.row.Page]
+	height := r.page.Layout.Heights[anchor.row.Page]
 	for _, l := range above {
 		if r.filled(l, g.quantity) || r.filled(l, g.price) || r.filled(l, g.rate) {
 			return false
@@ -185,7 +185,7 @@ func (r *Reader) divide(lines []tableLine, start, a, b int, g columnRoles, above
 	}
 	best, most := limit, -1<<30
 	for i := a + 1; i <= limit; i++ {
-		if gap := lineGap(lines, i, r.Layout.Heights[lines[i].row.Page]); gap >= most {
+		if gap := lineGap(lines, i, r.page.Layout.Heights[lines[i].row.Page]); gap >= most {
 			best, most = i, gap
 		}
 	}

@@ -86,7 +86,7 @@ func (r *Reader) unroundPrices(rows [][]doc.Field) {
 		}
 		sum += n
 	}
-	if !r.LabelledAmounts()[sum] {
+	if !r.page.LabelledAmounts()[sum] {
 		return
 	}
 	for _, row := range rows {
@@ -141,7 +141,7 @@ func (r *Reader) oneRate(spec doc.FieldSpec, rows [][]doc.Field) {
 		for at < len(rows[i]) && columnIndex(spec, rows[i][at].Name) < k {
 			at++
 		}
-		cell := r.NewCell(spec.Columns[k], taxes[0].Rate, cellDerived, "derived")
+		cell := r.page.NewCell(spec.Columns[k], taxes[0].Rate, cellDerived, "derived")
 		rows[i] = append(rows[i][:at:at], append([]doc.Field{cell}, rows[i][at:]...)...)
 	}
 }

@@ -37,7 +37,7 @@ const (
 
 // findHead finds the next rows from index on that name the columns of a table.
 func (r *Reader) findHead(spec doc.FieldSpec, x *page.LabelIndex, from int) (head, bool) {
-	for i := from; i < len(r.Layout.Rows); i++ {
+	for i := from; i < len(r.page.Layout.Rows); i++ {
 		if h, ok := r.headAt(spec, x, i); ok {
 			return h, true
 		}
@@ -47,8 +47,8 @@ func (r *Reader) findHead(spec doc.FieldSpec, x *page.LabelIndex, from int) (hea
 
 // headAt reads the head of a table that row i belongs to, if it does.
 func (r *Reader) headAt(spec doc.FieldSpec, x *page.LabelIndex, i int) (head, bool) {
-	rw := r.Layout.Rows[i]
-	if len(rw.Tokens) > mostHeadWords || r.AmountsOn(rw) > 0 {
+	rw := r.page.Layout.Rows[i]
+	if len(rw.Tokens) > mostHeadWords || r.page.AmountsOn(rw) > 0 {
 		return head{}, false
 	}
 	ms := certain(x.InCells(rw))
@@ -165,9 +165,9 @@ func (h *head) add(u headUnit, mayOpen bool) {
 // where both are one row, of which a part stands higher.
 func (r *Reader) extendUp(h *head, x *page.LabelIndex) {
 	for n := 0; n < 2 && h.first > 0; n++ {
-		rw, under := r.Layout.Rows[h.first-1], r.Layout.Rows[h.first]
+		rw, under := r.page.Layout.Rows[h.first-1], r.page.Layout.Rows[h.first]
 		d, _ := value.Counts(rw.Text)
-		if rw.Page != h.page || d > 0 || under.Box[1]-rw.Box[3] > r.Layout.Heights[h.page]/2 || len(rw.Cells) > len(h.columns) || len(rw.Tokens) > 8 || strings.Contains(rw.Text, ":") {
+		if rw.Page != h.page || d > 0 || under.Box[1]-rw.Box[3] > r.page.Layout.Heights[h.page]/2 || len(rw.Cells) > len(h.columns) || len(rw.Tokens) > 8 || strings.Contains(rw.Text, ":") {
 			return
 		}
 		if layout.Overlap(rw.Box, under.Box) > 0.5 {
@@ -185,14 +185,14 @@ func (r *Reader) extendUp(h *head, x *page.LabelIndex) {
 
 // extendDown takes in the further rows of a head that is several lines high.
 func (r *Reader) extendDown(h *head, x *page.LabelIndex) {
-	height := r.Layout.Heights[h.page]
-	first := r.Layout.Rows[h.last]
+	height := r.page.Layout.Heights[h.page]
+	first := r.page.Layout.Rows[h.last]
 	pending := []*layout.Row{}
 	bottom := first.Box[3]
-	for _, b := range r.Layout.Below(first, mostHeadRows) {
+	for _, b := range r.page.Layout.Below(first, mostHeadRows) {
 		gap := b.Box[1] - bottom
 		d, _ := value.Counts(b.Text)
-		if gap > height*6/5 || r.AmountsOn(b) > 0 || d > 3 || len(b.Tokens) > mostHeadWords {
+		if gap > height*6/5 || r.page.AmountsOn(b) > 0 || d > 3 || len(b.Tokens) > mostHeadWords {
 			break
 		}
 		ms := certain(x.InCells(b))
@@ -274,10 +274,10 @@ func (h *head) payments() *column {
 // pays says whether all amounts of a row stand under the head of payments.
 func (r *Reader) pays(h head, rw *layout.Row) bool {
 	paid := h.payments()
-	if paid == nil || r.AmountsOn(rw) == 0 {
+	if paid == nil || r.page.AmountsOn(rw) == 0 {
 		return false
 	}
-	return !slices.ContainsFunc(r.OnRow(rw.Index, doc.Money), func(c page.Candidate) bool {
+	return !slices.ContainsFunc(r.page.OnRow(rw.Index, doc.Money), func(c page.Candidate) bool {
 		return c.Decimals > 0 && (c.Box[2] <= paid.x0 || c.Box[0] >= paid.x1)
 	})
 }

@@ -19,20 +19,20 @@ import (
 
 // Reader reads line items off one page. What it has worked out it keeps; it is not safe for concurrent use.
 type Reader struct {
-	*page.Page
+	page *page.Page
 
 	taxes   *taxes.Reader
 	entries *[][]doc.Field // see Entries
 }
 
 // New makes the reader of a page.
-func New(p *page.Page, t *taxes.Reader) *Reader { return &Reader{Page: p, taxes: t} }
+func New(p *page.Page, t *taxes.Reader) *Reader { return &Reader{page: p, taxes: t} }
 
 // Entries gives the rows of the line items, discounts and charges that look like them included.
 func (r *Reader) Entries() [][]doc.Field {
 	if r.entries == nil {
 		r.entries = &[][]doc.Field{}
-		for _, spec := range r.Fields {
+		for _, spec := range r.page.Fields {
 			if spec.Type == doc.Table && spec.Hint == "items" {
 				f, _ := r.Table(spec, nil)
 				r.entries = &f.Rows
@@ -87,7 +87,7 @@ func (r *Reader) Table(spec doc.FieldSpec, changes map[int]bool) (doc.Field, boo
 		return doc.Field{}, false
 	}
 	r.derive(spec, f.Rows)
-	f.Page, f.Box, f.Source = r.PageNumber(page), &box, layout.SourceOf(r.Layout.Pages[page])
+	f.Page, f.Box, f.Source = r.page.PageNumber(page), &box, layout.SourceOf(r.page.Layout.Pages[page])
 	return f, true
 }
 
@@ -186,7 +186,7 @@ func (r *Reader) real(its []item, g columnRoles) []item {
 		ls := it.lines[:it.anchor+1]
 		n := int64(0)
 		for _, p := range it.pieces(g.total, true) {
-			if a, ok := value.ParseMoney(p.Text, r.Hints); ok {
+			if a, ok := value.ParseMoney(p.Text, r.page.Hints); ok {
 				n, _ = value.Minor(a.Value)
 				break
 			}
@@ -205,7 +205,7 @@ func (r *Reader) real(its []item, g columnRoles) []item {
 	if len(full) == len(rest) {
 		return rest
 	}
-	totals := r.LabelledAmounts()
+	totals := r.page.LabelledAmounts()
 	if 2*len(full) < len(rest) || totals[sum] && !totals[fullSum] {
 		return rest
 	}

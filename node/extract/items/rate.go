@@ -49,12 +49,12 @@ func (m *rowMaker) rate(ps []layout.Piece) {
 			m.put("tax_rate", "0", p, cellSure, "table")
 			return
 		}
-		if v, ok := value.CanonicalPercent(strings.Trim(p.Text, "()[]"), m.r.Hints); ok && value.Hundredths(v) >= 0 && value.Hundredths(v) <= taxes.MaxRate*100 {
+		if v, ok := value.CanonicalPercent(strings.Trim(p.Text, "()[]"), m.r.page.Hints); ok && value.Hundredths(v) >= 0 && value.Hundredths(v) <= taxes.MaxRate*100 {
 			m.put("tax_rate", v, p, cellSure, "table")
 			return
 		}
 		if f := value.PercentForm.FindStringSubmatch(p.Text); f != nil {
-			if v, ok := value.CanonicalPercent(f[1], m.r.Hints); ok {
+			if v, ok := value.CanonicalPercent(f[1], m.r.page.Hints); ok {
 				m.put("tax_rate", v, p, cellSure, "table")
 				return
 			}

@@ -81,7 +81,7 @@ func (r *Reader) isRate(s string) bool {
 	if strings.Contains(s, "%") || zeroRate.MatchString(s) {
 		return true
 	}
-	v, ok := value.CanonicalPercent(strings.Trim(s, "()[]"), r.Hints)
+	v, ok := value.CanonicalPercent(strings.Trim(s, "()[]"), r.page.Hints)
 	return ok && value.Hundredths(v) >= 0 && value.Hundredths(v) <= taxes.MaxRate*100
 }
 

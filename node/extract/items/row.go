@@ -39,9 +39,9 @@ func (r *Reader) columnValue(col doc.FieldSpec, s string) (string, bool) {
 		s = s[i+1:]
 	}
 	if col.Type != doc.Number {
-		return value.Canonical(col.Type, s, r.Hints)
+		return value.Canonical(col.Type, s, r.page.Hints)
 	}
-	h := r.Hints
+	h := r.page.Hints
 	s = percentOff.ReplaceAllString(apiece.ReplaceAllString(s, ""), "$1")
 	if m := quantityUnit.FindStringSubmatch(strings.TrimSpace(s)); m != nil {
 		s = m[1]
@@ -83,7 +83,7 @@ func (m *rowMaker) put(name, value string, p layout.Piece, confidence float64, m
 	if p.Row != nil {
 		c.Page, c.Box = p.Row.Page, p.Row.BoxOf(p.At)
 	}
-	m.out = append(m.out, m.r.NewCell(col, c, confidence, method))
+	m.out = append(m.out, m.r.page.NewCell(col, c, confidence, method))
 }
 
 // itemRow turns an item into the cells of a row, in the order of the type's columns.
@@ -203,7 +203,7 @@ func (m *rowMaker) figures(of map[string][]layout.Piece) {
 func (m *rowMaker) heldWithPercent(q, p, t *big.Rat) bool {
 	product := new(big.Rat).Mul(q, p)
 	for _, tok := range m.it.lines[m.it.anchor].row.Tokens {
-		v, ok := value.CanonicalPercent(strings.Trim(tok.Text, "()[]-–−"), m.r.Hints)
+		v, ok := value.CanonicalPercent(strings.Trim(tok.Text, "()[]-–−"), m.r.page.Hints)
 		if !ok || !isFigure(tok.Text) {
 			continue
 		}

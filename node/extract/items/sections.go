@@ -40,35 +40,35 @@ func (r *Reader) withoutSections(rows []*layout.Row, anchored map[*layout.Row]bo
 func (r *Reader) headsSection(rw, next *layout.Row) bool {
 	return len(rw.Cells) == 1 && len(rw.Tokens) <= mostSectionWords && !value.HasDigit(rw.Text) && value.HasLetters(rw.Text, 3) && rw.Page == next.Page &&
 		slices.ContainsFunc(next.Cells, func(c layout.Span) bool {
-			return value.HasLetters(next.TextOf(c), 3) && value.Abs(int64(next.BoxOf(c)[0]-rw.Box[0])) < int64(r.Layout.Heights[rw.Page])/2
+			return value.HasLetters(next.TextOf(c), 3) && value.Abs(int64(next.BoxOf(c)[0]-rw.Box[0])) < int64(r.page.Layout.Heights[rw.Page])/2
 		})
 }
 
 // headsNumbers says whether a row without an amount has a position of which that under it is a part:
 // "2 Roof" over "2.1".
 func (r *Reader) headsNumbers(rw *layout.Row) bool {
-	if rw.Index+1 == len(r.Layout.Rows) || r.AmountsOn(rw) > 0 {
+	if rw.Index+1 == len(r.page.Layout.Rows) || r.page.AmountsOn(rw) > 0 {
 		return false
 	}
-	first, next := rw.Tokens[0].Text, r.Layout.Rows[rw.Index+1].Tokens[0].Text
+	first, next := rw.Tokens[0].Text, r.page.Layout.Rows[rw.Index+1].Tokens[0].Text
 	return isPosition(first) && isPosition(next) && strings.HasPrefix(next, strings.TrimRight(first, ".")+".")
 }
 
 // subtotal says whether the table goes on under a sum: soon comes a row with a
 // text and three figures, the last of them in the column of the sum.
 func (r *Reader) subtotal(sum *layout.Row) bool {
-	if r.AmountsOn(sum) == 0 {
+	if r.page.AmountsOn(sum) == 0 {
 		return false // names of sums alone
 	}
-	height := r.Layout.Heights[sum.Page]
+	height := r.page.Layout.Heights[sum.Page]
 	bottom := sum.Box[3]
-	for _, rw := range r.Layout.Below(sum, 5) {
+	for _, rw := range r.page.Layout.Below(sum, 5) {
 		if rw.Box[1]-bottom > 4*height || r.tableEnds(rw) || taxes.TaxWord.MatchString(rw.Text) {
 			return false
 		}
 		bottom = rw.Box[3]
 		_, letters := value.Counts(rw.Text)
-		if d := rw.Box[2] - sum.Box[2]; letters > 3 && figuresOn(rw) >= 3 && r.AmountsOn(rw) >= 2 && d < height && d > -height {
+		if d := rw.Box[2] - sum.Box[2]; letters > 3 && figuresOn(rw) >= 3 && r.page.AmountsOn(rw) >= 2 && d < height && d > -height {
 			return true
 		}
 	}

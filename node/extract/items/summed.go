@@ -25,7 +25,7 @@ func (r *Reader) summed(spec doc.FieldSpec) ([][]doc.Field, int) {
 		return nil, 0
 	}
 	var best []page.Candidate
-	for i, c := range r.Candidates {
+	for i, c := range r.page.Candidates {
 		if c.Type != doc.Money || c.Decimals != 2 {
 			continue
 		}
@@ -40,11 +40,11 @@ func (r *Reader) summed(spec doc.FieldSpec) ([][]doc.Field, int) {
 	var rows [][]doc.Field
 	for k := len(best) - 1; k >= 0; k-- {
 		c := best[k]
-		rw := r.Layout.Rows[c.Row]
+		rw := r.page.Layout.Rows[c.Row]
 		if taxes.Adjusts(rw.Text) {
 			continue
 		}
-		rows = append(rows, []doc.Field{r.NewCell(column("description"), r.textBefore(c), cellSure, "sum"), r.NewCell(column("line_total"), c, cellProven, "sum")})
+		rows = append(rows, []doc.Field{r.page.NewCell(column("description"), r.textBefore(c), cellSure, "sum"), r.page.NewCell(column("line_total"), c, cellProven, "sum")})
 	}
 	if len(rows) == 0 {
 		return nil, 0
@@ -80,17 +80,17 @@ func amountOf(rows [][]doc.Field) (sum int64) {
 // partsAbove gives the amounts in the column over amount i that come to it, nearest first: two at
 // least, each with a text on its row that is no label of a sum or a tax.
 func (r *Reader) partsAbove(i int) []page.Candidate {
-	sum := r.Candidates[i]
+	sum := r.page.Candidates[i]
 	want, _ := value.Minor(sum.Value)
-	h := r.Layout.Heights[sum.Page]
+	h := r.page.Layout.Heights[sum.Page]
 	var parts []page.Candidate
 	got, last := int64(0), sum
 	for k := i - 1; k >= 0 && len(parts) < mostSummed && want > 0; k-- {
-		c := r.Candidates[k]
+		c := r.page.Candidates[k]
 		if c.Page != sum.Page || last.Box[1]-c.Box[3] > 6*h {
 			break
 		}
-		rw := r.Layout.Rows[c.Row]
+		rw := r.page.Layout.Rows[c.Row]
 		column := min(value.Abs(int64(c.Box[0]-sum.Box[0])), value.Abs(int64(c.Box[2]-sum.Box[2]))) <= int64(h)
 		if c.Type != doc.Money || c.Decimals != 2 || c.Row == last.Row || !column && !endsLine(rw, c) {
 			continue
@@ -133,15 +133,15 @@ func textCell(rw *layout.Row, c page.Candidate) (text layout.Span, left int) {
 
 // textBefore gives the text of an amount's row, with lines that go on right under it.
 func (r *Reader) textBefore(c page.Candidate) page.Candidate {
-	rw := r.Layout.Rows[c.Row]
+	rw := r.page.Layout.Rows[c.Row]
 	at, left := textCell(rw, c)
 	out := page.Candidate{Page: c.Page, Row: c.Row, Box: rw.BoxOf(at), Conf: rw.ConfOf(at), At: at}
 	lines := []string{rw.TextOf(at)}
-	for _, b := range r.Layout.Below(rw, 3) {
+	for _, b := range r.page.Layout.Below(rw, 3) {
 		if b.Box[2] < left {
 			continue // it stands beside the lines
 		}
-		if len(b.Cells) > 1 || r.AmountsOn(b) > 0 && value.HasLetters(b.Text, 4) || b.Box[2] > c.Box[0] || b.Box[1]-out.Box[3] > r.Layout.Heights[c.Page]*4/5 || value.Abs(int64(b.Box[0]-left)) > int64(r.Layout.Heights[c.Page]) {
+		if len(b.Cells) > 1 || r.page.AmountsOn(b) > 0 && value.HasLetters(b.Text, 4) || b.Box[2] > c.Box[0] || b.Box[1]-out.Box[3] > r.page.Layout.Heights[c.Page]*4/5 || value.Abs(int64(b.Box[0]-left)) > int64(r.page.Layout.Heights[c.Page]) {
 			break
 		}
 		lines, out.Box = append(lines, b.Text), out.Box.Union(b.Box)

@@ -130,7 +130,7 @@ func (m *rowMaker) description(ps []layout.Piece) {
 				box = box.Union(p.Row.BoxOf(p.At))
 			}
 		}
-		m.out[n].Box, m.out[n].Page = &box, m.r.PageNumber(kept[0].Row.Page)
+		m.out[n].Box, m.out[n].Page = &box, m.r.page.PageNumber(kept[0].Row.Page)
 	}
 }
 
@@ -190,7 +190,7 @@ func (r *Reader) continues(above []layout.Piece, p layout.Piece, amount *layout.
 	if last.Row.Page != p.Row.Page {
 		return true
 	}
-	height := r.Layout.Heights[p.Row.Page]
+	height := r.page.Layout.Heights[p.Row.Page]
 	bottom := last.Row.BoxOf(last.At)[3]
 	if bottom <= amount.Box[1]+height/3 && amount.Page == p.Row.Page && amount.Index < p.Row.Index {
 		bottom = max(bottom, amount.Box[3])

@@ -13,7 +13,7 @@ import (
 // addUnnamed makes a column of amounts that stand right of the last head.
 func (r *Reader) addUnnamed(h *head, rows []*layout.Row) {
 	last := h.columns[len(h.columns)-1]
-	height := r.Layout.Heights[h.page]
+	height := r.page.Layout.Heights[h.page]
 	if h.headsLeft(rows[:min(len(rows), maxBandRows)], func(i int) bool { return figuresOn(rows[i]) >= 2 }, height/2) {
 		return
 	}
@@ -45,7 +45,7 @@ func (r *Reader) addText(spec doc.FieldSpec, h *head, rows []*layout.Row) {
 func (r *Reader) outside(rows []*layout.Row, find func(*layout.Row) (doc.Box, bool)) (box doc.Box, ok bool) {
 	items, found := 0, 0
 	for _, rw := range rows[:min(len(rows), maxBandRows)] {
-		if figuresOn(rw) < 2 || r.AmountsOn(rw) == 0 {
+		if figuresOn(rw) < 2 || r.page.AmountsOn(rw) == 0 {
 			continue
 		}
 		items++

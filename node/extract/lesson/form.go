@@ -87,12 +87,12 @@ func (m *Memory) RememberForm(t doc.Type, l Lesson) {
 
 // learnForm adds a document whose fields a person confirmed. r reads it with all that was learned, this document included.
 func (m *Memory) learnForm(r *Reader, t doc.Type, l Lesson) {
-	printed := printedOn(r.Layout)
+	printed := printedOn(r.Page.Layout)
 	if len(printed) < leastShared {
 		return
 	}
 	next := &Form{Printed: map[string]int{}, Right: map[string]int{}}
-	if old, _ := m.FormOf(r.Layout); old != nil { // others read with the old one
+	if old, _ := m.FormOf(r.Page.Layout); old != nil { // others read with the old one
 		next = &Form{Printed: maps.Clone(old.Printed), Seen: old.Seen, Right: maps.Clone(old.Right)}
 		m.Forms = slices.DeleteFunc(slices.Clone(m.Forms), func(f *Form) bool { return f == old })
 	}
@@ -118,11 +118,11 @@ func (r *Reader) readsRight(i int, spec doc.FieldSpec, l Lesson) (right, known b
 		if k < 0 || !learnsColumns(spec) {
 			return false, false
 		}
-		read, ok := (forms.Reader{Page: r.Page}).Table(r.Fields[i])
+		read, ok := (forms.Reader{Page: r.Page}).Table(r.Page.Fields[i])
 		return ok && sameRows(read, l.Tables[k]), true
 	}
 	label, known := l.Labels[spec.Name]
-	cs := r.Choices(i)
+	cs := r.Choices.Of(i)
 	if len(cs) == 0 || cs[0].Score < page.MinScore {
 		return label == "", known
 	}

@@ -50,7 +50,7 @@ func (r *Reader) runMarks(c *page.Scored) []string {
 	if c.Type != doc.Name && c.Type != doc.Address || c.Page > 0 {
 		return nil
 	}
-	ls := r.Party.HeadLines()
+	ls := r.Choices.Party.HeadLines()
 	from, to, ok := party.LinesOf(ls, c)
 	if !ok {
 		return nil

@@ -15,17 +15,17 @@ import (
 // neither is known a number of the buyer may be among them: see against.
 func (r *Reader) marks() []string {
 	seen := map[string]bool{}
-	for _, c := range r.Candidates {
+	for _, c := range r.Page.Candidates {
 		kind := markKinds[c.Type]
-		if kind == "" || r.Site.Ours(site.Mark{Kind: kind, Value: c.Value}) != nil || r.Party.IsBuyers(r.Layout.Rows[c.Row], c.At) {
+		if kind == "" || r.Page.Site.Ours(site.Mark{Kind: kind, Value: c.Value}) != nil || r.Choices.Party.IsBuyers(r.Page.Layout.Rows[c.Row], c.At) {
 			continue
 		}
 		if d, l := value.Counts(c.Value); d >= 6 || c.Type == doc.Email && l >= 6 {
 			seen[string(c.Type)+" "+value.Squash(c.Value)] = true
 		}
 	}
-	for _, l := range r.Party.HeadLines() {
-		if r.Party.IsBuyers(l.Row, l.At) {
+	for _, l := range r.Choices.Party.HeadLines() {
+		if r.Choices.Party.IsBuyers(l.Row, l.At) {
 			continue
 		}
 		for _, w := range strings.Fields(l.Text) { // register numbers: 123456-X, 000123456789
@@ -55,7 +55,7 @@ func (m *Memory) find(marks []string, r *Reader, name string) *VendorMemory {
 		}
 	}
 	head := map[string]bool{}
-	for _, l := range r.Party.HeadLines() {
+	for _, l := range r.Choices.Party.HeadLines() {
 		text, _ := party.TrimName(l)
 		head["name "+value.Fold(value.RepairName(text))] = true
 		head["name "+value.Fold(text)] = true

@@ -175,13 +175,13 @@ func (m *Memory) remember(r *Reader, t doc.Type, l Lesson) (out Learned) {
 // a vendor's documents repeat it, and where on the page it stands. Where a person pointed at it, an
 // equal one elsewhere is none of its places.
 func (v *VendorMemory) learn(r *Reader, i int, label string, places []doc.Place) {
-	spec := r.Fields[i]
+	spec := r.Page.Fields[i]
 	if repeats(spec.Type) {
-		value, _ := value.Canonical(spec.Type, label, r.Hints)
+		value, _ := value.Canonical(spec.Type, label, r.Page.Hints)
 		count(&v.Lasts, spec.Name, value)
 	}
 	if amount, ok := value.Minor(label); ok && spec.Type == doc.Money {
-		switch r.Sums.Facts().Twin[amount] {
+		switch r.Choices.Sums.Facts().Twin[amount] {
 		case 1:
 			count(&v.Notes, spec.Name, noteRounded)
 		case -1:
@@ -194,7 +194,7 @@ func (v *VendorMemory) learn(r *Reader, i int, label string, places []doc.Place)
 	want := value.CompareForm(spec.Type, label)
 	seen := map[string]bool{}
 	found := false
-	for k, c := range r.Choices(i) {
+	for k, c := range r.Choices.Of(i) {
 		if value.CompareForm(spec.Type, c.Value) != want {
 			continue
 		}
@@ -230,12 +230,12 @@ func (v *VendorMemory) learn(r *Reader, i int, label string, places []doc.Place)
 
 // learnMisread adds the lines of a confirmed value of which letters were misread.
 func (v *VendorMemory) learnMisread(r *Reader, i int, label string) {
-	for _, c := range r.Choices(i) {
+	for _, c := range r.Choices.Of(i) {
 		if value.MisreadOf(c.Value, label) {
 			for _, l := range value.LinesLike(c.Lines, label) {
-				count(&v.Lines, r.Fields[i].Name, l)
+				count(&v.Lines, r.Page.Fields[i].Name, l)
 			}
-			v.learnRun(r, r.Fields[i], &c)
+			v.learnRun(r, r.Page.Fields[i], &c)
 			return
 		}
 	}
@@ -303,7 +303,7 @@ func (r *Reader) equals(c page.Candidate) []page.Candidate {
 func (r *Reader) positions(all []page.Candidate) []position {
 	var out []position
 	for _, o := range all {
-		rw := r.Layout.Rows[o.Row]
+		rw := r.Page.Layout.Rows[o.Row]
 		var words []string
 		for k := o.At.From - 1; k >= 0 && len(words) < 4; k-- {
 			if w := shapeOf(rw.Tokens[k]); w != "" && !strings.HasPrefix(w, "#") {
@@ -311,7 +311,7 @@ func (r *Reader) positions(all []page.Candidate) []position {
 			}
 		}
 		slices.Reverse(words)
-		w, _ := r.Extent(r.Layout.Pages[o.Page])
+		w, _ := r.Page.Extent(r.Page.Layout.Pages[o.Page])
 		out = append(out, position{strings.Join(words, ""), float64(o.Box[0]+o.Box[2]) / 2 / float64(max(w, 1))})
 	}
 	return out
@@ -320,7 +320,7 @@ func (r *Reader) positions(all []page.Candidate) []position {
 // onType gives the candidates of a type with a value.
 func (r *Reader) onType(ft doc.FieldType, value string) []page.Candidate {
 	var out []page.Candidate
-	for _, c := range r.Candidates {
+	for _, c := range r.Page.Candidates {
 		if c.Type == ft && c.Value == value {
 			out = append(out, c)
 		}

@@ -235,16 +235,16 @@ func (m *Model) Digest() string { return m.digest }
 // leave them as the rules have them.
 func (m *Model) Rank(r *Reader, i int, vendor *VendorMemory) []page.Scored {
 	list := m.judged(r, i)
-	if name := r.Fields[i].Name; m == nil && !vendor.misled(name) { // the rules alone: what they think nothing of is none
+	if name := r.Page.Fields[i].Name; m == nil && !vendor.misled(name) { // the rules alone: what they think nothing of is none
 		list = slices.DeleteFunc(list, func(c page.Scored) bool { return c.Score <= 0 })
 		if vendor == nil {
 			return list
 		}
 	}
-	if m.scorer(r.Fields[i].Name) == nil && vendor == nil {
+	if m.scorer(r.Page.Fields[i].Name) == nil && vendor == nil {
 		return list
 	}
-	if m != nil || !vendor.leaves(r.Fields[i]) {
+	if m != nil || !vendor.leaves(r.Page.Fields[i]) {
 		list = vendor.recall(r, i, list, m.recallers())
 	} else {
 		vendor.vouch(r, i, list)
@@ -253,8 +253,8 @@ func (m *Model) Rank(r *Reader, i int, vendor *VendorMemory) []page.Scored {
 		return list
 	}
 	slices.SortStableFunc(list, func(a, b page.Scored) int { return cmp.Compare(b.Score, a.Score) })
-	if r.Fields[i].Hint == "largest" && !vendor.exact(r.Fields[i].Name) {
-		r.Sums.PreferRounded(list)
+	if r.Page.Fields[i].Hint == "largest" && !vendor.exact(r.Page.Fields[i].Name) {
+		r.Choices.Sums.PreferRounded(list)
 	}
 	list[0].Score = max(list[0].Score, list[0].Unaided) // memory orders, and takes no answer away
 	return list
@@ -263,11 +263,11 @@ func (m *Model) Rank(r *Reader, i int, vendor *VendorMemory) []page.Scored {
 // judged gives the candidates of field i with scores by what was learned, as the
 // rules have them in order.
 func (m *Model) judged(r *Reader, i int) []page.Scored {
-	list := slices.Clone(r.Choices(i))
+	list := slices.Clone(r.Choices.Of(i))
 	for k := range list {
 		list[k].Rule = list[k].Score
 	}
-	if f := m.scorer(r.Fields[i].Name); f != nil && len(list) > 0 {
+	if f := m.scorer(r.Page.Fields[i].Name); f != nil && len(list) > 0 {
 		o := r.seen(i)
 		for k, x := range o.views {
 			list[k].Score = trees.Sigmoid(f.logOdds(x, o.words[k], list[k].Rule))
@@ -298,10 +298,10 @@ func prior(rule float64) float64 { return trees.Logit(0.02 + 0.9*page.Clamp(rule
 // fullViews gives the columns of views and of spans.
 func (r *Reader) fullViews(i int, list []page.Scored) [][]float32 {
 	out := r.views(i, list)
-	top := r.Fields[i].Type == doc.Name || r.Fields[i].Type == doc.Address
+	top := r.Page.Fields[i].Type == doc.Name || r.Page.Fields[i].Type == doc.Address
 	for k := range out {
 		if top {
-			out[k] = append(out[k], r.Party.SpanView(&list[k])...)
+			out[k] = append(out[k], r.Choices.Party.SpanView(&list[k])...)
 			continue
 		}
 		for range party.SpanColumns {

@@ -50,10 +50,10 @@ type recollection struct {
 // candidate that differs from a confirmed value only by what OCR confuses is tried as that value
 // too, and says so. Memory orders what stands on the page: it takes no answer away.
 func (v *VendorMemory) recall(r *Reader, i int, list []page.Scored, learned *trees.Forest) []page.Scored {
-	if !v.knows(r.Fields[i].Name) || !remembers(r.Fields[i]) {
+	if !v.knows(r.Page.Fields[i].Name) || !remembers(r.Page.Fields[i]) {
 		return list
 	}
-	list = v.withNear(r, r.Fields[i], list)
+	list = v.withNear(r, r.Page.Fields[i], list)
 	for k, m := range v.recollect(r, i, list) {
 		c, odds := &list[k], m.prior
 		if learned != nil && m.x != nil {
@@ -84,7 +84,7 @@ func (v *VendorMemory) leaves(spec doc.FieldSpec) bool {
 
 // vouch says for which candidates memory speaks, and leaves their order to the rules.
 func (v *VendorMemory) vouch(r *Reader, i int, list []page.Scored) {
-	if !v.knows(r.Fields[i].Name) || !remembers(r.Fields[i]) {
+	if !v.knows(r.Page.Fields[i].Name) || !remembers(r.Page.Fields[i]) {
 		return
 	}
 	for k, m := range v.recollect(r, i, list) {
@@ -94,10 +94,10 @@ func (v *VendorMemory) vouch(r *Reader, i int, list []page.Scored) {
 
 // recollect says what memory knows of each candidate.
 func (v *VendorMemory) recollect(r *Reader, i int, list []page.Scored) []recollection {
-	if repeats(r.Fields[i].Type) {
-		return v.recollectValues(r, r.Fields[i], list)
+	if repeats(r.Page.Fields[i].Type) {
+		return v.recollectValues(r, r.Page.Fields[i], list)
 	}
-	return v.recollectPlaces(r, r.Fields[i], list)
+	return v.recollectPlaces(r, r.Page.Fields[i], list)
 }
 
 // recollectValues is recollect for what a vendor repeats.
@@ -156,7 +156,7 @@ func (v *VendorMemory) recollectPlaces(r *Reader, spec doc.FieldSpec, list []pag
 		m.placeOf(r, c, habits, placed)
 		twin := trees.Missing
 		if amount, ok := value.Minor(c.Value); ok && c.Type == doc.Money {
-			twin = float32(r.Sums.Facts().Twin[amount])
+			twin = float32(r.Choices.Sums.Facts().Twin[amount])
 		}
 		m.x = append(m.x, float32(missed(notes)), trees.Flag(k == 0), twin, float32(notes[noteRounded]-notes[noteExact]))
 		m.weigh(c.Score, missed(notes))

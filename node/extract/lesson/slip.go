@@ -83,7 +83,7 @@ var houseMark = regexp.MustCompile(`(?i)^no\b[.:\s]*`)
 // of a word that stands there more than once, the surest.
 func (r *Reader) surely(c *page.Scored) map[string]float64 {
 	out := map[string]float64{}
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.Page.Layout.Rows {
 		if rw.Page != c.Page || rw.Box[3] < c.Box[1] || rw.Box[1] > c.Box[3] {
 			continue
 		}

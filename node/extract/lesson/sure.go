@@ -57,8 +57,8 @@ func (r *Reader) ConfidenceView(i int, ranked []page.Scored, sum bool) []float32
 		float32(least), float32(mean), float32(r.pageConf(c.Page)), trees.Flag(sum), trees.Flag(page.Respelled(*c)),
 		float32(c.Label), float32(c.Relation), float32(min(c.Repeats, 9)), float32(min(len(c.Value), 120)), float32(d) / float32(max(1, d+l))}
 	if c.Type == doc.Money {
-		f := r.Sums.Facts()
-		x = append(x, float32(f.Twin[n]), float32(f.Role[n]), float32(min(f.Sum[n], 9)), float32(r.Support(i)[n]), float32(r.OtherSupport(i, n)))
+		f := r.Choices.Sums.Facts()
+		x = append(x, float32(f.Twin[n]), float32(f.Role[n]), float32(min(f.Sum[n], 9)), float32(r.Choices.Support(i)[n]), float32(r.Choices.OtherSupport(i, n)))
 	} else {
 		x = append(x, trees.Missing, trees.Missing, trees.Missing, trees.Missing, trees.Missing)
 	}
@@ -74,7 +74,7 @@ func (r *Reader) ConfidenceView(i int, ranked []page.Scored, sum bool) []float32
 		}
 		return append(x, trees.Flag(c.Recalled))
 	}
-	s := r.Party.SpanView(c)
+	s := r.Choices.Party.SpanView(c)
 	at := func(name string) float32 { return s[spanColumn[name]] }
 	return append(x, at("first line"), at("lines"), at("postcode last"), at("number first"), at("legal last"), knownWords(c.Value),
 		at("gap after"), at("after heading"), at("after address"), at("after plain"), trees.Flag(c.Recalled))
@@ -123,7 +123,7 @@ func (r *Reader) lettersRead(page int, b doc.Box) float32 {
 // wordsWithin gives the words whose middle lies in a box.
 func (r *Reader) wordsWithin(page int, b doc.Box) iter.Seq[doc.Word] {
 	return func(yield func(doc.Word) bool) {
-		for _, w := range r.Layout.Pages[page].Words {
+		for _, w := range r.Page.Layout.Pages[page].Words {
 			x, y := (w.Box[0]+w.Box[2])/2, (w.Box[1]+w.Box[3])/2
 			if x >= b[0] && x < b[2] && y >= b[1] && y < b[3] && !yield(w) {
 				return
@@ -134,7 +134,7 @@ func (r *Reader) wordsWithin(page int, b doc.Box) iter.Seq[doc.Word] {
 
 func (r *Reader) pageConf(page int) float64 {
 	n, sum := 0.0, 0.0
-	for _, w := range r.Layout.Pages[page].Words {
+	for _, w := range r.Page.Layout.Pages[page].Words {
 		sum += w.Confidence
 		n++
 	}

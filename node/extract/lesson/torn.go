@@ -22,10 +22,10 @@ func (v *VendorMemory) withTorn(r *Reader, spec doc.FieldSpec, list []page.Score
 			return list
 		}
 	}
-	ls := r.Party.HeadLines()
+	ls := r.Choices.Party.HeadLines()
 	for i := range ls {
 		for j := i; j < len(ls) && j < i+party.AddressLines; j++ {
-			c, ok := r.Party.HeadRun(spec, ls[i:j+1])
+			c, ok := r.Choices.Party.HeadRun(spec, ls[i:j+1])
 			if !ok {
 				continue
 			}

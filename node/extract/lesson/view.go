@@ -45,7 +45,7 @@ func (r *Reader) seen(i int) *viewed {
 	}
 	o, ok := r.viewed[i]
 	if !ok {
-		o = &viewed{list: r.Choices(i)}
+		o = &viewed{list: r.Choices.Of(i)}
 		o.views = r.fullViews(i, o.list)
 		for k := range o.list {
 			o.words = append(o.words, r.wordsAround(&o.list[k]))
@@ -60,8 +60,8 @@ func (r *Reader) seen(i int) *viewed {
 func (r *Reader) otherLabel(i int, c page.Candidate) float64 {
 	if r.pointed == nil {
 		r.pointed = map[pointedAt]map[int]float64{}
-		for _, m := range r.Matches {
-			for _, s := range r.Beside(m, r.Fields[m.Field]) {
+		for _, m := range r.Page.Matches {
+			for _, s := range r.Page.Beside(m, r.Page.Fields[m.Field]) {
 				at := pointedAt{s.Row, s.At.From, s.Type}
 				if r.pointed[at] == nil {
 					r.pointed[at] = map[int]float64{}
@@ -113,7 +113,7 @@ func dateRanks(list []page.Scored) map[string]int {
 func (r *Reader) view(i int, list []page.Scored, k int, dates map[string]int) []float32 {
 	c := &list[k]
 	f := &c.Features
-	rw := r.Layout.Rows[c.Row]
+	rw := r.Page.Layout.Rows[c.Row]
 	x := make([]float32, 0, len(viewColumns))
 	put := func(vs ...float32) { x = append(x, vs...) }
 	next := 0.0
@@ -128,10 +128,10 @@ func (r *Reader) view(i int, list []page.Scored, k int, dates map[string]int) []
 	} else {
 		put(float32(f.Relation), float32(f.Label), float32(f.Strength), float32(f.LabelLen), trees.Flag(f.Edge), float32(min(f.Gap, 60)), float32(f.Between))
 	}
-	w, _ := r.Extent(r.Layout.Pages[c.Page])
+	w, _ := r.Page.Extent(r.Page.Layout.Pages[c.Page])
 	put(float32(f.X), float32(f.Y), float32(c.Box[0])/float32(max(w, 1)), float32(c.Box[2])/float32(max(w, 1)))
 	put(float32(min(f.PageIndex, 20)), float32(min(f.Pages-1-f.PageIndex, 20)), float32(min(f.Pages, 20)))
-	first, last := r.RowsOfPage(c.Page)
+	first, last := r.Page.RowsOfPage(c.Page)
 	put(float32(min(c.Row-first, 100)), float32(min(last-c.Row, 100)), float32(f.Height))
 	put(trees.Flag(f.Largest), trees.Flag(f.First), trees.Flag(f.Last), float32(min(f.Repeats, 20)), float32(f.WordConf), float32(f.Cents), trees.Flag(f.Clock), trees.Flag(f.BesideID), trees.Flag(f.Rounded))
 	put(r.moneyView(c)...)
@@ -160,7 +160,7 @@ func (r *Reader) moneyView(c *page.Scored) []float32 {
 	if !ok || c.Type != doc.Money {
 		return []float32{trees.Missing, trees.Missing, trees.Missing}
 	}
-	return []float32{float32(r.Sums.Facts().Twin[n]), trees.Flag(c.HasSign), float32(r.TenderRounded[n])}
+	return []float32{float32(r.Choices.Sums.Facts().Twin[n]), trees.Flag(c.HasSign), float32(r.Page.TenderRounded[n])}
 }
 
 func (r *Reader) sumView(i int, c *page.Scored) []float32 {
@@ -168,12 +168,12 @@ func (r *Reader) sumView(i int, c *page.Scored) []float32 {
 	if !ok || c.Type != doc.Money {
 		return []float32{trees.Missing, trees.Missing, trees.Missing, trees.Missing, trees.Missing, trees.Missing, trees.Missing}
 	}
-	f := r.Sums.Facts()
+	f := r.Choices.Sums.Facts()
 	size := trees.Missing
 	if k, ok := f.Size[n]; ok {
 		size = float32(min(k, 30))
 	}
-	return []float32{size, float32(min(f.Sum[n], 9)), float32(min(f.Part[n], 9)), trees.Flag(f.Column[[2]int{c.Row, c.At.From}]), float32(f.Role[n]), float32(r.Support(i)[n]), float32(r.OtherSupport(i, n))}
+	return []float32{size, float32(min(f.Sum[n], 9)), float32(min(f.Part[n], 9)), trees.Flag(f.Column[[2]int{c.Row, c.At.From}]), float32(f.Role[n]), float32(r.Choices.Support(i)[n]), float32(r.Choices.OtherSupport(i, n))}
 }
 
 func textView(c *page.Scored) []float32 {

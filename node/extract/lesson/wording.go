@@ -285,11 +285,11 @@ func (w Wording) note(field string, n CaptionStats) {
 // valuesByCaption gives the values that each label of field i leads to best.
 func (r *Reader) valuesByCaption(i int) map[string]string {
 	best := map[string]page.Scored{}
-	for _, m := range r.Matches {
+	for _, m := range r.Page.Matches {
 		if m.Field != i {
 			continue
 		}
-		for _, c := range r.Beside(m, r.Fields[i]) {
+		for _, c := range r.Page.Beside(m, r.Page.Fields[i]) {
 			if b, ok := best[m.Form]; !ok || c.Score > b.Score {
 				best[m.Form] = c
 			}

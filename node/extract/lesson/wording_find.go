@@ -68,7 +68,7 @@ func endsInColon(t layout.Token) bool { return strings.HasSuffix(t.Text, ":") }
 // isValue says whether words are what another field has here, as it was confirmed or else as it is read.
 func (r *Reader) isValue(spec doc.FieldSpec, rw *layout.Row, at layout.Span, labels map[string]string) bool {
 	form := value.Squash(rw.TextOf(at))
-	for j, f := range r.Fields {
+	for j, f := range r.Page.Fields {
 		if f.Name == spec.Name || f.Type == doc.Table || form == "" {
 			continue
 		}
@@ -78,7 +78,7 @@ func (r *Reader) isValue(spec doc.FieldSpec, rw *layout.Row, at layout.Span, lab
 			}
 			continue
 		}
-		if cs := r.Choices(j); len(cs) > 0 && cs[0].Relation != page.NoLabel && cs[0].Row == rw.Index && cs[0].At.From < at.To && at.From < cs[0].At.To {
+		if cs := r.Choices.Of(j); len(cs) > 0 && cs[0].Relation != page.NoLabel && cs[0].Row == rw.Index && cs[0].At.From < at.To && at.From < cs[0].At.To {
 			return true
 		}
 	}
@@ -98,9 +98,9 @@ func wordsBefore(rw *layout.Row, at layout.Span) layout.Span {
 
 // cellAbove gives the nearest cell above a box, in reach of it.
 func (r *Reader) cellAbove(rw *layout.Row, box doc.Box) (*layout.Row, layout.Span, bool) {
-	for k := rw.Index - 1; k >= 0 && r.Layout.Rows[k].Page == rw.Page; k-- {
-		up := r.Layout.Rows[k]
-		if box[1]-up.Box[3] > page.Reach*r.Layout.Heights[rw.Page] {
+	for k := rw.Index - 1; k >= 0 && r.Page.Layout.Rows[k].Page == rw.Page; k-- {
+		up := r.Page.Layout.Rows[k]
+		if box[1]-up.Box[3] > page.Reach*r.Page.Layout.Heights[rw.Page] {
 			break
 		}
 		for _, c := range up.Cells {
@@ -123,16 +123,16 @@ type standsOn struct {
 func (r *Reader) standsAt(spec doc.FieldSpec, v string) []standsOn {
 	var out []standsOn
 	want := value.CompareForm(spec.Type, v)
-	for _, c := range r.Candidates {
+	for _, c := range r.Page.Candidates {
 		if c.Type == spec.Type && value.CompareForm(spec.Type, c.Value) == want {
-			out = append(out, standsOn{r.Layout.Rows[c.Row], c.At})
+			out = append(out, standsOn{r.Page.Layout.Rows[c.Row], c.At})
 		}
 	}
 	if len(out) > 0 {
 		return out
 	}
 	letters := value.Squash(v)
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.Page.Layout.Rows {
 		for from := range rw.Tokens {
 			if to, rest := layout.SpellOut(rw, from, letters); letters != "" && rest == "" {
 				out = append(out, standsOn{rw, layout.Span{From: from, To: to}})

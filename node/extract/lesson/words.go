@@ -64,7 +64,7 @@ func (r *Reader) wordsAround(c *page.Scored) []uint32 {
 	if c.Type == doc.Name || c.Type == doc.Address {
 		r.wordsOfRun(c, put)
 	}
-	rw := r.Layout.Rows[c.Row]
+	rw := r.Page.Layout.Rows[c.Row]
 	phrase := ""
 	for k, n := c.At.From-1, 0; k >= 0 && n < 8; k-- {
 		w := shapeOf(rw.Tokens[k])
@@ -100,11 +100,11 @@ func (r *Reader) wordsAround(c *page.Scored) []uint32 {
 // candidate, and the first of the row.
 func (r *Reader) wordsOver(c *page.Scored, step int, place string, put func(place, word string)) {
 	i := c.Row + step
-	if i < 0 || i >= len(r.Layout.Rows) || r.Layout.Rows[i].Page != c.Page {
+	if i < 0 || i >= len(r.Page.Layout.Rows) || r.Page.Layout.Rows[i].Page != c.Page {
 		return
 	}
-	rw := r.Layout.Rows[i]
-	h := r.Layout.Heights[c.Page]
+	rw := r.Page.Layout.Rows[i]
+	h := r.Page.Layout.Heights[c.Page]
 	for k, t := range rw.Tokens {
 		w := shapeOf(t)
 		if t.Box[0] < c.Box[2]+h && t.Box[2] > c.Box[0]-h {
@@ -116,7 +116,7 @@ func (r *Reader) wordsOver(c *page.Scored, step int, place string, put func(plac
 }
 
 func (r *Reader) wordsOfRun(c *page.Scored, put func(place, word string)) {
-	ls := r.Party.HeadLines()
+	ls := r.Choices.Party.HeadLines()
 	from, to, ok := party.LinesOf(ls, c)
 	if !ok || c.Page > 0 {
 		return

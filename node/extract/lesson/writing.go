@@ -24,7 +24,7 @@ func (v *VendorMemory) learnWriting(r *Reader, spec doc.FieldSpec, label string)
 	case doc.Currency:
 		note = writesMoney + label
 	case doc.Date, doc.Money:
-		for _, c := range r.Candidates {
+		for _, c := range r.Page.Candidates {
 			if c.Type != spec.Type || note != "" {
 				continue
 			}
@@ -70,4 +70,4 @@ func (v *VendorMemory) writes(h value.Hints) value.Hints {
 }
 
 // As is the reader of the same page as a vendor writes that is known; r itself where that changes nothing.
-func (r *Reader) As(v *VendorMemory) *Reader { return r.writtenAs(v.writes(r.Hints)) }
+func (r *Reader) As(v *VendorMemory) *Reader { return r.writtenAs(v.writes(r.Page.Hints)) }

@@ -35,7 +35,7 @@ func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
 			if text == "" {
 				continue
 			}
-			v := r.LineValue(doc.Address, l.Row, l.At, text, 0)
+			v := r.page.LineValue(doc.Address, l.Row, l.At, text, 0)
 			if k == 0 {
 				c = v
 			}
@@ -51,7 +51,7 @@ func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
 		out = append(out, c)
 		i = last
 	}
-	return r.BestOfEach(out)
+	return r.page.BestOfEach(out)
 }
 
 // gather takes the lines of the address that begins at head[from]: up to the
@@ -72,7 +72,7 @@ func (r *Reader) gather(head []Line, from int) (out []Line, last int) {
 			out = nil
 			continue
 		}
-		if i > from && l.Row.Box[1]-head[i-1].Row.Box[3] > 3*r.Layout.Heights[0] {
+		if i > from && l.Row.Box[1]-head[i-1].Row.Box[3] > 3*r.page.Layout.Heights[0] {
 			return out, i
 		}
 		out = append(out, l)

@@ -35,7 +35,7 @@ func (r *Reader) column(rw *layout.Row, c layout.Span, step, most int) []layout.
 // aligned is column for one way of setting lines: twice where x says that a line stands is the
 // same in all of them.
 func (r *Reader) aligned(rw *layout.Row, c layout.Span, step, most int, x func(left, right int) int) []layout.Piece {
-	h := r.Layout.Heights[rw.Page]
+	h := r.page.Layout.Heights[rw.Page]
 	last := rw.BoxOf(c)
 	at := x(last[0], last[2])
 	stands := func(rw *layout.Row, s layout.Span) bool {
@@ -43,8 +43,8 @@ func (r *Reader) aligned(rw *layout.Row, c layout.Span, step, most int, x func(l
 		return value.Abs(int64(x(b[0], b[2])-at)) <= int64(2*h)
 	}
 	var out []layout.Piece
-	for i := rw.Index + step; i >= 0 && i < len(r.Layout.Rows) && len(out) < most; i += step {
-		next := r.Layout.Rows[i]
+	for i := rw.Index + step; i >= 0 && i < len(r.page.Layout.Rows) && len(out) < most; i += step {
+		next := r.page.Layout.Rows[i]
 		if next.Page != rw.Page {
 			break
 		}

@@ -58,7 +58,7 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 			s -= 0.25
 		}
 		box := l.Row.BoxOf(at)
-		if tall := float64(box.H()) / float64(r.Layout.Heights[0]); tall > 1.3 {
+		if tall := float64(box.H()) / float64(r.page.Layout.Heights[0]); tall > 1.3 {
 			s += min(0.12, 0.1*(tall-1))
 		}
 		whole, k := l, i+1
@@ -78,18 +78,18 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 			}
 			out = append(out, r.joined(spec.Type, l, head[last], Line{Row: l.Row, At: l.At, Text: name}, at, page.Clamp(s+more)))
 		}
-		out = append(out, r.LineValue(spec.Type, l.Row, at, text, s))
+		out = append(out, r.page.LineValue(spec.Type, l.Row, at, text, s))
 		for _, c := range l.Row.Cells {
 			if part := l.Row.TextOf(c); c.To-c.From < l.At.To-l.At.From && value.HasLetters(part, 4) {
 				name, at := TrimName(Line{Row: l.Row, At: c, Text: part})
-				out = append(out, r.LineValue(spec.Type, l.Row, at, name, max(s-0.25, anyCompany)))
+				out = append(out, r.page.LineValue(spec.Type, l.Row, at, name, max(s-0.25, anyCompany)))
 			}
 		}
 	}
 	out = append(out, r.companies(spec)...)
 	out = append(out, r.imprints(spec, imprintScore)...)
 	out = append(out, r.senders(spec)...)
-	return r.BestOfEach(out)
+	return r.page.BestOfEach(out)
 }
 
 // Bounds of a name that is set over several lines.
@@ -124,7 +124,7 @@ func (r *Reader) stack(head []Line, i int) (last int, name string) {
 	var parts []string
 	for k := i; k < len(head) && k < i+stackLines; k++ {
 		text, _ := TrimName(head[k])
-		large := 4*head[k].Row.Box.H() > 5*r.Layout.Heights[0] && head[k].Row.Box.W() <= head[i].Row.Box.W() // the rest of a line that was full
+		large := 4*head[k].Row.Box.H() > 5*r.page.Layout.Heights[0] && head[k].Row.Box.W() <= head[i].Row.Box.W() // the rest of a line that was full
 		if d, l := value.Counts(text); head[k].kind != plainLine || len(head[k].Row.Cells) > 1 || l < 2 || d > 0 || len(strings.Fields(text)) > stackWords && !large || strings.ContainsAny(text, "!?") || aside.MatchString(text) {
 			break
 		}
@@ -172,7 +172,7 @@ func unclosed(s string) bool { return strings.Count(s, "(") > strings.Count(s, "
 // joined makes the candidate of lines first to last, whose name is whole.
 func (r *Reader) joined(ft doc.FieldType, first, last, whole Line, at layout.Span, score float64) page.Scored {
 	name, _ := TrimName(whole)
-	c := r.LineValue(ft, first.Row, at, name, score)
+	c := r.page.LineValue(ft, first.Row, at, name, score)
 	c.Box = c.Box.Union(last.Row.BoxOf(last.At))
 	return c
 }

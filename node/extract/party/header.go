@@ -69,7 +69,7 @@ const (
 func (r *Reader) head() []Line {
 	var out []Line
 	limit := 18
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		if rw.Page > 0 || len(out) >= limit {
 			break
 		}
@@ -191,12 +191,12 @@ func (r *Reader) endsHead(ln Line) bool {
 	if Street.MatchString(ln.Text) && startsNo.MatchString(ln.Text) {
 		return false
 	}
-	for _, c := range r.OnRow(ln.Row.Index, doc.Date) {
+	for _, c := range r.page.OnRow(ln.Row.Index, doc.Date) {
 		if len(c.Raw) >= 6 {
 			return true
 		}
 	}
-	for _, c := range r.OnRow(ln.Row.Index, doc.Money) {
+	for _, c := range r.page.OnRow(ln.Row.Index, doc.Money) {
 		if c.Decimals == 2 && !Street.MatchString(ln.Text) {
 			return true
 		}

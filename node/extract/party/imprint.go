@@ -40,9 +40,9 @@ const (
 func (r *Reader) senders(spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
 	for _, p := range r.Parties().list {
-		inside := p.row > 0 && r.Layout.Rows[p.row-1].Page == p.page && addressScore(r.Layout.Rows[p.row-1].Text) >= 2 // of an address over several lines
+		inside := p.row > 0 && r.page.Layout.Rows[p.row-1].Page == p.page && addressScore(r.page.Layout.Rows[p.row-1].Text) >= 2 // of an address over several lines
 		if p.oneLine && !p.footer && !inside && p.page == 0 && value.HasLetters(p.Name.Text, 3) && value.HasDigit(p.street.Text) {
-			out = append(out, r.LineValue(spec.Type, p.Name.Row, p.Name.At, p.Name.Text, senderScore))
+			out = append(out, r.page.LineValue(spec.Type, p.Name.Row, p.Name.At, p.Name.Text, senderScore))
 		}
 	}
 	return out
@@ -52,8 +52,8 @@ func (r *Reader) senders(spec doc.FieldSpec) []page.Scored {
 // part of a page, or behind a word for who runs a place; the former have this score.
 func (r *Reader) imprints(spec doc.FieldSpec, score float64) []page.Scored {
 	var out []page.Scored
-	for i, rw := range r.Layout.Rows {
-		if rw.Page > 0 && rw.Page < len(r.Layout.Pages)-1 {
+	for i, rw := range r.page.Layout.Rows {
+		if rw.Page > 0 && rw.Page < len(r.page.Layout.Pages)-1 {
 			continue
 		}
 		low := r.isLow(rw)
@@ -66,7 +66,7 @@ func (r *Reader) imprints(spec doc.FieldSpec, score float64) []page.Scored {
 				continue
 			}
 			if name, at := companyIn(rw, c); name != "" && !bankName.MatchString(name) {
-				out = append(out, r.LineValue(spec.Type, rw, at, name, s))
+				out = append(out, r.page.LineValue(spec.Type, rw, at, name, s))
 			}
 		}
 	}
@@ -75,14 +75,14 @@ func (r *Reader) imprints(spec doc.FieldSpec, score float64) []page.Scored {
 
 // isLow says whether a row reaches into the lower part of its page, as does what runs up the edge.
 func (r *Reader) isLow(rw *layout.Row) bool {
-	_, height := r.Extent(r.Layout.Pages[rw.Page])
+	_, height := r.page.Extent(r.page.Layout.Pages[rw.Page])
 	return rw.Box[3] > imprintFrom*height/100
 }
 
 // registerNear says whether a word of a register stands on row i or within a few rows of it.
 func (r *Reader) registerNear(i int) bool {
-	for k := max(0, i-imprintRows); k <= min(len(r.Layout.Rows)-1, i+imprintRows); k++ {
-		if r.Layout.Rows[k].Page == r.Layout.Rows[i].Page && register.MatchString(r.Layout.Rows[k].Text) {
+	for k := max(0, i-imprintRows); k <= min(len(r.page.Layout.Rows)-1, i+imprintRows); k++ {
+		if r.page.Layout.Rows[k].Page == r.page.Layout.Rows[i].Page && register.MatchString(r.page.Layout.Rows[k].Text) {
 			return true
 		}
 	}

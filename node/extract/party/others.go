@@ -29,13 +29,13 @@ func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, mine *party)
 	var out []page.Scored
 	add := func(p layout.Piece, text string, score float64) {
 		if p.Row != nil && strings.TrimSpace(text) != "" {
-			out = append(out, r.LineValue(spec.Type, p.Row, p.At, text, score))
+			out = append(out, r.page.LineValue(spec.Type, p.Row, p.At, text, score))
 		}
 	}
 	ps := r.Parties()
 	for i := range ps.list {
 		p := &ps.list[i]
-		if p.page > 1 && p.page < len(r.Layout.Pages)-1 {
+		if p.page > 1 && p.page < len(r.page.Layout.Pages)-1 {
 			continue
 		}
 		score := otherBlock
@@ -73,8 +73,8 @@ func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, mine *party)
 // companies gives the cells of the first and last page that hold a legal form.
 func (r *Reader) companies(spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
-	for _, rw := range r.Layout.Rows {
-		if rw.Page > 0 && rw.Page < len(r.Layout.Pages)-1 {
+	for _, rw := range r.page.Layout.Rows {
+		if rw.Page > 0 && rw.Page < len(r.page.Layout.Pages)-1 {
 			continue
 		}
 		for _, c := range rw.Cells {
@@ -84,7 +84,7 @@ func (r *Reader) companies(spec doc.FieldSpec) []page.Scored {
 			}
 			name, at := TrimName(Line{Row: rw, At: c, Text: text})
 			if _, l := value.Counts(name); l > 3 && len(out) < maxAny {
-				out = append(out, r.LineValue(spec.Type, rw, at, name, anyCompany))
+				out = append(out, r.page.LineValue(spec.Type, rw, at, name, anyCompany))
 			}
 		}
 	}
@@ -96,12 +96,12 @@ var accountHolder = locale.NewPattern(`(?i){account holders}\s*:?\s+(\S.*)`)
 // accountHolders gives the names to which the account is said to belong that is paid to.
 func (r *Reader) accountHolders(spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		if m := accountHolder.FindStringSubmatchIndex(rw.Text); m != nil {
 			at := rw.SpanAt(m[2], m[3])
 			at.To = min(at.To, rw.Cells[rw.Tokens[at.From].Cell].To)
 			name, at := TrimName(Line{Row: rw, At: at, Text: rw.TextOf(at)})
-			out = append(out, r.LineValue(spec.Type, rw, at, name, 0.65))
+			out = append(out, r.page.LineValue(spec.Type, rw, at, name, 0.65))
 		}
 	}
 	return out
@@ -113,12 +113,12 @@ func (r *Reader) sameCountry(spec doc.FieldSpec, role string, ps *parties, ranke
 	if role != "buyer" || ps.Buyer == nil || ps.seller == nil || len(ranked) > 0 && ranked[0].Score >= page.MinScore {
 		return ranked
 	}
-	for i, f := range r.Fields {
+	for i, f := range r.page.Fields {
 		if f.Hint != "seller country" {
 			continue
 		}
 		if cs := r.Part(i, f, "seller", "country"); len(cs) > 0 && cs[0].Score >= page.MinScore {
-			c := r.LineValue(spec.Type, ps.Buyer.city.Row, ps.Buyer.city.At, ps.Buyer.city.Text, 0.45)
+			c := r.page.LineValue(spec.Type, ps.Buyer.city.Row, ps.Buyer.city.At, ps.Buyer.city.Text, 0.45)
 			c.Value, c.Method = cs[0].Value, Domestic
 			return append([]page.Scored{c}, ranked...)
 		}
@@ -132,7 +132,7 @@ func (r *Reader) sameCountry(spec doc.FieldSpec, role string, ps *parties, ranke
 func (r *Reader) KeepApart(ranked [][]page.Scored) {
 	r.dropOurs(ranked)
 	for _, part := range []string{"name", "vat"} {
-		seller, buyer := r.FieldHinted("seller "+part), r.FieldHinted("buyer "+part)
+		seller, buyer := r.page.FieldHinted("seller "+part), r.page.FieldHinted("buyer "+part)
 		if seller < 0 || buyer < 0 {
 			continue
 		}

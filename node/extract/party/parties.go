@@ -23,7 +23,7 @@ import (
 
 // Reader reads parties off one page. What it has worked out it keeps; it is not safe for concurrent use.
 type Reader struct {
-	*page.Page
+	page *page.Page
 
 	parties *parties // see Parties
 	lines   []Line   // see HeadLines
@@ -33,7 +33,7 @@ type Reader struct {
 }
 
 // New makes the reader of a page.
-func New(p *page.Page) *Reader { return &Reader{Page: p} }
+func New(p *page.Page) *Reader { return &Reader{page: p} }
 
 // party is a postal address found on the page and whose it is.
 type party struct {
@@ -83,7 +83,7 @@ func (r *Reader) Parties() *parties {
 		return r.parties
 	}
 	p := &parties{}
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		for _, c := range rw.Cells {
 			p.list = append(p.list, r.partiesAt(rw, c)...)
 		}
@@ -95,7 +95,7 @@ func (r *Reader) Parties() *parties {
 
 // partiesAt reads the address that ends in a cell, or stands in it whole.
 func (r *Reader) partiesAt(rw *layout.Row, c layout.Span) []party {
-	_, height := r.Extent(r.Layout.Pages[rw.Page])
+	_, height := r.page.Extent(r.page.Layout.Pages[rw.Page])
 	footer := rw.Box[1] > footerFrom*height/100
 	if p, ok := r.oneLineParty(rw, c); ok {
 		p.footer = footer
@@ -123,7 +123,7 @@ func (r *Reader) partiesAt(rw *layout.Row, c layout.Span) []party {
 		return nil
 	}
 	p.lines = above
-	p.street = withHouseNumber(streetOf(above), r.Layout.Heights[rw.Page])
+	p.street = withHouseNumber(streetOf(above), r.page.Layout.Heights[rw.Page])
 	p.Name = withSalutation(pickName(above), above)
 	if p.place.country == "GB" || p.place.country == "IE" {
 		p.street = fromName(p.street, p.Name, above)

@@ -44,7 +44,7 @@ func hasWordMore(text, name string) bool {
 
 // goesOnInBrackets says whether the page has a name elsewhere with a word in brackets behind it: "Ash UG (haftungsbeschränkt)".
 func (r *Reader) goesOnInBrackets(name string) bool {
-	return slices.ContainsFunc(r.Layout.Rows, func(rw *layout.Row) bool {
+	return slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
 		return slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
 			return strings.HasPrefix(rw.Tokens[c.To-1].Text, "(") && hasWordMore(rw.TextOf(c), name)
 		})
@@ -53,7 +53,7 @@ func (r *Reader) goesOnInBrackets(name string) bool {
 
 // goesOnBehind says whether a line has more of a name than was read: "Ash GmbH" & Co KG, or "Ash" NV.
 func (r *Reader) goesOnBehind(name string) bool {
-	return slices.ContainsFunc(r.Layout.Rows, func(rw *layout.Row) bool {
+	return slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
 		_, behind, ok := strings.Cut(rw.Text, name+" ")
 		if !ok {
 			return false
@@ -79,7 +79,7 @@ func (r *Reader) addressedTwice(name string) bool {
 
 // namedInFull says whether the page has a name elsewhere with its legal form: this is the brand alone then.
 func (r *Reader) namedInFull(name string) bool {
-	return slices.ContainsFunc(r.Layout.Rows, func(rw *layout.Row) bool {
+	return slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
 		return slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
 			full, _ := companyIn(rw, c)
 			return full != "" && strings.HasPrefix(value.Squash(full), value.Squash(name)) || hasWordMore(rw.TextOf(c), name)

@@ -21,7 +21,7 @@ func (r *Reader) assignRoles(p *parties) {
 		}
 	}
 	var marks []page.LabelMatch
-	for _, m := range page.IndexLabels(ls).Matches(r.Layout.Rows) {
+	for _, m := range page.IndexLabels(ls).Matches(r.page.Layout.Rows) {
 		if m.Sim == 1 && m.Edge && m.At.From == m.Row.Cells[m.Row.Tokens[m.At.From].Cell].From {
 			if m.Form == "to" && r.onSlip(m.Row) {
 				m.Field = slices.Index(roles, "seller")
@@ -54,7 +54,7 @@ var slipHead = regexp.MustCompile(`(?i)(^|\t)(payment|remittance) (advice|slip|s
 // onSlip says whether a row stands under the head of such a part: what is sent "to" somebody there
 // comes from the buyer.
 func (r *Reader) onSlip(rw *layout.Row) bool {
-	return slices.ContainsFunc(r.Layout.Rows[max(0, rw.Index-slipRows):rw.Index], func(o *layout.Row) bool { return o.Page == rw.Page && slipHead.MatchString(o.Text) })
+	return slices.ContainsFunc(r.page.Layout.Rows[max(0, rw.Index-slipRows):rw.Index], func(o *layout.Row) bool { return o.Page == rw.Page && slipHead.MatchString(o.Text) })
 }
 
 const slipRows = 4 // from the head to the address
@@ -63,7 +63,7 @@ const slipRows = 4 // from the head to the address
 // left of it, and how far it is.
 func (r *Reader) roleOf(p party, all []party, marks []page.LabelMatch) (role string, best int) {
 	best = 1 << 30
-	h := r.Layout.Heights[p.page]
+	h := r.page.Layout.Heights[p.page]
 	for _, m := range marks {
 		b := m.Row.BoxOf(m.At)
 		if m.Row.Page != p.page || b[1] > p.box[3] || b[0] > p.box[2] {
@@ -191,7 +191,7 @@ func overBuyer(x *party, marks []page.LabelMatch) bool {
 
 // Part answers one part of the seller's or buyer's address.
 func (r *Reader) Part(i int, spec doc.FieldSpec, role, part string) []page.Scored {
-	ranked := r.Rank(i)
+	ranked := r.page.Rank(i)
 	ps := r.Parties()
 	p := ps.seller
 	if role == "buyer" {
@@ -209,7 +209,7 @@ func (r *Reader) Part(i int, spec doc.FieldSpec, role, part string) []page.Score
 			ranked = append(ranked, r.HeadNames(spec)...)
 			ranked = append(ranked, r.accountHolders(spec)...)
 		}
-		return r.BestOfEach(ranked)
+		return r.page.BestOfEach(ranked)
 	}
 	at, text := p.city, ""
 	switch part {
@@ -239,7 +239,7 @@ func (r *Reader) Part(i int, spec doc.FieldSpec, role, part string) []page.Score
 		if role == "seller" && part == "name" {
 			ranked = append(ranked, r.HeadNames(spec)...)
 		}
-		return r.BestOfEach(ranked)
+		return r.page.BestOfEach(ranked)
 	}
 	score := 0.55
 	switch {
@@ -248,9 +248,9 @@ func (r *Reader) Part(i int, spec doc.FieldSpec, role, part string) []page.Score
 	case part == "name" && p.oneLine && !p.footer && value.LegalForm.MatchString(text):
 		score = 0.7 // over the window of an envelope, in full: above any other company that the foot names
 	}
-	c := r.LineValue(spec.Type, at.Row, at.At, text, score)
-	if part == "street" && layout.SourceOf(r.Layout.Pages[at.Row.Page]) == doc.FromOCR {
-		c.Value, _ = value.Canonical(spec.Type, value.RepairAddress(text, at.Row.CertainWords(at.At)), r.Hints)
+	c := r.page.LineValue(spec.Type, at.Row, at.At, text, score)
+	if part == "street" && layout.SourceOf(r.page.Layout.Pages[at.Row.Page]) == doc.FromOCR {
+		c.Value, _ = value.Canonical(spec.Type, value.RepairAddress(text, at.Row.CertainWords(at.At)), r.page.Hints)
 	}
 	if part == "country" {
 		c.Raw, c.Value = at.Text, text
@@ -258,19 +258,19 @@ func (r *Reader) Part(i int, spec doc.FieldSpec, role, part string) []page.Score
 	for k := range ranked { // a label of its own outranks the block only when it is sure
 		ranked[k].Score = min(ranked[k].Score, 0.9)
 	}
-	return r.BestOfEach(append(ranked, c))
+	return r.page.BestOfEach(append(ranked, c))
 }
 
 // countryFromVAT takes the country from the party's VAT number.
 func (r *Reader) countryFromVAT(spec doc.FieldSpec, role string, ps *parties, ranked []page.Scored) []page.Scored {
-	for k, f := range r.Fields {
+	for k, f := range r.page.Fields {
 		if f.Hint != role+" vat" {
 			continue
 		}
 		if vs := r.partyVAT(k, role, ps); len(vs) > 0 && vs[0].Score >= page.MinScore && value.VATCountry(vs[0].Value) != "" {
 			v := vs[0]
 			v.Type, v.Value, v.Method, v.Score = spec.Type, value.VATCountry(v.Value), "prefix", 0.6
-			return r.BestOfEach(append(ranked, v))
+			return r.page.BestOfEach(append(ranked, v))
 		}
 	}
 	if role == "seller" {
@@ -281,14 +281,14 @@ func (r *Reader) countryFromVAT(spec doc.FieldSpec, role string, ps *parties, ra
 
 // countryFromIBAN takes the country of the account that is to be paid to: most have theirs at home.
 func (r *Reader) countryFromIBAN(spec doc.FieldSpec, ranked []page.Scored) []page.Scored {
-	i := slices.IndexFunc(r.Fields, func(f doc.FieldSpec) bool { return f.Type == doc.IBAN })
+	i := slices.IndexFunc(r.page.Fields, func(f doc.FieldSpec) bool { return f.Type == doc.IBAN })
 	if i < 0 {
 		return ranked
 	}
-	if as := r.Rank(i); len(as) > 0 && as[0].Score >= page.MinScore && len(as[0].Value) > 2 {
+	if as := r.page.Rank(i); len(as) > 0 && as[0].Score >= page.MinScore && len(as[0].Value) > 2 {
 		a := as[0]
 		a.Type, a.Value, a.Method, a.Score = spec.Type, a.Value[:2], "prefix", 0.5
-		return r.BestOfEach(append(ranked, a))
+		return r.page.BestOfEach(append(ranked, a))
 	}
 	return ranked
 }
@@ -297,7 +297,7 @@ func (r *Reader) countryFromIBAN(spec doc.FieldSpec, ranked []page.Scored) []pag
 // column is that party's, else its label decides. Where the seller has one of its own, another
 // one farther down the buyer's column is the buyer's.
 func (r *Reader) partyVAT(i int, role string, ps *parties) []page.Scored {
-	ranked := r.Rank(i)
+	ranked := r.page.Rank(i)
 	mine, other := ps.seller, ps.Buyer
 	if role == "buyer" {
 		mine, other = ps.Buyer, ps.seller
@@ -311,7 +311,7 @@ func (r *Reader) partyVAT(i int, role string, ps *parties) []page.Scored {
 	for k := range ranked {
 		c := &ranked[k]
 		switch {
-		case register.MatchString(r.Layout.Rows[c.Row].Text): // a company's register stands on its own papers
+		case register.MatchString(r.page.Layout.Rows[c.Row].Text): // a company's register stands on its own papers
 			if role == "buyer" {
 				c.Score = 0
 			}
@@ -326,7 +326,7 @@ func (r *Reader) partyVAT(i int, role string, ps *parties) []page.Scored {
 		}
 		c.Score = page.Clamp(c.Score)
 	}
-	return r.BestOfEach(ranked)
+	return r.page.BestOfEach(ranked)
 }
 
 // moveDown finds the place of c's value that is farther down the buyer's column, with no other
@@ -336,27 +336,27 @@ func (r *Reader) moveDown(ps *parties, c *page.Scored) bool {
 	if p == nil {
 		return false
 	}
-	h := r.Layout.Heights[p.page]
-	_, height := r.Extent(r.Layout.Pages[p.page])
+	h := r.page.Layout.Heights[p.page]
+	_, height := r.page.Extent(r.page.Layout.Pages[p.page])
 	begins := func(b doc.Box, bottom int) bool {
 		return value.Abs(int64(b[0]-p.box[0])) < int64(3*h) && b[1] > p.box[3] && b[1] < bottom
 	}
 	at := r.stands(*c, func(x page.Candidate) bool {
-		rw := r.Layout.Rows[x.Row]
+		rw := r.page.Layout.Rows[x.Row]
 		return x.Page == p.page && begins(rw.BoxOf(rw.Cells[rw.Tokens[x.At.From].Cell]), footerFrom*height/100) &&
 			!slices.ContainsFunc(ps.list, func(q party) bool { return q.page == p.page && begins(q.box, x.Box[1]) })
 	})
 	if at == nil {
 		return false
 	}
-	c.Candidate, c.Features = *at, r.FeaturesOf(*at)
+	c.Candidate, c.Features = *at, r.page.FeaturesOf(*at)
 	return true
 }
 
 // stands gives the first place of c's value that is as asked for; nil when there is none.
 func (r *Reader) stands(c page.Scored, where func(page.Candidate) bool) *page.Candidate {
-	for i := range r.Candidates {
-		if x := &r.Candidates[i]; x.Type == c.Type && x.Value == c.Value && where(*x) {
+	for i := range r.page.Candidates {
+		if x := &r.page.Candidates[i]; x.Type == c.Type && x.Value == c.Value && where(*x) {
 			return x
 		}
 	}
@@ -373,7 +373,7 @@ func (r *Reader) under(p *party, c page.Candidate) bool {
 		return c.Box[1] >= p.box[1] && c.Box[0] >= p.box[0] && c.Box[0] < p.box[2]
 	}
 	nearer := func(q party) bool {
-		if q.page == p.page && q.box[0] >= p.box[2] && q.box[1] < p.box[3] && q.box[3] > p.box[1] && c.Box[0] >= q.box[0]-r.Layout.Heights[c.Page] {
+		if q.page == p.page && q.box[0] >= p.box[2] && q.box[1] < p.box[3] && q.box[3] > p.box[1] && c.Box[0] >= q.box[0]-r.page.Layout.Heights[c.Page] {
 			return true // it stands beside p, and c under it
 		}
 		return q.page == p.page && q.box[1] >= p.box[3] && q.box[1] <= c.Box[1] && c.Box[0] < q.box[2] && c.Box[2] > q.box[0]
@@ -381,5 +381,5 @@ func (r *Reader) under(p *party, c page.Candidate) bool {
 	if slices.ContainsFunc(r.Parties().list, nearer) {
 		return false
 	}
-	return c.Box[1]-p.box[3] < 16*r.Layout.Heights[c.Page] && c.Box[0] < p.box[2]+6*r.Layout.Heights[c.Page] && c.Box[2] > p.box[0]
+	return c.Box[1]-p.box[3] < 16*r.page.Layout.Heights[c.Page] && c.Box[0] < p.box[2]+6*r.page.Layout.Heights[c.Page] && c.Box[2] > p.box[0]
 }

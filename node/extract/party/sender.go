@@ -30,11 +30,11 @@ func (r *Reader) Sender() Sender {
 		return *r.sender
 	}
 	r.sender = &Sender{}
-	if r.Site == nil {
+	if r.page.Site == nil {
 		return *r.sender
 	}
 	if b := r.Parties().Buyer; b != nil {
-		r.sender.For = r.Site.Named(b.Name.Text)
+		r.sender.For = r.page.Site.Named(b.Name.Text)
 	}
 	if by := r.writer(); by != nil {
 		if r.sender.For == nil { // else one of ours buys from another
@@ -43,7 +43,7 @@ func (r *Reader) Sender() Sender {
 		return *r.sender
 	}
 	ms, at := r.marks()
-	r.sender.Sender = r.Site.Sender(ms)
+	r.sender.Sender = r.page.Site.Sender(ms)
 	if s := r.sender; s.Supplier != nil {
 		s.Name, s.At = s.Supplier.Name, at[s.By]
 		s.Proven = s.Proven && !r.namesAnother(s.Supplier, ms) && !r.forAnother(s.Sender, ms)
@@ -95,7 +95,7 @@ func (r *Reader) forAnother(s site.Sender, ms []site.Mark) bool {
 	seller := r.Parties().seller
 	own := seller != nil && s.Called(seller.Name.Text)
 	return slices.ContainsFunc(ms, func(m site.Mark) bool {
-		if m.Kind != site.ByVAT || m.Buyer || r.Site.Ours(m) != nil || slices.Contains(s.VAT, value.Compact(m.Value)) {
+		if m.Kind != site.ByVAT || m.Buyer || r.page.Site.Ours(m) != nil || slices.Contains(s.VAT, value.Compact(m.Value)) {
 			return false
 		}
 		return !own || slices.ContainsFunc(s.VAT, func(v string) bool { return value.VATCountry(v) == value.VATCountry(m.Value) })
@@ -111,13 +111,13 @@ func (r *Reader) marks() (ms []site.Mark, at []layout.Piece) {
 		ms = append(ms, site.Mark{Kind: k, Value: v, Buyer: r.IsBuyers(rw, s), Captioned: captioned})
 		at = append(at, layout.Piece{Row: rw, At: s, Text: rw.TextOf(s)})
 	}
-	for _, c := range r.Candidates {
+	for _, c := range r.page.Candidates {
 		if k := markKinds[c.Type]; k != "" {
-			add(k, c.Value, r.Layout.Rows[c.Row], c.At, false)
+			add(k, c.Value, r.page.Layout.Rows[c.Row], c.At, false)
 		}
 	}
-	for _, rw := range r.Layout.Rows {
-		if rw.Page > 1 && rw.Page < len(r.Layout.Pages)-1 {
+	for _, rw := range r.page.Layout.Rows {
+		if rw.Page > 1 && rw.Page < len(r.page.Layout.Pages)-1 {
 			continue
 		}
 		for _, m := range webForm.FindAllStringSubmatchIndex(rw.Text, -1) {
@@ -200,14 +200,14 @@ const underBuyer = 4
 func (r *Reader) writer() *site.Company {
 	var by *site.Company
 	reached := false
-	for _, c := range r.Candidates {
+	for _, c := range r.page.Candidates {
 		kind := markKinds[c.Type]
-		own := r.Site.Ours(site.Mark{Kind: kind, Value: c.Value})
+		own := r.page.Site.Ours(site.Mark{Kind: kind, Value: c.Value})
 		switch kind {
 		case site.ByPhone, site.ByDomain:
 			reached = reached || own != nil
 		case site.ByVAT, site.ByAccount:
-			_, height := r.Extent(r.Layout.Pages[c.Page])
+			_, height := r.page.Extent(r.page.Layout.Pages[c.Page])
 			if c.Box[1] < footerFrom*height/100 {
 				continue
 			}
@@ -226,10 +226,10 @@ func (r *Reader) writer() *site.Company {
 // setOurs makes the companies of the site buyers among the addresses, unless they wrote the paper, a caption says who buys, or
 // all are ours.
 func (r *Reader) setOurs(p *parties) {
-	if len(r.Site.Companies()) == 0 {
+	if len(r.page.Site.Companies()) == 0 {
 		return
 	}
-	ours := func(x *party) *site.Company { return r.Site.Named(x.Name.Text) }
+	ours := func(x *party) *site.Company { return r.page.Site.Named(x.Name.Text) }
 	by := r.writer()
 	others := slices.ContainsFunc(p.list, func(x party) bool { return ours(&x) == nil })
 	if by == nil && (!others || p.Buyer != nil && p.Buyer.role == "buyer" && ours(p.Buyer) == nil) {
@@ -259,7 +259,7 @@ func (r *Reader) setOurs(p *parties) {
 
 // namesOurs says whether a text has the name of a company of the site, also behind a caption: "Herrn/Frau/Firma Brise Kontor GmbH".
 func (r *Reader) namesOurs(text string) bool {
-	return r.Site.Named(text) != nil || slices.ContainsFunc(r.Site.Companies(), func(c site.Company) bool {
+	return r.page.Site.Named(text) != nil || slices.ContainsFunc(r.page.Site.Companies(), func(c site.Company) bool {
 		own := coreOf(c.Name)
 		return len(own) >= leastVouched && strings.Contains(value.Squash(text), value.Squash(c.Name))
 	})
@@ -267,13 +267,13 @@ func (r *Reader) namesOurs(text string) bool {
 
 // dropOurs takes names and VAT numbers of the site from those that the seller may have, unless the site wrote the paper.
 func (r *Reader) dropOurs(ranked [][]page.Scored) {
-	if len(r.Site.Companies()) == 0 || r.writer() != nil {
+	if len(r.page.Site.Companies()) == 0 || r.writer() != nil {
 		return
 	}
-	for i, spec := range r.Fields {
+	for i, spec := range r.page.Fields {
 		switch {
 		case spec.Hint == "seller vat":
-			ranked[i] = slices.DeleteFunc(slices.Clone(ranked[i]), func(c page.Scored) bool { return r.Site.Ours(site.Mark{Kind: site.ByVAT, Value: c.Value}) != nil })
+			ranked[i] = slices.DeleteFunc(slices.Clone(ranked[i]), func(c page.Scored) bool { return r.page.Site.Ours(site.Mark{Kind: site.ByVAT, Value: c.Value}) != nil })
 		case spec.Type == doc.Name && !spec.Repeated && (spec.Hint == "seller name" || spec.Hint == "top"):
 			ranked[i] = slices.DeleteFunc(slices.Clone(ranked[i]), func(c page.Scored) bool { return r.namesOurs(c.Value) })
 		}

@@ -52,7 +52,7 @@ func (r *Reader) signOf(ls []Line, i int) (from, to int) {
 	for to+1 < len(ls) && r.oneSign(ls[to], ls[to+1]) {
 		to++
 	}
-	size, around := 0, r.Layout.Heights[0]
+	size, around := 0, r.page.Layout.Heights[0]
 	for _, l := range ls[from : to+1] {
 		size = max(size, l.Row.Box.H())
 	}
@@ -84,14 +84,14 @@ func onSign(l Line) bool {
 // overAddress gives the name that stands over an address and is that of a web or mail address on the page, wherever that is: some
 // receipts say last who thanks.
 func (r *Reader) overAddress(ft doc.FieldType) (page.Scored, bool) {
-	for i, rw := range r.Layout.Rows[:max(0, len(r.Layout.Rows)-1)] {
-		next := r.Layout.Rows[i+1]
+	for i, rw := range r.page.Layout.Rows[:max(0, len(r.page.Layout.Rows)-1)] {
+		next := r.page.Layout.Rows[i+1]
 		if len(rw.Cells) > 1 || next.Page != rw.Page || addressScore(next.Text) < 2 || r.inBuyer(rw, r.squashed(rw)) {
 			continue
 		}
 		at := layout.Span{From: 0, To: len(rw.Tokens)}
 		if name, at := TrimName(Line{Row: rw, At: at, Text: rw.Text}); r.hasSite(name) {
-			return r.LineValue(ft, rw, at, name, siteScore), true
+			return r.page.LineValue(ft, rw, at, name, siteScore), true
 		}
 	}
 	return page.Scored{}, false
@@ -110,7 +110,7 @@ func (r *Reader) hasSite(name string) bool {
 // rowsWith counts the rows that hold a name, as it is compared.
 func (r *Reader) rowsWith(own string) int {
 	n := 0
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		if strings.Contains(r.squashed(rw), own) {
 			n++
 		}
@@ -128,7 +128,7 @@ func (r *Reader) asSite(name page.Scored) page.Scored {
 		return name
 	}
 	best, own := name, value.Squash(name.Value)
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		for _, c := range rw.Cells {
 			text := rw.TextOf(c)
 			for _, m := range named.FindAllStringIndex(text, -1) {
@@ -156,14 +156,14 @@ func (r *Reader) lineAbove(name page.Scored) page.Scored {
 	if len(own) < leastVouched {
 		return name
 	}
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		for _, c := range rw.Cells {
 			first, ok := strings.CutSuffix(coreOf(rw.TextOf(c)), own)
 			if !ok || len(first) < leastVouched {
 				continue
 			}
 			if above, ok := r.over(name, first); ok {
-				whole := r.instead(name, r.Layout.Rows[name.Row], name.At, above.Text+" "+name.Value)
+				whole := r.instead(name, r.page.Layout.Rows[name.Row], name.At, above.Text+" "+name.Value)
 				whole.Box = whole.Box.Union(above.Row.BoxOf(above.At))
 				return whole
 			}
@@ -175,7 +175,7 @@ func (r *Reader) lineAbove(name page.Scored) page.Scored {
 // over gives the words right over a name that are these.
 func (r *Reader) over(name page.Scored, words string) (layout.Piece, bool) {
 	for i := name.Row - 1; i >= max(0, name.Row-signRows); i-- {
-		rw := r.Layout.Rows[i]
+		rw := r.page.Layout.Rows[i]
 		for from := range rw.Tokens {
 			for to := from + 1; to <= len(rw.Tokens) && to-from <= signWords; to++ {
 				at := layout.Span{From: from, To: to}
@@ -191,7 +191,7 @@ func (r *Reader) over(name page.Scored, words string) (layout.Piece, bool) {
 
 // besideBuyer cuts off a name what stands on its line under a caption of buyers.
 func (r *Reader) besideBuyer(name page.Scored) page.Scored {
-	rw := r.Layout.Rows[name.Row]
+	rw := r.page.Layout.Rows[name.Row]
 	for _, c := range rw.Cells {
 		if c.From <= name.At.From || c.From >= name.At.To || !r.underBuyers(rw, c) {
 			continue
@@ -208,7 +208,7 @@ const captionWithin = 3
 
 // underBuyers says whether a cell begins under a caption of buyers.
 func (r *Reader) underBuyers(rw *layout.Row, c layout.Span) bool {
-	left, h := rw.BoxOf(c)[0], r.Layout.Heights[rw.Page]
+	left, h := rw.BoxOf(c)[0], r.page.Layout.Heights[rw.Page]
 	return slices.ContainsFunc(r.Parties().marks, func(m page.LabelMatch) bool {
 		return roles[m.Field] == "buyer" && m.Row.Page == rw.Page && m.Row.Index < rw.Index && m.Row.Index >= rw.Index-captionWithin &&
 			value.Abs(int64(m.Row.BoxOf(m.At)[0]-left)) <= int64(2*h)

@@ -42,7 +42,7 @@ func (r *Reader) HeadLines() []Line {
 		return r.lines
 	}
 	r.lines = []Line{}
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		if rw.Page > 0 || len(r.lines) >= headRows {
 			break
 		}
@@ -105,7 +105,7 @@ func inPlace(ls []Line, i int) bool {
 }
 
 func (r *Reader) gapLines(a, b Line) float64 {
-	return float64(b.Row.Box[1]-a.Row.Box[3]) / float64(max(1, r.Layout.Heights[0]))
+	return float64(b.Row.Box[1]-a.Row.Box[3]) / float64(max(1, r.page.Layout.Heights[0]))
 }
 
 // HeadRun makes a candidate of whole lines.
@@ -125,7 +125,7 @@ func (r *Reader) HeadRun(spec doc.FieldSpec, ls []Line) (page.Scored, bool) {
 		if _, n := value.Counts(text); n < 2 && spec.Type != doc.Address {
 			return page.Scored{}, false
 		}
-		v := r.LineValue(spec.Type, l.Row, l.At, text, 0)
+		v := r.page.LineValue(spec.Type, l.Row, l.At, text, 0)
 		if k == 0 {
 			out = v
 		}
@@ -208,7 +208,7 @@ func (r *Reader) SpanView(c *page.Scored) []float32 {
 			names++
 		}
 	}
-	h := float64(max(1, r.Layout.Heights[0]))
+	h := float64(max(1, r.page.Layout.Heights[0]))
 	put(float32(to-from+1), float32(from), gap(before, first, hasBefore), gap(last, after, hasAfter), float32(min(inside, 20)))
 	put(float32(float64(first.Row.Box.H())/h), float32(float64(last.Row.Box.H())/h))
 	put(float32(score), float32(score)/float32(to-from+1), float32(after.score), float32(before.score))

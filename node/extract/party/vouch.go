@@ -49,7 +49,7 @@ func (r *Reader) Witnesses(name string) int {
 		said[inSite] = said[inSite] || strings.Contains(own, domain) || strings.Contains(domain, own)
 		said[isSite] = said[isSite] || domain == own
 	}
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		if strings.Contains(r.squashed(rw), own) && !r.inBuyer(rw, own) {
 			said[r.placeOf(rw, own)] = true
 			said[inRegister] = said[inRegister] || r.isLow(rw) && r.registerNear(rw.Index)
@@ -67,7 +67,7 @@ func (r *Reader) Witnesses(name string) int {
 // signed says whether a firm names itself so where it says who it is: its head and its web address have its brand.
 func (r *Reader) signed(name string) bool {
 	own := coreOf(name)
-	return slices.ContainsFunc(r.Layout.Rows, func(rw *layout.Row) bool {
+	return slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
 		if !strings.Contains(r.squashed(rw), own) || r.placeOf(rw, own) == atHead || r.inBuyer(rw, own) {
 			return false
 		}
@@ -82,7 +82,7 @@ var bareSite = regexp.MustCompile(`(?:^|\s)([a-z\d\-]{5,}\.[a-z]{2,3}(?:\.[a-z]{
 func (r *Reader) sites() []string {
 	if r.domains == nil {
 		r.domains = []string{}
-		for _, rw := range r.Layout.Rows {
+		for _, rw := range r.page.Layout.Rows {
 			for _, m := range append(linked.FindAllStringSubmatch(rw.Text, -1), bareSite.FindAllStringSubmatch(rw.Text, -1)...) {
 				domain, _, _ := strings.Cut(strings.TrimPrefix(m[1], "www."), ".")
 				if domain = value.Squash(domain); len(domain) > leastVouched {
@@ -96,7 +96,7 @@ func (r *Reader) sites() []string {
 
 // placeOf says in what kind of place a row names somebody.
 func (r *Reader) placeOf(rw *layout.Row, own string) witness {
-	_, height := r.Extent(r.Layout.Pages[rw.Page])
+	_, height := r.page.Extent(r.page.Layout.Pages[rw.Page])
 	switch {
 	case accountHolder.MatchString(rw.Text):
 		return ofAccount
@@ -121,8 +121,8 @@ func coreOf(name string) string {
 
 func (r *Reader) squashed(rw *layout.Row) string {
 	if r.forms == nil {
-		r.forms = make([]string, len(r.Layout.Rows))
-		for i, rw := range r.Layout.Rows {
+		r.forms = make([]string, len(r.page.Layout.Rows))
+		for i, rw := range r.page.Layout.Rows {
 			r.forms[i] = value.Squash(rw.Text)
 		}
 	}
@@ -144,7 +144,7 @@ func (r *Reader) inBuyer(rw *layout.Row, own string) bool {
 // billed says whether a name stands in an address that a caption says to be the buyer's.
 func (r *Reader) billed(c page.Scored, own string) bool {
 	b := r.Parties().Buyer
-	return b != nil && b.role == "buyer" && r.inBuyer(r.Layout.Rows[c.Row], own)
+	return b != nil && b.role == "buyer" && r.inBuyer(r.page.Layout.Rows[c.Row], own)
 }
 
 // Vouched puts the name first that most kinds of places on the page vouch for, where another one of the likeliest has
@@ -201,7 +201,7 @@ func (r *Reader) Vouched(ranked []page.Scored) []page.Scored {
 
 // instead gives the place of a name to another one, which is as likely.
 func (r *Reader) instead(of page.Scored, rw *layout.Row, at layout.Span, name string) page.Scored {
-	c := r.LineValue(of.Type, rw, at, name, of.Score)
+	c := r.page.LineValue(of.Type, rw, at, name, of.Score)
 	c.Method, c.Score, c.Rule = of.Method, of.Score, of.Rule
 	return c
 }
@@ -214,7 +214,7 @@ func (r *Reader) businessOf(name page.Scored) page.Scored {
 	if !ownedBy.MatchString(name.Value) {
 		return name
 	}
-	rw := r.Layout.Rows[name.Row]
+	rw := r.page.Layout.Rows[name.Row]
 	for _, above := range r.column(rw, rw.Cells[rw.Tokens[name.At.From].Cell], -1, 1) {
 		if value.HasLetters(above.Text, 3) && !value.HasDigit(above.Text) && !contact.MatchString(above.Text) {
 			return r.instead(name, above.Row, above.At, above.Text)
@@ -242,7 +242,7 @@ func (r *Reader) tradesAs(name page.Scored) page.Scored {
 		sign := strings.Fields(value.Fold(l.Text))
 		shared := slices.ContainsFunc(sign, func(w string) bool { return len(w) >= leastVouched && slices.Contains(own, w) })
 		more := slices.ContainsFunc(sign, func(w string) bool { return len(w) >= leastVouched && !slices.Contains(own, w) })
-		if shared && more && len(sign) <= tradeWords && l.kind == plainLine && len(l.Row.Cells) == 1 && !value.HasDigit(l.Text) && 100*l.Row.Box.H() >= signSize*r.Layout.Heights[0] {
+		if shared && more && len(sign) <= tradeWords && l.kind == plainLine && len(l.Row.Cells) == 1 && !value.HasDigit(l.Text) && 100*l.Row.Box.H() >= signSize*r.page.Layout.Heights[0] {
 			return r.instead(name, l.Row, l.At, l.Text)
 		}
 	}
@@ -256,7 +256,7 @@ func (r *Reader) withoutAddress(name page.Scored) page.Scored {
 		return name
 	}
 	at := layout.Span{From: name.At.From, To: min(name.At.To, name.At.From+len(strings.Fields(short)))}
-	return r.instead(name, r.Layout.Rows[name.Row], at, short)
+	return r.instead(name, r.page.Layout.Rows[name.Row], at, short)
 }
 
 // withoutLogo cuts off a character before a name that its web address has without it: a part of the logo was read as one.
@@ -265,12 +265,12 @@ func (r *Reader) withoutLogo(name page.Scored) page.Scored {
 	if utf8.RuneCountInString(mark) != 1 || name.At.To-name.At.From < 2 || !slices.Contains(r.sites(), coreOf(rest)) {
 		return name
 	}
-	return r.instead(name, r.Layout.Rows[name.Row], layout.Span{From: name.At.From + 1, To: name.At.To}, rest)
+	return r.instead(name, r.page.Layout.Rows[name.Row], layout.Span{From: name.At.From + 1, To: name.At.To}, rest)
 }
 
 // withForm adds to a name the legal form that stands on the line under it elsewhere on the page, in a narrow column.
 func (r *Reader) withForm(name page.Scored) page.Scored {
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		if !strings.Contains(r.squashed(rw), value.Squash(name.Value)) {
 			continue
 		}
@@ -293,7 +293,7 @@ func (r *Reader) withForm(name page.Scored) page.Scored {
 // buys says whether a name is that of the buyer, or of the site, wherever it stands: a slip to be sent back names them as well.
 func (r *Reader) buys(name string) bool {
 	b := r.Parties().Buyer
-	return r.Site.Named(name) != nil || b != nil && b.role == "buyer" && alikeParts(b.Name.Text, name)
+	return r.page.Site.Named(name) != nil || b != nil && b.role == "buyer" && alikeParts(b.Name.Text, name)
 }
 
 // OtherCompany says whether the page names a company by its legal form, or the holder of an account, that is neither this one
@@ -302,7 +302,7 @@ func (r *Reader) OtherCompany(spec doc.FieldSpec, name string) bool {
 	if slices.ContainsFunc(r.accountHolders(spec), func(c page.Scored) bool { return !alikeParts(c.Value, name) }) {
 		return true
 	}
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		for _, c := range rw.Cells {
 			text := rw.TextOf(c)
 			if len(text) > 80 || !value.LegalForm.MatchString(text) {

@@ -95,7 +95,7 @@ func (r *Reader) namedBetween(spec doc.FieldSpec, a announced, start, end, gap i
 	if !endsInForm(raw) {
 		raw = strings.TrimRight(raw, ".") // of the sentence
 	}
-	v, ok := value.Canonical(spec.Type, raw, r.Hints)
+	v, ok := value.Canonical(spec.Type, raw, r.page.Hints)
 	if _, letters := value.Counts(v); !ok || letters < 3 || noName.MatchString(v) {
 		return nil
 	}

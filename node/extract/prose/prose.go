@@ -16,13 +16,13 @@ import (
 
 // Reader reads sentences off one page. What it has worked out it keeps; it is not safe for concurrent use.
 type Reader struct {
-	*page.Page
+	page *page.Page
 
 	running *runningText // nil until a field is looked for in it
 }
 
 // New makes the reader of a page.
-func New(p *page.Page) *Reader { return &Reader{Page: p} }
+func New(p *page.Page) *Reader { return &Reader{page: p} }
 
 // Contracts, judgments and letters say in sentences what forms say in cells: a value follows the
 // words that announce it, over the ends of lines ("is made as of the 16th day of | July, 2002 by
@@ -61,7 +61,7 @@ func (r *Reader) prose() *runningText {
 	var b strings.Builder
 	var above *layout.Row
 	pitch := map[int]int{}
-	for i, rw := range r.Layout.Rows {
+	for i, rw := range r.page.Layout.Rows {
 		if r.numbersPage(i) {
 			continue
 		}
@@ -75,7 +75,7 @@ func (r *Reader) prose() *runningText {
 		above = rw
 		for k, t := range rw.Tokens {
 			switch {
-			case k > 0 && t.Box[0]-rw.Tokens[k-1].Box[2] > page.ColumnGap*r.Layout.Heights[rw.Page]:
+			case k > 0 && t.Box[0]-rw.Tokens[k-1].Box[2] > page.ColumnGap*r.page.Layout.Heights[rw.Page]:
 				b.WriteString(columnMark)
 			case k == 0 && apart:
 				b.WriteString(paragraphMark)
@@ -95,14 +95,14 @@ func (r *Reader) prose() *runningText {
 // linePitch is the usual distance of the lines of a page, pixels: where many stand apart, a small one.
 func (r *Reader) linePitch(page int) int {
 	var ds []int
-	first, last := r.RowsOfPage(page)
+	first, last := r.page.RowsOfPage(page)
 	for i := first + 1; i <= last; i++ {
-		if d := r.Layout.Rows[i].Box[3] - r.Layout.Rows[i-1].Box[3]; d > 0 {
+		if d := r.page.Layout.Rows[i].Box[3] - r.page.Layout.Rows[i-1].Box[3]; d > 0 {
 			ds = append(ds, d)
 		}
 	}
 	if len(ds) == 0 {
-		return r.Layout.Heights[page]
+		return r.page.Layout.Heights[page]
 	}
 	slices.Sort(ds)
 	return ds[len(ds)*3/10]
@@ -113,7 +113,7 @@ var pageNumber = regexp.MustCompile(`(?i)^\W*(page|seite|p\.)?\W*\d{1,3}\W*((of|
 // numbersPage says whether row i is the number of its page, which stands in the middle of a sentence
 // that goes on.
 func (r *Reader) numbersPage(i int) bool {
-	rows, page := r.Layout.Rows, r.Layout.Rows[i].Page
+	rows, page := r.page.Layout.Rows, r.page.Layout.Rows[i].Page
 	edge := i == 0 || rows[i-1].Page != page || i+1 == len(rows) || rows[i+1].Page != page
 	return edge && pageNumber.MatchString(rows[i].Text)
 }
@@ -235,7 +235,7 @@ func (r *Reader) Find(i int, spec doc.FieldSpec) []page.Scored {
 	}
 	switch spec.Type {
 	case doc.Name, doc.Text:
-		if spec.Repeated && len(page.EachValue(spec, r.BestOfEach(out))) < 2 { // who signs is a party, or signs for one
+		if spec.Repeated && len(page.EachValue(spec, r.page.BestOfEach(out))) < 2 { // who signs is a party, or signs for one
 			out = append(out, r.signers(spec)...)
 		}
 	case doc.Date:
@@ -246,7 +246,7 @@ func (r *Reader) Find(i int, spec doc.FieldSpec) []page.Scored {
 	if !spec.Repeated {
 		r.oftenSaid(out)
 	}
-	return r.BestOfEach(out)
+	return r.page.BestOfEach(out)
 }
 
 // formWords is of how many words at most a row of a form is: one of a sentence set in full lines has
@@ -255,16 +255,16 @@ const formWords = 8
 
 // inForm gives the candidates of field i beside labels that end their cell, as in a form.
 func (r *Reader) inForm(i int) []page.Scored {
-	return slices.DeleteFunc(r.Rank(i), func(c page.Scored) bool {
-		return !c.Edge || len(r.Layout.Rows[c.Row].Tokens) > formWords
+	return slices.DeleteFunc(r.page.Rank(i), func(c page.Scored) bool {
+		return !c.Edge || len(r.page.Layout.Rows[c.Row].Tokens) > formWords
 	})
 }
 
 // letterDate gives the date that stands alone on its line on the first page, as that of a letter does.
 func (r *Reader) letterDate(spec doc.FieldSpec) []page.Scored {
-	for _, c := range r.Candidates {
-		if rw := r.Layout.Rows[c.Row]; c.Type == doc.Date && c.Page == 0 && len(rw.Cells) == 1 && c.At == (layout.Span{From: 0, To: len(rw.Tokens)}) {
-			s := r.Score(spec, c, r.FeaturesOf(c))
+	for _, c := range r.page.Candidates {
+		if rw := r.page.Layout.Rows[c.Row]; c.Type == doc.Date && c.Page == 0 && len(rw.Cells) == 1 && c.At == (layout.Span{From: 0, To: len(rw.Tokens)}) {
+			s := r.page.Score(spec, c, r.page.FeaturesOf(c))
 			s.Score = letterScore
 			return []page.Scored{s}
 		}
@@ -288,13 +288,13 @@ func namedElsewhere(list []page.Scored) []page.Scored {
 
 // spoken scores a candidate that stands gap bytes from its announcement.
 func (r *Reader) spoken(spec doc.FieldSpec, a announced, c page.Candidate, gap int) page.Scored {
-	f := r.FeaturesOf(c)
+	f := r.page.FeaturesOf(c)
 	f.Relation, f.Label, f.LabelLen, f.Edge, f.Gap = page.RightOf, 1, len(a.Form), gap == 0, float64(gap)/2
 	f.Strength = 1 - float64(a.Rank)/float64(max(a.Of, 1))
 	if a.defined { // one term says as much as another
 		f.Strength = 0.8
 	}
-	s := r.Score(spec, c, f)
+	s := r.page.Score(spec, c, f)
 	if s.Unfit {
 		return s
 	}
@@ -323,7 +323,7 @@ func (r *Reader) valueAt(spec doc.FieldSpec, a announced) []page.Scored {
 	var out []page.Scored
 	if a.defined {
 		from := max(0, a.start-proseReach)
-		for _, v := range value.Find(spec.Type, plainBlanks.Replace(p.text[from:a.start]), r.Hints) {
+		for _, v := range value.Find(spec.Type, plainBlanks.Replace(p.text[from:a.start]), r.page.Hints) {
 			if gap := a.start - from - v.End; gap <= termReach {
 				out = append(out, r.spoken(spec, a, p.candidate(r, spec.Type, from+v.Start, from+v.End, v.Value), gap))
 			}
@@ -331,7 +331,7 @@ func (r *Reader) valueAt(spec doc.FieldSpec, a announced) []page.Scored {
 		return out
 	}
 	to := min(len(p.text), a.end+2*proseReach)
-	for n, v := range value.Find(spec.Type, plainBlanks.Replace(p.text[a.end:to]), r.Hints) {
+	for n, v := range value.Find(spec.Type, plainBlanks.Replace(p.text[a.end:to]), r.page.Hints) {
 		if v.Start > proseReach || n > 1 {
 			break
 		}

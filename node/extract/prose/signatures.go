@@ -29,7 +29,7 @@ const signingScore = 0.52
 // signers gives the names of who signs, for a repeated name of which no list tells more.
 func (r *Reader) signers(spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		for _, at := range rw.Cells {
 			text := rw.TextOf(at)
 			switch {
@@ -56,13 +56,13 @@ func (r *Reader) signer(spec doc.FieldSpec, rw *layout.Row, at layout.Span, skip
 	for at.From < at.To-1 && !strings.HasPrefix(rw.TextOf(at), text) {
 		at.From++
 	}
-	return []page.Scored{r.LineValue(spec.Type, rw, at, name, signingScore)}
+	return []page.Scored{r.page.LineValue(spec.Type, rw, at, name, signingScore)}
 }
 
 // cellOver gives the nearest cell above a box, in its column, that is no part of the signing.
 func (r *Reader) cellOver(rw *layout.Row, b doc.Box) (*layout.Row, layout.Span, bool) {
-	for i, n := rw.Index-1, 0; i >= 0 && n < signingRows && r.Layout.Rows[i].Page == rw.Page; i, n = i-1, n+1 {
-		over := r.Layout.Rows[i]
+	for i, n := rw.Index-1, 0; i >= 0 && n < signingRows && r.page.Layout.Rows[i].Page == rw.Page; i, n = i-1, n+1 {
+		over := r.page.Layout.Rows[i]
 		for _, c := range over.Cells {
 			if o := over.BoxOf(c); o[0] < b[2] && o[2] > b[0] && !overSigning.MatchString(over.TextOf(c)) {
 				return over, c, true
@@ -75,8 +75,8 @@ func (r *Reader) cellOver(rw *layout.Row, b doc.Box) (*layout.Row, layout.Span, 
 // forOther says whether who signs at a box signs for somebody else: "By:" stands over it, or an
 // office under it.
 func (r *Reader) forOther(rw *layout.Row, b doc.Box) bool {
-	for i := max(rw.Index-signingRows, 0); i <= min(rw.Index+signingRows, len(r.Layout.Rows)-1); i++ {
-		near := r.Layout.Rows[i]
+	for i := max(rw.Index-signingRows, 0); i <= min(rw.Index+signingRows, len(r.page.Layout.Rows)-1); i++ {
+		near := r.page.Layout.Rows[i]
 		if near.Page != rw.Page {
 			continue
 		}

@@ -143,7 +143,7 @@ func (a adjustment) change() int64 {
 // added, and that end in an amount, top to bottom.
 func (r *Reader) adjustments() []adjustment {
 	var out []adjustment
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		for _, cell := range rw.Cells {
 			text := rw.TextOf(cell)
 			last := rw.Tokens[cell.To-1].Text // a note may stand close before it
@@ -153,7 +153,7 @@ func (r *Reader) adjustments() []adjustment {
 				continue // in brackets it tells what was taken off a price
 			}
 			var amount page.Candidate
-			for _, c := range r.OnRow(rw.Index, doc.Money) {
+			for _, c := range r.page.OnRow(rw.Index, doc.Money) {
 				if c.At.From > max(cell.From, amount.At.From) {
 					amount = c
 				}
@@ -192,7 +192,7 @@ func (r *Reader) dropItems(ranked [][]page.Scored, proven map[int]bool) {
 	if len(on) < 2 {
 		return // the amount of one item may stand for the sum
 	}
-	for f, spec := range r.Fields {
+	for f, spec := range r.page.Fields {
 		if spec.Type == doc.Money && spec.Hint != "largest" && !proven[f] {
 			ranked[f] = slices.DeleteFunc(slices.Clone(ranked[f]), func(c page.Scored) bool { return on[c.Row] && (c.Relation == page.Below || c.Label < 1) })
 		}
@@ -219,9 +219,9 @@ func bases(printed []page.Scored, items []page.Candidate, but []adjustment) [][]
 
 // printed gives the amount that a cell of a table was read from; nil when there is none.
 func (r *Reader) printed(cell *doc.Field) *page.Candidate {
-	for i := range r.Candidates {
-		c := &r.Candidates[i]
-		if cell != nil && cell.Box != nil && c.Type == doc.Money && c.Value == cell.Value && c.Box == *cell.Box && r.PageNumber(c.Page) == cell.Page {
+	for i := range r.page.Candidates {
+		c := &r.page.Candidates[i]
+		if cell != nil && cell.Box != nil && c.Type == doc.Money && c.Value == cell.Value && c.Box == *cell.Box && r.page.PageNumber(c.Page) == cell.Page {
 			return c
 		}
 	}

@@ -19,11 +19,11 @@ type sumsUp struct {
 // of the items before a discount is called a total, too. It changes nothing where the page sums up several times, or has a larger total.
 func (r *Reader) settleColumn(t doc.Type, ranked [][]page.Scored, proven map[int]bool) {
 	net, tax, gross, ok := check.TaxCheck(t)
-	if !ok || r.FieldHinted("payable") < 0 {
+	if !ok || r.page.FieldHinted("payable") < 0 {
 		return
 	}
 	var found []sumsUp
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		if s, ok := r.sumsUpFrom(rw); ok {
 			found = append(found, s)
 		}
@@ -45,7 +45,7 @@ func (r *Reader) sumsUpFrom(first *layout.Row) (sumsUp, bool) {
 	if !ok {
 		return s, false
 	}
-	below := r.Layout.Below(first, mostTaxes+1)
+	below := r.page.Layout.Below(first, mostTaxes+1)
 	for k := 0; k+1 < len(below); k++ {
 		tax, ok := r.lastOn(below[k])
 		if !ok || !r.inColumn(net, tax) || 100*tax.Minor() > taxes.MaxRate*net.Minor() || !taxes.TaxWord.MatchString(below[k].Text) || taxes.Exempt.MatchString(below[k].Text) {
@@ -67,7 +67,7 @@ const (
 // lastOn gives the last amount on a row, where it is more than nothing.
 func (r *Reader) lastOn(rw *layout.Row) (page.Candidate, bool) {
 	var last page.Candidate
-	for _, c := range r.OnRow(rw.Index, doc.Money) {
+	for _, c := range r.page.OnRow(rw.Index, doc.Money) {
 		if c.At.To > last.At.To {
 			last = c
 		}
@@ -76,5 +76,5 @@ func (r *Reader) lastOn(rw *layout.Row) (page.Candidate, bool) {
 }
 
 func (r *Reader) inColumn(a, b page.Candidate) bool {
-	return value.Abs(int64(a.Box[2]-b.Box[2])) <= int64(columnEdge*r.Layout.Heights[a.Page])
+	return value.Abs(int64(a.Box[2]-b.Box[2])) <= int64(columnEdge*r.page.Layout.Heights[a.Page])
 }

@@ -19,7 +19,7 @@ func (r *Reader) totalsInColumns(t doc.Type, ranked [][]page.Scored, proven map[
 		return
 	}
 	chosen := ranked[gross][0]
-	for _, rw := range slices.Backward(r.Layout.Rows) {
+	for _, rw := range slices.Backward(r.page.Layout.Rows) {
 		last, ok := r.threeOn(rw.Index)
 		if !ok || rw.Index < chosen.Row {
 			continue
@@ -38,7 +38,7 @@ func (r *Reader) totalsInColumns(t doc.Type, ranked [][]page.Scored, proven map[
 // threeOn gives the amounts of a row that has three, of which two make the largest: that is the last, and
 // the smallest of them, the tax, is before it.
 func (r *Reader) threeOn(row int) ([]page.Candidate, bool) {
-	all := slices.DeleteFunc(slices.Clone(r.OnRow(row, doc.Money)), func(c page.Candidate) bool { return c.Decimals != 2 })
+	all := slices.DeleteFunc(slices.Clone(r.page.OnRow(row, doc.Money)), func(c page.Candidate) bool { return c.Decimals != 2 })
 	if len(all) != 3 {
 		return nil, false
 	}
@@ -51,8 +51,8 @@ func (r *Reader) threeOn(row int) ([]page.Candidate, bool) {
 // rates may stand alone.
 func (r *Reader) addedUp(last []page.Candidate, row int) int {
 	sums := make([]int64, len(last))
-	for i := row - 1; i >= max(0, row-maxColumnRows) && r.Layout.Rows[i].Page == r.Layout.Rows[row].Page; i-- {
-		above := r.OnRow(i, doc.Money)
+	for i := row - 1; i >= max(0, row-maxColumnRows) && r.page.Layout.Rows[i].Page == r.page.Layout.Rows[row].Page; i-- {
+		above := r.page.OnRow(i, doc.Money)
 		for k, c := range last {
 			reach := c.Box.H()
 			at := slices.IndexFunc(above, func(a page.Candidate) bool { return a.Box[2] >= c.Box[2]-reach && a.Box[2] <= c.Box[2]+reach })

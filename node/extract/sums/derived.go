@@ -41,7 +41,7 @@ func (r *Reader) deriveTaxes(t doc.Type, ranked [][]page.Scored, proven map[int]
 			continue
 		}
 		nets, ts := r.partsByRate(rows, sum)
-		for _, by := range r.RoundedBy {
+		for _, by := range r.page.RoundedBy {
 			for _, exact := range []int64{sum - by, sum + by} { // the parts come to what was there before
 				if ts != nil {
 					break
@@ -63,7 +63,7 @@ func (r *Reader) deriveTaxes(t doc.Type, ranked [][]page.Scored, proven map[int]
 		n := taxes.Sum(ts)
 		r.put(tax, n, ts, ranked)
 		proven[tax] = true
-		if nets != nil || r.LastAmount(sum-n) != nil {
+		if nets != nil || r.page.LastAmount(sum-n) != nil {
 			r.put(net, sum-n, nets, ranked)
 			proven[net] = true
 		}
@@ -93,7 +93,7 @@ func (r *Reader) taxBetween(total int64, net, tax int, ranked [][]page.Scored) b
 			return true
 		}
 	}
-	c := r.LastAmount(d)
+	c := r.page.LastAmount(d)
 	if d > 0 && c == nil {
 		return r.taxesTogether(d, tax, ranked)
 	}
@@ -103,14 +103,14 @@ func (r *Reader) taxBetween(total int64, net, tax int, ranked [][]page.Scored) b
 // noTax says whether an amount is none of a tax, though with the net sum it comes to the total: that of a service or of freight, or
 // the price of a thing, on a row with that of one piece.
 func (r *Reader) noTax(c page.Candidate) bool {
-	rw := r.Layout.Rows[c.Row]
+	rw := r.page.Layout.Rows[c.Row]
 	if taxes.Served(rw.Text) {
 		return true
 	}
-	if taxes.TaxWord.MatchString(rw.Text) || taxes.TaxWord.MatchString(r.Layout.TextOver(rw, rw.Cells[rw.Tokens[c.At.From].Cell])) {
+	if taxes.TaxWord.MatchString(rw.Text) || taxes.TaxWord.MatchString(r.page.Layout.TextOver(rw, rw.Cells[rw.Tokens[c.At.From].Cell])) {
 		return false
 	}
-	return taxes.CarriageStart.MatchString(r.labelOf(c)) || slices.ContainsFunc(r.OnRow(c.Row, doc.Money), func(o page.Candidate) bool {
+	return taxes.CarriageStart.MatchString(r.labelOf(c)) || slices.ContainsFunc(r.page.OnRow(c.Row, doc.Money), func(o page.Candidate) bool {
 		return o.Decimals == 2 && o.At.To <= c.At.From && o.Minor() > 0 && o.Minor() <= c.Minor()
 	})
 }
@@ -118,8 +118,8 @@ func (r *Reader) noTax(c page.Candidate) bool {
 // taxesTogether answers the tax as the sum of several that stand one a row, without their rates: "TAX1 0.45", "TAX2 0.20".
 func (r *Reader) taxesTogether(sum int64, tax int, ranked [][]page.Scored) bool {
 	var parts []page.Candidate
-	for _, rw := range r.Layout.Rows {
-		on := slices.DeleteFunc(slices.Clone(r.OnRow(rw.Index, doc.Money)), func(c page.Candidate) bool { return c.Decimals != 2 }) // "VAT 1  4.30"
+	for _, rw := range r.page.Layout.Rows {
+		on := slices.DeleteFunc(slices.Clone(r.page.OnRow(rw.Index, doc.Money)), func(c page.Candidate) bool { return c.Decimals != 2 }) // "VAT 1  4.30"
 		if len(on) == 1 && on[0].Minor() > 0 && on[0].Minor() < sum && !taxes.Exempt.MatchString(rw.Text) && taxes.TaxWord.MatchString(rw.TextOf(layout.Span{From: 0, To: on[0].At.From})) {
 			parts = append(parts, on[0])
 		}
@@ -244,7 +244,7 @@ func (r *Reader) putParts(f int, parts []page.Candidate, ranked [][]page.Scored)
 		}
 	}
 	c.Raw, c.Value = strings.Join(raw, " + "), value.FromMinor(n)
-	ranked[f] = append([]page.Scored{{Candidate: c, Features: r.FeaturesOf(c), Score: 0.7, Method: method}}, ranked[f]...)
+	ranked[f] = append([]page.Scored{{Candidate: c, Features: r.page.FeaturesOf(c), Score: 0.7, Method: method}}, ranked[f]...)
 }
 
 // partsByRate gives the net and tax amounts of two or more rates that together
@@ -271,12 +271,12 @@ func (r *Reader) partsByRate(near []summaryRow, total int64) (nets, ts []page.Ca
 	rates := map[string]bool{}
 	implied, slack := 0.0, 1.0
 	for _, rw := range near {
-		ps := r.OnRow(rw.Index, doc.Percent)
+		ps := r.page.OnRow(rw.Index, doc.Percent)
 		if len(ps) != 1 || rates[ps[0].Value] || !rw.tax {
 			continue
 		}
 		rate := float64(value.Hundredths(ps[0].Value)) / 10000
-		for _, a := range r.OnRow(rw.Index, doc.Money) {
+		for _, a := range r.page.OnRow(rw.Index, doc.Money) {
 			n, _ := value.Minor(a.Value)
 			if a.Decimals == 2 && n > 0 && rate > 0 && rate < 0.3 && a.At != ps[0].At {
 				rates[ps[0].Value] = true
@@ -300,7 +300,7 @@ func (r *Reader) pairOnRow(rows []summaryRow, total int64) (nets, taxes []page.C
 		if rw.since > taxReach {
 			continue
 		}
-		amounts := r.OnRow(rw.Index, doc.Money)
+		amounts := r.page.OnRow(rw.Index, doc.Money)
 		for i, a := range amounts {
 			for _, b := range amounts[i+1:] {
 				x, _ := value.Minor(a.Value)
@@ -333,8 +333,8 @@ type summaryRow struct {
 func (r *Reader) summaryRows() []summaryRow {
 	var out []summaryRow
 	since := taxReach + 1
-	for _, rw := range r.Layout.Rows {
-		if rw.Page > 1 && rw.Page < len(r.Layout.Pages)-2 || offer.MatchString(rw.Text) {
+	for _, rw := range r.page.Layout.Rows {
+		if rw.Page > 1 && rw.Page < len(r.page.Layout.Pages)-2 || offer.MatchString(rw.Text) {
 			continue
 		}
 		s := summaryRow{Row: rw, tax: taxes.TaxWord.MatchString(rw.Text), since: since + 1}

@@ -62,7 +62,7 @@ func (r *Reader) Facts() *Facts {
 	f := &Facts{Size: map[int64]int{}, Sum: map[int64]int{}, Part: map[int64]int{}, Twin: map[int64]int{}, Role: map[int64]int{}, Column: map[[2]int]bool{}}
 	r.facts = f
 	var ns []int64
-	for _, c := range r.Candidates {
+	for _, c := range r.page.Candidates {
 		if n, ok := value.Minor(c.Value); ok && c.Type == doc.Money && c.Decimals == 2 && n > 0 {
 			ns = append(ns, n)
 		}
@@ -105,11 +105,11 @@ func (r *Reader) Facts() *Facts {
 // their column.
 func (r *Reader) columnSums(f *Facts) {
 	h := 20
-	if len(r.Layout.Heights) > 0 {
-		h = r.Layout.Heights[0]
+	if len(r.page.Layout.Heights) > 0 {
+		h = r.page.Layout.Heights[0]
 	}
 	var column []page.Candidate
-	for _, c := range r.Candidates {
+	for _, c := range r.page.Candidates {
 		if c.Type == doc.Money && c.Decimals == 2 {
 			column = append(column, c)
 		}

@@ -21,8 +21,8 @@ var (
 
 // paidAtOnce gives the line by which all that was to be paid was paid, as hotels print it among what they charge: "Visa XXXX1162  330.20".
 func (r *Reader) paidAtOnce(total page.Candidate, sum int64) []page.Candidate {
-	for _, c := range r.Candidates {
-		if c.Type == doc.Money && c.Decimals == 2 && c.Row != total.Row && value.Abs(c.Minor()) == sum && PayingWay.MatchString(r.Layout.Rows[c.Row].Text) {
+	for _, c := range r.page.Candidates {
+		if c.Type == doc.Money && c.Decimals == 2 && c.Row != total.Row && value.Abs(c.Minor()) == sum && PayingWay.MatchString(r.page.Layout.Rows[c.Row].Text) {
 			c.Value = strings.TrimPrefix(c.Value, "-")
 			return []page.Candidate{c}
 		}
@@ -38,7 +38,7 @@ func (r *Reader) deriveStamped(t doc.Type, ranked [][]page.Scored) {
 	if !ok || rw == nil || len(ranked[gross]) == 0 || ranked[gross][0].Score < ProvenScore || isAnswered(ranked[paid]) || isAnswered(ranked[due]) {
 		return
 	}
-	all, nothing := ranked[gross][0], r.LineValue(doc.Money, rw, at, rw.TextOf(at), ProvenScore)
+	all, nothing := ranked[gross][0], r.page.LineValue(doc.Money, rw, at, rw.TextOf(at), ProvenScore)
 	all.Method, nothing.Method = page.Derived, page.Derived
 	nothing.Value, nothing.Decimals = "0.00", 2
 	ranked[paid], ranked[due] = append([]page.Scored{all}, ranked[paid]...), append([]page.Scored{nothing}, ranked[due]...)
@@ -48,12 +48,12 @@ func isAnswered(list []page.Scored) bool { return len(list) > 0 && list[0].Score
 
 // stamp finds where the first page says that it is paid, in a cell of its own and among no captions.
 func (r *Reader) stamp() (*layout.Row, layout.Span) {
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		if rw.Page > 0 {
 			break
 		}
 		i := slices.IndexFunc(rw.Cells, func(c layout.Span) bool { return PaidStamp.MatchString(rw.TextOf(c)) })
-		if i >= 0 && !value.HasDigit(rw.Text) && !slices.ContainsFunc(r.OnLabels(rw), func(m page.LabelMatch) bool { return m.At.To <= rw.Cells[i].From || m.At.From >= rw.Cells[i].To }) {
+		if i >= 0 && !value.HasDigit(rw.Text) && !slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool { return m.At.To <= rw.Cells[i].From || m.At.From >= rw.Cells[i].To }) {
 			return rw, rw.Cells[i]
 		}
 	}

@@ -13,10 +13,10 @@ import (
 // over gives the amounts over c in its column, nearest first, down from the line items.
 func (r *Reader) over(c page.Candidate) []page.Candidate {
 	var out []page.Candidate
-	h := r.Layout.Heights[c.Page]
+	h := r.page.Layout.Heights[c.Page]
 	top := r.itemsEnd(c.Page)
-	for i := c.Row - 1; i >= 0 && r.Layout.Rows[i].Page == c.Page && r.Layout.Rows[i].Box[1] >= top; i-- {
-		for _, o := range r.OnRow(i, doc.Money) {
+	for i := c.Row - 1; i >= 0 && r.page.Layout.Rows[i].Page == c.Page && r.page.Layout.Rows[i].Box[1] >= top; i-- {
+		for _, o := range r.page.OnRow(i, doc.Money) {
 			if o.Decimals == 2 && value.Abs(int64(o.Box[2]-c.Box[2])) <= int64(2*h) {
 				out = append(out, o)
 				break
@@ -30,7 +30,7 @@ func (r *Reader) over(c page.Candidate) []page.Candidate {
 func (r *Reader) itemsEnd(page int) int {
 	end := 0
 	for _, row := range r.items.Entries() {
-		if cell := check.Cell(row, "line_total"); cell != nil && cell.Box != nil && cell.Page == r.PageNumber(page) {
+		if cell := check.Cell(row, "line_total"); cell != nil && cell.Box != nil && cell.Page == r.page.PageNumber(page) {
 			end = max(end, cell.Box[3])
 		}
 	}
@@ -39,6 +39,6 @@ func (r *Reader) itemsEnd(page int) int {
 
 // labelOf gives what stands before an amount on its row.
 func (r *Reader) labelOf(c page.Candidate) string {
-	rw := r.Layout.Rows[c.Row]
+	rw := r.page.Layout.Rows[c.Row]
 	return strings.TrimSpace(rw.TextOf(layout.Span{From: 0, To: c.At.From}))
 }

@@ -24,7 +24,7 @@ func (r *Reader) dropOffers(t doc.Type, ranked [][]page.Scored) {
 		return
 	}
 	drop := func(f int, said func(string) bool) {
-		ranked[f] = slices.DeleteFunc(slices.Clone(ranked[f]), func(c page.Scored) bool { return said(r.Layout.Rows[c.Row].Text) })
+		ranked[f] = slices.DeleteFunc(slices.Clone(ranked[f]), func(c page.Scored) bool { return said(r.page.Layout.Rows[c.Row].Text) })
 	}
 	drop(net, offer.MatchString)
 	drop(tax, offer.MatchString)
@@ -75,7 +75,7 @@ func (r *Reader) deriveRest(t doc.Type, ranked [][]page.Scored, proven map[int]b
 			}
 			return
 		}
-		if left -= n; left <= 0 || k == restWithin || !strings.HasPrefix(c.Value, "-") || offer.MatchString(r.Layout.Rows[c.Row].Text) || r.isTaxed(t, c, ranked) {
+		if left -= n; left <= 0 || k == restWithin || !strings.HasPrefix(c.Value, "-") || offer.MatchString(r.page.Layout.Rows[c.Row].Text) || r.isTaxed(t, c, ranked) {
 			return
 		}
 	}
@@ -84,9 +84,9 @@ func (r *Reader) deriveRest(t doc.Type, ranked [][]page.Scored, proven map[int]b
 // under gives the amounts below c in its column, nearest first.
 func (r *Reader) under(c page.Candidate) []page.Candidate {
 	var out []page.Candidate
-	for i := c.Row + 1; i < len(r.Layout.Rows) && r.Layout.Rows[i].Page == c.Page; i++ {
-		for _, o := range r.OnRow(i, doc.Money) {
-			if o.Decimals == 2 && value.Abs(int64(o.Box[2]-c.Box[2])) <= int64(2*r.Layout.Heights[c.Page]) {
+	for i := c.Row + 1; i < len(r.page.Layout.Rows) && r.page.Layout.Rows[i].Page == c.Page; i++ {
+		for _, o := range r.page.OnRow(i, doc.Money) {
+			if o.Decimals == 2 && value.Abs(int64(o.Box[2]-c.Box[2])) <= int64(2*r.page.Layout.Heights[c.Page]) {
 				out = append(out, o)
 			}
 		}
@@ -97,7 +97,7 @@ func (r *Reader) under(c page.Candidate) []page.Candidate {
 // isTaxed says whether an amount is a tax or the net sum, which come to the total as well.
 func (r *Reader) isTaxed(t doc.Type, c page.Candidate, ranked [][]page.Scored) bool {
 	net, tax, _, ok := check.TaxCheck(t)
-	return taxes.TaxWord.MatchString(r.Layout.Rows[c.Row].Text) || ok && (c.Value == firstValue(ranked[net]) || c.Value == firstValue(ranked[tax]))
+	return taxes.TaxWord.MatchString(r.page.Layout.Rows[c.Row].Text) || ok && (c.Value == firstValue(ranked[net]) || c.Value == firstValue(ranked[tax]))
 }
 
 // derivePrepaid answers what was paid before as the difference of the total and what is still due,
@@ -114,7 +114,7 @@ func (r *Reader) derivePrepaid(t doc.Type, ranked [][]page.Scored, proven map[in
 	}
 	var parts []page.Candidate
 	for _, c := range r.over(to) {
-		if c.Row <= from.Row || withheld.MatchString(r.Layout.Rows[c.Row].Text) {
+		if c.Row <= from.Row || withheld.MatchString(r.page.Layout.Rows[c.Row].Text) {
 			break
 		}
 		c.Value = strings.TrimPrefix(c.Value, "-")
@@ -180,11 +180,11 @@ func (r *Reader) deriveUntaxed(t doc.Type, ranked [][]page.Scored, proven map[in
 			return
 		}
 	}
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		if m := untaxed.FindStringIndex(rw.Text); m != nil {
 			total := ranked[gross][0]
 			total.Score, total.Method = ProvenScore, page.Derived
-			none := r.LineValue(doc.Money, rw, rw.SpanAt(m[0], m[1]), rw.Text[m[0]:m[1]], ProvenScore)
+			none := r.page.LineValue(doc.Money, rw, rw.SpanAt(m[0], m[1]), rw.Text[m[0]:m[1]], ProvenScore)
 			none.Value, none.Method, none.Decimals = "0.00", page.Derived, 2
 			ranked[net] = append([]page.Scored{total}, ranked[net]...)
 			ranked[tax] = append([]page.Scored{none}, ranked[tax]...)

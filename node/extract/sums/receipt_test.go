@@ -43,7 +43,7 @@ func TestTaxTableLeavesRoundedTotal(t *testing.T) {
 	t.Parallel()
 	r := receiptOf("Total Sales RM|22.91", "Rounding RM|22.90", "GST Summary|Amount|Tax", "s = 6%|21.60|1.31")
 	var exact, rounded page.Candidate
-	for _, c := range r.Candidates {
+	for _, c := range r.page.Candidates {
 		switch c.Value {
 		case "22.91":
 			exact = c
@@ -54,7 +54,7 @@ func TestTaxTableLeavesRoundedTotal(t *testing.T) {
 	for _, first := range []page.Candidate{rounded, exact} {
 		ranked := make([][]page.Scored, 3)
 		ranked[0] = []page.Scored{{Candidate: first, Score: 0.3, Method: page.ByScorer}, {Candidate: exact, Score: 0.2, Method: page.ByScorer}}
-		r.settleTaxes(r.Type, ranked, map[int]bool{})
+		r.settleTaxes(r.page.Type, ranked, map[int]bool{})
 		if got := ranked[0][0].Value; got != first.Value {
 			t.Errorf("total %s, want %s as it was chosen", got, first.Value)
 		}
@@ -71,7 +71,7 @@ func TestTwoItemsAreNoTax(t *testing.T) {
 	r := receiptOf("Menu|52.00", "Wine|12.50", "Total|64.50", "incl. 10 % tax|5.86")
 	of := func(score float64, values ...string) (out []page.Scored) {
 		for _, v := range values {
-			for _, c := range r.Candidates {
+			for _, c := range r.page.Candidates {
 				if c.Value == v && c.Type == doc.Money {
 					out = append(out, page.Scored{Candidate: c, Score: score, Method: page.ByScorer})
 				}
@@ -81,7 +81,7 @@ func TestTwoItemsAreNoTax(t *testing.T) {
 		return out
 	}
 	ranked := [][]page.Scored{of(0.9, "64.50"), of(0.05, "52.00"), of(0.6, "5.86", "12.50")}
-	if proven := r.settleSums(r.Type, ranked); ranked[2][0].Value != "5.86" || !proven[2] {
+	if proven := r.settleSums(r.page.Type, ranked); ranked[2][0].Value != "5.86" || !proven[2] {
 		t.Errorf("tax %s, proven %t", ranked[2][0].Value, proven[2])
 	}
 }
@@ -92,7 +92,7 @@ func TestMemoryDoesNotOverruleSums(t *testing.T) {
 	t.Parallel()
 	r := receiptOf("Item|160.00", "Net|496.00", "Tax|75.04", "Total|571.04")
 	at := map[string]page.Candidate{}
-	for _, c := range r.Candidates {
+	for _, c := range r.page.Candidates {
 		at[c.Value] = c
 	}
 	for _, tt := range []struct {
@@ -107,7 +107,7 @@ func TestMemoryDoesNotOverruleSums(t *testing.T) {
 			{{Candidate: at["496.00"], Score: 0.98, Method: page.ByScorer}},
 			{{Candidate: at["75.04"], Score: 0.98, Method: page.ByScorer}},
 		}
-		r.settleSums(r.Type, ranked)
+		r.settleSums(r.page.Type, ranked)
 		if got := ranked[0][0].Value; got != tt.want {
 			t.Errorf("without memory %v and %v: total %s, want %s", tt.first, tt.second, got, tt.want)
 		}

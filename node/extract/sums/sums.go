@@ -19,7 +19,7 @@ import (
 
 // Reader reads sums off one page. What it has worked out it keeps; it is not safe for concurrent use.
 type Reader struct {
-	*page.Page
+	page *page.Page
 
 	taxes *taxes.Reader
 	items *items.Reader
@@ -28,7 +28,7 @@ type Reader struct {
 
 // New makes the reader of a page.
 func New(p *page.Page, t *taxes.Reader, i *items.Reader) *Reader {
-	return &Reader{Page: p, taxes: t, items: i}
+	return &Reader{page: p, taxes: t, items: i}
 }
 
 // Proof is what the sums of a document say.

@@ -20,7 +20,7 @@ func (r *Reader) settleTaxes(t doc.Type, ranked [][]page.Scored, proven map[int]
 		return
 	}
 	net, tax := r.taxedBy(rows)
-	gross := r.LastAmount(net + tax)
+	gross := r.page.LastAmount(net + tax)
 	if gross == nil && tax > 0 && slices.ContainsFunc(rows, func(x taxes.Row) bool { return x.Basis.Value == firstValue(ranked[taxField]) }) {
 		r.put(taxField, tax, taxes.Amounts(rows), ranked) // a part has no tax; "10 % VAT of 90.00  9.00"
 	}
@@ -71,11 +71,11 @@ func (r *Reader) promote(f int, n int64, ranked [][]page.Scored) bool {
 			return true
 		}
 	}
-	c := r.LastAmount(n)
+	c := r.page.LastAmount(n)
 	if c == nil {
 		return false
 	}
-	s := page.Scored{Candidate: *c, Features: r.FeaturesOf(*c), Score: 0.7, Method: "sum"}
+	s := page.Scored{Candidate: *c, Features: r.page.FeaturesOf(*c), Score: 0.7, Method: "sum"}
 	ranked[f] = append([]page.Scored{s}, ranked[f]...)
 	return true
 }
@@ -91,16 +91,16 @@ func (r *Reader) includedTax(t doc.Type, ranked [][]page.Scored) map[int]bool {
 	}
 	total, _ := value.Minor(ranked[gross][0].Value)
 	tips, alone := r.tips(), r.oneRate()
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		if total <= 0 || !taxes.TaxWord.MatchString(rw.Text) {
 			continue
 		}
-		for _, p := range r.OnRow(rw.Index, doc.Percent) {
+		for _, p := range r.page.OnRow(rw.Index, doc.Percent) {
 			rate := value.Hundredths(p.Value)
-			for _, a := range r.OnRow(rw.Index, doc.Money) {
+			for _, a := range r.page.OnRow(rw.Index, doc.Money) {
 				n, ok := value.Minor(a.Value)
 				of := func(total int64) bool { return taxes.Within(total, n, rate) }
-				if ok && n > 0 && a.Decimals == 2 && rate > 0 && rate <= taxes.MaxRate*100 && (of(total) || of(total-tips) || alone && slices.ContainsFunc(r.OnRow(rw.Index, doc.Money), func(b page.Candidate) bool { return b.Minor() > n && b.Minor() < total && of(b.Minor()) })) && r.promote(tax, n, ranked) {
+				if ok && n > 0 && a.Decimals == 2 && rate > 0 && rate <= taxes.MaxRate*100 && (of(total) || of(total-tips) || alone && slices.ContainsFunc(r.page.OnRow(rw.Index, doc.Money), func(b page.Candidate) bool { return b.Minor() > n && b.Minor() < total && of(b.Minor()) })) && r.promote(tax, n, ranked) {
 					proven[tax] = true
 					return proven
 				}
@@ -113,8 +113,8 @@ func (r *Reader) includedTax(t doc.Type, ranked [][]page.Scored) map[int]bool {
 // oneRate says whether one row alone has the rate of a tax.
 func (r *Reader) oneRate() bool {
 	n := 0
-	for _, rw := range r.Layout.Rows {
-		if taxes.TaxWord.MatchString(rw.Text) && slices.ContainsFunc(r.OnRow(rw.Index, doc.Percent), func(p page.Candidate) bool { return value.Hundredths(p.Value) > 0 }) {
+	for _, rw := range r.page.Layout.Rows {
+		if taxes.TaxWord.MatchString(rw.Text) && slices.ContainsFunc(r.page.OnRow(rw.Index, doc.Percent), func(p page.Candidate) bool { return value.Hundredths(p.Value) > 0 }) {
 			n++
 		}
 	}
@@ -123,8 +123,8 @@ func (r *Reader) oneRate() bool {
 
 // tips gives what was paid for service, of which there is no tax.
 func (r *Reader) tips() (sum int64) {
-	for _, c := range r.Candidates {
-		if n, ok := value.Minor(c.Value); ok && c.Type == doc.Money && c.Decimals == 2 && taxes.Served(r.Layout.Rows[c.Row].Text) {
+	for _, c := range r.page.Candidates {
+		if n, ok := value.Minor(c.Value); ok && c.Type == doc.Money && c.Decimals == 2 && taxes.Served(r.page.Layout.Rows[c.Row].Text) {
 			sum += n
 		}
 	}

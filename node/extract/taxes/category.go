@@ -33,7 +33,7 @@ var (
 // printed on it, else what the words around it say. A rate above nothing is the
 // standard category, and no tax without a reason is the category of zero rates.
 func (r *Reader) category(t Row) page.Candidate {
-	rw := r.Layout.Rows[t.Rate.Row]
+	rw := r.page.Layout.Rows[t.Rate.Row]
 	for i, tok := range rw.Tokens {
 		bracket := inBrackets.FindStringSubmatch(tok.Text)
 		alone := rw.Cells[tok.Cell].To-rw.Cells[tok.Cell].From == 1 && categoryCode.MatchString(tok.Text)
@@ -69,8 +69,8 @@ func (r *Reader) linesAround(rw *layout.Row, n int) []*layout.Row {
 	out := []*layout.Row{rw}
 	for d := 1; d <= n; d++ {
 		for _, i := range []int{rw.Index + d, rw.Index - d} {
-			if i >= 0 && i < len(r.Layout.Rows) && r.Layout.Rows[i].Page == rw.Page && len(r.OnRow(i, doc.Money)) < 2 {
-				out = append(out, r.Layout.Rows[i])
+			if i >= 0 && i < len(r.page.Layout.Rows) && r.page.Layout.Rows[i].Page == rw.Page && len(r.page.OnRow(i, doc.Money)) < 2 {
+				out = append(out, r.page.Layout.Rows[i])
 			}
 		}
 	}

@@ -15,14 +15,14 @@ import (
 
 // Reader reads taxes off one page. What it has worked out it keeps; it is not safe for concurrent use.
 type Reader struct {
-	*page.Page
+	page *page.Page
 
 	taxes []Row // see Find
 	known bool
 }
 
 // New makes the reader of a page.
-func New(p *page.Page) *Reader { return &Reader{Page: p} }
+func New(p *page.Page) *Reader { return &Reader{page: p} }
 
 // Row is a line of a tax table, recognised by its arithmetic: the rate of the
 // basis is the amount.
@@ -61,11 +61,11 @@ func (r *Reader) Find() []Row {
 	r.known = true
 	var near []Row
 	last := -1 << 30 // the last row that spoke of taxes
-	for _, rw := range r.Layout.Rows {
+	for _, rw := range r.page.Layout.Rows {
 		if TaxWord.MatchString(rw.Text) {
 			last = rw.Index
 		}
-		amounts := r.OnRow(rw.Index, doc.Money)
+		amounts := r.page.OnRow(rw.Index, doc.Money)
 		if len(amounts) == 0 || Adjusts(rw.Text) || Served(rw.Text) {
 			continue
 		}
@@ -78,7 +78,7 @@ func (r *Reader) Find() []Row {
 		if !ok && spoken { // a percentage may stand beside the table
 			t, ok = taxOnRow(r.bareRates(rw), amounts)
 		}
-		if !ok && spoken && len(r.OnRow(rw.Index, doc.Percent)) == 0 { // a small amount passes for a rate too
+		if !ok && spoken && len(r.page.OnRow(rw.Index, doc.Percent)) == 0 { // a small amount passes for a rate too
 			if over := r.ratesOver(rw, amounts); len(over) > 0 {
 				rates = over
 				t, ok = taxOnRow(rates, amounts)
@@ -111,11 +111,11 @@ func (r *Reader) Find() []Row {
 // taxSpoken says whether a row stands in a table of taxes: the head or a row not
 // far above it on its page, or the row under it, speaks of taxes.
 func (r *Reader) taxSpoken(rw *layout.Row, last int) bool {
-	if last >= 0 && rw.Index-last <= 8 && r.Layout.Rows[last].Page == rw.Page {
+	if last >= 0 && rw.Index-last <= 8 && r.page.Layout.Rows[last].Page == rw.Page {
 		return true
 	}
 	next := rw.Index + 1
-	return next < len(r.Layout.Rows) && r.Layout.Rows[next].Page == rw.Page && TaxWord.MatchString(r.Layout.Rows[next].Text)
+	return next < len(r.page.Layout.Rows) && r.page.Layout.Rows[next].Page == rw.Page && TaxWord.MatchString(r.page.Layout.Rows[next].Text)
 }
 
 // mostTaxRows bounds the lines among which those are sought that make a sum.
@@ -129,7 +129,7 @@ func (r *Reader) provenTaxes(rows []Row) []Row {
 	if len(rows) == 0 || len(rows) > mostTaxRows {
 		return rows
 	}
-	totals := r.LabelledAmounts()
+	totals := r.page.LabelledAmounts()
 	best, most := slices.DeleteFunc(slices.Clone(rows), func(t Row) bool { return !t.spoken }), -1
 	for set := 1; set < 1<<len(rows); set++ {
 		var sum int64
@@ -144,7 +144,7 @@ func (r *Reader) provenTaxes(rows []Row) []Row {
 			}
 			rates[t.Rate.Value] = true
 			sum, v = sum+t.Net()+t.Amount.Minor(), v+2
-			if TaxWord.MatchString(r.Layout.Rows[t.Rate.Row].Text) {
+			if TaxWord.MatchString(r.page.Layout.Rows[t.Rate.Row].Text) {
 				v++
 			}
 		}
@@ -161,7 +161,7 @@ func (r *Reader) provenTaxes(rows []Row) []Row {
 }
 
 func (r *Reader) addTax(t Row) {
-	t.half = strings.ToUpper(halfTax.FindString(r.Layout.Rows[t.Rate.Row].Text))
+	t.half = strings.ToUpper(halfTax.FindString(r.page.Layout.Rows[t.Rate.Row].Text))
 	otherHalf := func(o Row) bool {
 		return o.half != "" && t.half != "" && o.half != t.half && o.Basis.Value == t.Basis.Value
 	}
@@ -177,7 +177,7 @@ func (r *Reader) addTax(t Row) {
 // RatesOn gives the percentages of a row, and where it stands among taxes also
 // bare small numbers that may be one.
 func (r *Reader) RatesOn(rw *layout.Row, amongTaxes bool) []page.Candidate {
-	out := r.OnRow(rw.Index, doc.Percent)
+	out := r.page.OnRow(rw.Index, doc.Percent)
 	if len(out) > 0 || !amongTaxes {
 		return out
 	}
@@ -186,7 +186,7 @@ func (r *Reader) RatesOn(rw *layout.Row, amongTaxes bool) []page.Candidate {
 
 func (r *Reader) bareRates(rw *layout.Row) (out []page.Candidate) {
 	for i, t := range rw.Tokens {
-		if v, ok := value.CanonicalPercent(strings.Trim(t.Text, "()[]"), r.Hints); ok && len(v) <= 5 && value.Hundredths(v) >= 0 && value.Hundredths(v) <= MaxRate*100 {
+		if v, ok := value.CanonicalPercent(strings.Trim(t.Text, "()[]"), r.page.Hints); ok && len(v) <= 5 && value.Hundredths(v) >= 0 && value.Hundredths(v) <= MaxRate*100 {
 			out = append(out, page.CandidateAt(rw, doc.Percent, rw.Starts[i], rw.Starts[i]+len(t.Text), v))
 		}
 	}
@@ -247,7 +247,7 @@ func (r *Reader) taxNearby(rw *layout.Row, rates, amounts []page.Candidate) (Row
 	if len(amounts) == 0 || len(rates) != 1 || value.Hundredths(rates[0].Value) == 0 || !strings.Contains(rates[0].Raw, "%") {
 		return Row{}, false
 	}
-	nearby := r.AmountsAround(rw, 8)
+	nearby := r.page.AmountsAround(rw, 8)
 	for _, a := range amounts {
 		amount, _ := value.Minor(a.Value)
 		sign := int64(1)
@@ -286,7 +286,7 @@ func (r *Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 	if len(rows) == 0 {
 		return doc.Field{}, false
 	}
-	f := doc.Field{Name: spec.Name, Type: doc.Table, Source: layout.SourceOf(r.Layout.Pages[rows[0].Amount.Page]), Method: "sum", Confidence: 0.8}
+	f := doc.Field{Name: spec.Name, Type: doc.Table, Source: layout.SourceOf(r.page.Layout.Pages[rows[0].Amount.Page]), Method: "sum", Confidence: 0.8}
 	var box doc.Box
 	for _, x := range rows {
 		var cells []doc.Field
@@ -299,7 +299,7 @@ func (r *Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 				if c.name == "category" && c.c.Raw == x.Rate.Raw { // not printed: it follows from the rate
 					method, sure = "derived", 0.6
 				}
-				cells = append(cells, r.NewCell(col, c.c, sure, method))
+				cells = append(cells, r.page.NewCell(col, c.c, sure, method))
 			}
 		}
 		f.Rows = append(f.Rows, cells)
@@ -307,6 +307,6 @@ func (r *Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 			box = box.Union(x.Rate.Box).Union(x.Basis.Box).Union(x.Amount.Box)
 		}
 	}
-	f.Page, f.Box = r.PageNumber(rows[0].Amount.Page), &box
+	f.Page, f.Box = r.page.PageNumber(rows[0].Amount.Page), &box
 	return f, true
 }

@@ -38,13 +38,13 @@ func (r *Reader) taxesOfTotals(rows []Row) []Row {
 // taxOfAll gives the highest tax with a label that is a rate of an amount with one, where both make a
 // third: payments in advance have their taxes too.
 func (r *Reader) taxOfAll(rate page.Candidate) (Row, bool) {
-	totals, sums := r.Totals(), r.LabelledAmounts()
+	totals, sums := r.page.Totals(), r.page.LabelledAmounts()
 	best, most := Row{}, int64(0)
 	for _, a := range totals {
 		for _, b := range totals {
 			amount, _ := value.Minor(a.Value)
 			basis, _ := value.Minor(b.Value)
-			if amount > most && TaxWord.MatchString(r.Layout.Rows[a.Row].Text) && agrees(value.Hundredths(rate.Value), basis, amount) && sums[basis+amount] {
+			if amount > most && TaxWord.MatchString(r.page.Layout.Rows[a.Row].Text) && agrees(value.Hundredths(rate.Value), basis, amount) && sums[basis+amount] {
 				best, most = Row{Rate: rate, Basis: b, Amount: a}, amount
 			}
 		}
@@ -57,15 +57,15 @@ func (r *Reader) taxOfAll(rate page.Candidate) (Row, bool) {
 func (r *Reader) taxesBeside() []Row {
 	var out []Row
 	sum := int64(0)
-	for _, rw := range r.Layout.Rows {
-		rates, amounts := r.OnRow(rw.Index, doc.Percent), r.OnRow(rw.Index, doc.Money)
+	for _, rw := range r.page.Layout.Rows {
+		rates, amounts := r.page.OnRow(rw.Index, doc.Percent), r.page.OnRow(rw.Index, doc.Money)
 		amounts = slices.DeleteFunc(amounts, func(c page.Candidate) bool { return c.Decimals != 2 || page.OverlapsAny(c.At, rates) })
 		if len(rates) != 1 || len(amounts) != 1 || value.Hundredths(rates[0].Value) > MaxRate*100 || !TaxWord.MatchString(rw.TextOf(rw.Cells[rw.Tokens[rates[0].At.From].Cell])) {
 			continue
 		}
 		out, sum = append(out, Row{Rate: rates[0], Amount: amounts[0]}), sum+amounts[0].Minor()
 	}
-	totals := r.LabelledAmounts()
+	totals := r.page.LabelledAmounts()
 	for net := range totals {
 		if sum > 0 && net > sum && totals[net+sum] {
 			return out
@@ -81,7 +81,7 @@ func (r *Reader) taxesBeside() []Row {
 // same before and after it.
 func (r *Reader) untaxedTotal(t Row) []Row {
 	before, most := map[int64]page.Candidate{}, int64(0)
-	for _, c := range r.Totals() {
+	for _, c := range r.page.Totals() {
 		n, _ := value.Minor(c.Value)
 		if first, ok := before[n]; ok && n > most && first.Row < t.Rate.Row && c.Row > t.Rate.Row {
 			t.Basis, most = first, n
@@ -90,7 +90,7 @@ func (r *Reader) untaxedTotal(t Row) []Row {
 			before[n] = c
 		}
 	}
-	if most == 0 || most < r.Largest {
+	if most == 0 || most < r.page.Largest {
 		return nil
 	}
 	return []Row{t}
@@ -100,15 +100,15 @@ func (r *Reader) untaxedTotal(t Row) []Row {
 // over 18.00.
 func (r *Reader) taxesUnder(rw *layout.Row) []Row {
 	var out []Row
-	for _, p := range r.OnRow(rw.Index, doc.Percent) {
+	for _, p := range r.page.OnRow(rw.Index, doc.Percent) {
 		cell := rw.Cells[rw.Tokens[p.At.From].Cell]
 		box := rw.BoxOf(cell)
-		for _, b := range r.OnRow(rw.Index, doc.Money) {
+		for _, b := range r.page.OnRow(rw.Index, doc.Money) {
 			if !TaxWord.MatchString(rw.TextOf(cell)) || b.Decimals != 2 || b.At.From < p.At.To || b.At.To > cell.To {
 				continue
 			}
-			for _, under := range r.Layout.Below(rw, 2) {
-				for _, a := range r.OnRow(under.Index, doc.Money) {
+			for _, under := range r.page.Layout.Below(rw, 2) {
+				for _, a := range r.page.OnRow(under.Index, doc.Money) {
 					if _, ok := taxFits(value.Hundredths(p.Value), b, a); ok && a.Decimals == 2 && a.Box[0] < box[2] && a.Box[2] > box[0] {
 						out = append(out, Row{Rate: p, Basis: b, Amount: a, spoken: true})
 					}
@@ -122,9 +122,9 @@ func (r *Reader) taxesUnder(rw *layout.Row) []Row {
 // ratesOver gives the rates that stand in the heads of the columns of amounts: "VAT 25 %" over 1,840.00.
 // A head may be set to the left of its column and the amount to the right.
 func (r *Reader) ratesOver(rw *layout.Row, amounts []page.Candidate) []page.Candidate {
-	for i := rw.Index - 1; i >= 0 && i >= rw.Index-6 && r.Layout.Rows[i].Page == rw.Page; i-- {
-		for _, p := range r.OnRow(i, doc.Percent) {
-			heads := r.Layout.Rows[i]
+	for i := rw.Index - 1; i >= 0 && i >= rw.Index-6 && r.page.Layout.Rows[i].Page == rw.Page; i-- {
+		for _, p := range r.page.OnRow(i, doc.Percent) {
+			heads := r.page.Layout.Rows[i]
 			right := p.Box[2]
 			if next := heads.Tokens[p.At.From].Cell + 1; next < len(heads.Cells) {
 				right = heads.BoxOf(heads.Cells[next])[0]
