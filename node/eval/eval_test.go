@@ -347,3 +347,32 @@ func TestWrongAlone(t *testing.T) {
 		t.Errorf("%d need nobody, %d of them wrong; want 2 and 1", r.StraightThrough, r.WrongAlone)
 	}
 }
+
+// TestMistakenForAnotherType: a paper that passes as what it is not is wrong, though each value stands on it.
+func TestMistakenForAnotherType(t *testing.T) {
+	t.Parallel()
+	dir := labels(t,
+		`{"id":"slip","file":"a.pdf","type":"slip","fields":{"total":"7.00"}}`,
+		`{"id":"offer","file":"b.pdf","type":"other","fields":{"total":"7.00"}}`,
+		`{"id":"reminder","file":"c.pdf","type":"other","fields":{"total":"7.00"}}`,
+	)
+	cases, err := eval.Load(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	outcomes := eval.Run(t.Context(), cases, func(_ context.Context, c eval.Case) (eval.Answer, error) {
+		a := answer(field("total", "7.00", doc.Money, 0.9, true))
+		a.Result.Route = doc.RouteLocal
+		if c.ID == "reminder" {
+			a.Result.Type = "notice"
+		}
+		return a, nil
+	}, eval.RunOptions{})
+	r := eval.Score(cases, outcomes, eval.Options{Types: []doc.Type{slip}, Form: form})
+	if r.StraightThrough != 3 || r.WrongAlone != 1 {
+		t.Errorf("%d need nobody, %d of them wrong; want 3 and 1", r.StraightThrough, r.WrongAlone)
+	}
+	if len(r.Misses) != 1 || r.Misses[0].ID != "offer" || r.Misses[0].Field != "type" || r.Misses[0].Got != "slip" {
+		t.Errorf("misses: %+v", r.Misses)
+	}
+}

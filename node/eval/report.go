@@ -45,7 +45,7 @@ type Part struct {
 	// StraightThrough is how many documents need nobody: nothing that their type needs is
 	// in doubt. -1 in a report of before there was the figure.
 	StraightThrough int `json:"straight_through"`
-	// WrongAlone is how many of these have a wrong amount, or another wrong value that their type needs.
+	// WrongAlone is how many of these are mistaken for another type, or have a wrong amount or another wrong value that their type needs.
 	WrongAlone int `json:"wrong_alone"`
 
 	Accepted          int     `json:"accepted"`           // fields marked accepted

@@ -35,6 +35,9 @@ const (
 	Unseen = "unseen"
 )
 
+// typeNote is the member of a record that says of which type its document is.
+const typeNote = "type"
+
 // guess is a prediction with its confidence and whether it is right.
 type guess struct {
 	name       string // of the label
@@ -56,13 +59,14 @@ const (
 type scorer struct {
 	opt     Options
 	types   map[string]doc.Type
-	names   []string // of the set's labels, sorted
+	named   map[string]bool // types that records of the set name
+	names   []string        // of the set's labels, sorted
 	tables  map[string]*Tally
 	tallies []map[string]*Tally // by outcome, then by name
 	guesses []guess
 	missed  []int  // labelled fields without an answer, by outcome
 	through []bool // by outcome: it needs nobody
-	wrong   []bool // by outcome: an accepted value is not as labelled that its type needs, or an amount
+	wrong   []bool // by outcome: it is mistaken for another type, or an accepted value is not as labelled that its type needs, or an amount
 	words   Words
 	report  Report
 }
@@ -73,12 +77,12 @@ func Score(cases []Case, outcomes []Outcome, opt Options) Report {
 	if len(opt.Precisions) == 0 {
 		opt.Precisions = []float64{0.95, 0.98, 0.99}
 	}
-	byID := map[string]Case{}
+	byID, named := map[string]Case{}, map[string]bool{}
 	for _, c := range cases {
-		byID[c.ID] = c
+		byID[c.ID], named[c.Notes[typeNote]] = c, true
 	}
 	outcomes = slices.DeleteFunc(slices.Clone(outcomes), func(o Outcome) bool { _, ok := byID[o.ID]; return !ok })
-	s := &scorer{opt: opt, types: map[string]doc.Type{}, tables: map[string]*Tally{}, names: labelNames(byID, outcomes)}
+	s := &scorer{opt: opt, types: map[string]doc.Type{}, named: named, tables: map[string]*Tally{}, names: labelNames(byID, outcomes)}
 	s.report = Report{Version: ReportVersion, Misses: []Miss{}, Marks: Marks{Fields: s.names, Documents: map[string]Mark{}}}
 	for _, t := range opt.Types {
 		s.types[t.Name] = t
@@ -110,7 +114,7 @@ func (s *scorer) document(i int, c Case, o Outcome) {
 	s.report.Seconds += o.Seconds
 	s.missed = append(s.missed, 0)
 	s.through = append(s.through, o.Err == nil && o.Result.Route == doc.RouteLocal)
-	s.wrong = append(s.wrong, false)
+	s.wrong = append(s.wrong, s.mistaken(c, o))
 	s.tallies = append(s.tallies, map[string]*Tally{})
 	if o.Err != nil {
 		s.report.Unread++
@@ -142,6 +146,18 @@ func (s *scorer) document(i int, c Case, o Outcome) {
 		marks.WriteByte(s.field(f))
 	}
 	s.report.Marks.Documents[c.ID] = Mark{Vendor: Vendor(c), Marks: marks.String()}
+}
+
+// mistaken says whether a document needs nobody as one of a type that its record denies, and notes that among the misses.
+// Its values may all be right: a pro forma invoice that is taken for an invoice is paid twice. A record may name a type
+// that there is not, such as "other"; then only types that its set names elsewhere are wrong for it.
+func (s *scorer) mistaken(c Case, o Outcome) bool {
+	is, got := c.Notes[typeNote], o.Result.Type
+	if _, known := s.types[is]; is == "" || is == got || o.Err != nil || o.Result.Route != doc.RouteLocal || !known && !s.named[got] {
+		return false
+	}
+	s.report.Misses = append(s.report.Misses, Miss{ID: c.ID, Field: typeNote, Label: is, Got: got, Accepted: true, Link: document(c.Path, 0)})
+	return true
 }
 
 // specFor gives the field of t that a label name means: by name or by alias; a
