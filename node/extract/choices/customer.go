@@ -4,10 +4,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/party"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
-
-// addresseeScore is the score of a name that only the address of the document gives.
-const addresseeScore = 0.4
 
 // customer gives the candidates for whom a document is made out to: beside labels, as the term that
 // an agreement defines ("Ash Motors (the “Advertiser”)"), or else as the addressee.
@@ -24,7 +22,7 @@ func (r *Reader) customer(i int, spec doc.FieldSpec) []page.Scored {
 		return nil
 	}
 	name, at := party.TrimName(party.Line{Row: p.Name.Row, At: p.Name.At, Text: p.Name.Text})
-	return r.Page.BestOfEach([]page.Scored{r.Page.LineValue(spec.Type, p.Name.Row, at, name, addresseeScore)})
+	return r.Page.BestOfEach([]page.Scored{r.Page.LineValue(spec.Type, p.Name.Row, at, name, weight.Addressee)})
 }
 
 // termsOf is a field with those of its labels that are defined terms.

@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // documentKinds maps the heading of a document to its code in UNTDID 1001, more
@@ -44,9 +45,9 @@ func (r *Reader) kind(i int, spec doc.FieldSpec) []page.Scored {
 				continue
 			}
 			s := rw.SpanAt(m[0], m[1])
-			code, score := d.code, 0.6-0.05*float64(k)-0.005*float64(n)
+			code, score := d.code, weight.Heading-weight.HeadingKind*float64(k)-weight.HeadingRow*float64(n)
 			if p := kindPrinted.FindStringSubmatchIndex(rw.Text[m[1]:]); p != nil && p[0] < 30 {
-				code, score = rw.Text[m[1]+p[2]:m[1]+p[3]], 0.9
+				code, score = rw.Text[m[1]+p[2]:m[1]+p[3]], weight.KindPrinted
 				s = s.With(rw.SpanAt(m[1]+p[0], m[1]+p[1]))
 			}
 			c := r.Page.LineValue(spec.Type, rw, s, rw.TextOf(s), score)

@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // What sentences say behind a date: "bis 22.11. abzüglich 2 % Skonto, bis 08.12. netto".
@@ -14,8 +15,6 @@ var (
 	lastToPay = regexp.MustCompile(`^[\s,(]{0,3}(?:(?:rein )?netto\b|ohne (?:jeden )?(?:Abzug|Skonto)|net\b|au plus tard|at the latest|al più tardi|a más tardar|uiterlijk)|^(?:\S+\s){1,8}(?:abgebucht|eingezogen)\b`)
 	discounts = locale.NewPattern(`(?i)^[^.;\d]{0,25}\d{1,2}(?:[.,]\d+)?\s?%[^.;\d]{0,12}(?:{discounts}|{cash discounts})`)
 )
-
-const payableScore = 0.85 // above that of a label before a date that has a discount
 
 // payable ranks the dates by which an invoice is to be paid: by their labels, and by what is said
 // behind them. The day up to which there is a discount is not the last one.
@@ -41,7 +40,7 @@ func (r *Reader) payable(i int, spec doc.FieldSpec) []page.Scored {
 	for _, c := range r.Page.Candidates {
 		if c.Type == doc.Date && lastToPay.MatchString(behind(c)) {
 			s := r.Page.Score(spec, c, r.Page.FeaturesOf(c))
-			s.Score, s.Method = payableScore, "label"
+			s.Score, s.Method = weight.LastToPay, "label"
 			out = append(out, s)
 		}
 	}

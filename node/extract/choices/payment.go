@@ -5,13 +5,11 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // payment begins a line that says how something was paid.
 var payment = locale.NewPattern(`(?i)^\W*({payment methods})(\W|$)`)
-
-// paymentScore is what a line with a word for a payment gets: less than a label's value.
-const paymentScore = 0.6
 
 // payments gives the words that begin a line whose amount is the sum to be paid or what was
 // handed over for it: one that stands on the document again, or that the change proves.
@@ -26,7 +24,7 @@ func (r *Reader) payments(spec doc.FieldSpec) []page.Scored {
 			n, ok := value.Minor(c.Value)
 			if ok && n != 0 && c.Decimals == 2 && (r.Page.Tender[n] == -1 || r.Page.Repeats[string(c.Type)+c.Value] > 1) {
 				at := rw.SpanAt(m[2], m[3])
-				out = append(out, r.Page.LineValue(spec.Type, rw, at, rw.Text[m[2]:m[3]], paymentScore))
+				out = append(out, r.Page.LineValue(spec.Type, rw, at, rw.Text[m[2]:m[3]], weight.Payment))
 				break
 			}
 		}

@@ -5,6 +5,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/trees"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // recallColumns are what the judge of memory sees of a candidate whose value is another one on
@@ -16,29 +17,10 @@ var recallColumns = []string{
 	"twin", "rounded before",
 }
 
-// What memory adds to a candidate's log odds before it has been learned how much
-// it may add.
-const (
-	sameValue  = 3.0  // it is the value that was confirmed before
-	nearValue  = 2.0  // it is that value but for what OCR may have got wrong
-	nearLine   = 0.5  // so are some of its lines
-	otherValue = -1.0 // others were confirmed before, always the same one
-	samePlace  = 3.0  // it stands behind the words that the confirmed one stood behind
-	barePlace  = 0.7  // it stands in the same column, and behind no words, as that did
-	otherPlace = -1.5
-	sameRun    = 1.5 // it stands between the same lines of the head, see lineFit
-	wholeRun   = 1.5 // and has as many lines
-	otherRun   = -0.5
-	// misleading is how much less counts what is usual of a field where it misled: at a
-	// vendor of which the rules would have taken another value than the confirmed one, or
-	// where other lines are those of the confirmed one.
-	misleading = 0.75
-)
-
 // recollection is what memory says of a candidate.
 type recollection struct {
 	x      []float32 // see recallColumns; nil for a value that vendors repeat
-	add    float64   // log odds by the constants above
+	add    float64   // log odds by the weights of memory
 	prior  float64   // with those of the candidate: what is believed before learning
 	speaks bool      // memory speaks for it
 }
@@ -120,18 +102,18 @@ func (v *VendorMemory) recollectValues(r *Reader, spec doc.FieldSpec, list []pag
 		n := byForm[value.CompareForm(spec.Type, c.Value)]
 		switch {
 		case c.Near == page.NearInPart:
-			m.add, m.speaks = nearLine, true
+			m.add, m.speaks = weight.NearLine, true
 		case c.Near == page.NearInAll:
-			m.add, m.speaks = nearValue, true
+			m.add, m.speaks = weight.NearValue, true
 		case n > 0: // of other lines than usual: as rare as it was
-			m.add, m.speaks = sameValue*max(float64(n)/float64(confirmed), 1-whole+fits[k].whole), true
+			m.add, m.speaks = weight.SameValue*max(float64(n)/float64(confirmed), 1-whole+fits[k].whole), true
 		case len(lasts) == 1 && v.Seen > 1:
-			m.add = otherValue
+			m.add = -weight.OtherValue
 		}
 		if fits[k].ends > 0 {
-			m.add, m.speaks = m.add+sameRun*fits[k].ends+wholeRun*fits[k].whole, true
+			m.add, m.speaks = m.add+weight.SameRun*fits[k].ends+weight.WholeRun*fits[k].whole, true
 		} else if fits[k].known {
-			m.add += otherRun
+			m.add -= weight.OtherRun
 		}
 		m.weigh(c.Score, max(whole, missed(notes)))
 	}
@@ -167,7 +149,7 @@ func (v *VendorMemory) recollectPlaces(r *Reader, spec doc.FieldSpec, list []pag
 // weigh makes the prior of a candidate's score, which counts the less the more misled,
 // 0..1, what is usual was at this vendor.
 func (m *recollection) weigh(score, misled float64) {
-	m.prior = (1-misleading*misled)*trees.Logit(max(score, 0.01)) + m.add
+	m.prior = (1-weight.Misleading*misled)*trees.Logit(max(score, 0.01)) + m.add
 }
 
 // missed says on how many of a vendor's documents, 0..1, the rules would have taken another
@@ -196,10 +178,10 @@ func (m *recollection) placeOf(r *Reader, c *page.Scored, habits map[string]habi
 		}
 	}
 	m.x = append(m.x, float32(worded), float32(bare), trees.Flag(any))
-	if says := max(samePlace*worded, barePlace*bare); says > 0 {
+	if says := max(weight.SamePlace*worded, weight.BarePlace*bare); says > 0 {
 		m.add, m.speaks = m.add+says, true
 	} else {
-		m.add += otherPlace
+		m.add -= weight.OtherPlace
 	}
 }
 

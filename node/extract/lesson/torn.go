@@ -5,11 +5,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/party"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
-
-// tornScore is what is thought of such lines before anything is remembered: nothing for or against
-// them, since what a stranger sees in them is not what stood there.
-const tornScore = 0.5
 
 // withTorn adds the runs of lines of the head that are a confirmed value with pieces missing, as
 // that value.
@@ -30,7 +27,7 @@ func (v *VendorMemory) withTorn(r *Reader, spec doc.FieldSpec, list []page.Score
 				continue
 			}
 			if last, ok := value.OnlyWhole(c.Raw, v.Lasts[spec.Name]); ok && !forms[value.CompareForm(spec.Type, last)] {
-				c.Value, c.Near, c.Score, forms[value.CompareForm(spec.Type, last)] = last, page.NearInAll, tornScore, true
+				c.Value, c.Near, c.Score, forms[value.CompareForm(spec.Type, last)] = last, page.NearInAll, weight.Torn, true
 				list = append(list, c)
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // notPaidTo is said of accounts to which an invoice is not paid: the buyer's own, which is debited, and
@@ -95,7 +96,7 @@ func (r *Page) BankCodes(i int, spec doc.FieldSpec) []Scored {
 			for j, t := range rw.Tokens {
 				v := value.Compact(t.Text)
 				if rw.Page == a.Page && len(v) >= 8 && v[4:6] == a.Value[:2] && r.fits(spec, v) && value.AllUpper(t.Text) {
-					out = append(out, r.LineValue(spec.Type, rw, layout.Span{From: j, To: j + 1}, v, 0.5))
+					out = append(out, r.LineValue(spec.Type, rw, layout.Span{From: j, To: j + 1}, v, weight.BankCode))
 				}
 			}
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // Reach is how far below a label its value may stand, in word heights.
@@ -18,9 +19,9 @@ func (r *Page) Beside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	var out []Scored
 	switch {
 	case r.inText(m, spec):
-		m.Sim *= inTextDoubt
+		m.Sim *= 1 - weight.InText
 	case r.unlabelledBefore(m) > 0:
-		m.Sim *= partDoubt // "Alt Order #" may be another number than "Order #"
+		m.Sim *= 1 - weight.PartCaption
 	}
 	switch spec.Type {
 	case doc.Text, doc.Name, doc.Address, doc.Identifier, doc.Number, doc.Country, doc.Currency:
@@ -135,13 +136,6 @@ func qualifies(m LabelMatch, all []LabelMatch) bool {
 	return i > 0 && m.Row.Tokens[i-1].Cell == m.Row.Tokens[m.At.From].Cell && with.MatchString(m.Row.Tokens[i].Text) &&
 		slices.ContainsFunc(all, func(o LabelMatch) bool { return o.Row == m.Row && o.At.To == i })
 }
-
-// What remains of a label's fit where it stands in running text, and where another word
-// stands before it in its cell.
-const (
-	inTextDoubt = 0.7
-	partDoubt   = 0.9
-)
 
 // inText says whether a label that names the document or its date stands in a
 // sentence, where it speaks of another document: "refers to invoice 4711 of".

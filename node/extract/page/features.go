@@ -3,6 +3,7 @@ package page
 import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // Relation says how a candidate stands to a label of the field.
@@ -46,8 +47,8 @@ type Features struct {
 	HasSign   bool    // a currency stands beside it
 }
 
-// ruleScore says how likely a candidate is a field's value, 0..1, by weights set
-// by hand for label, place and form. It needs no training, and is what a learned
+// ruleScore says how likely a candidate is a field's value, 0..1, by the weights
+// of label, place and form. It needs no training, and is what a learned
 // scorer begins from.
 func ruleScore(spec doc.FieldSpec, c Candidate, f Features) float64 {
 	s := LabelScore(f)
@@ -57,21 +58,21 @@ func ruleScore(spec doc.FieldSpec, c Candidate, f Features) float64 {
 	case doc.Date:
 		s = dateScore(spec, c, f, s)
 	case doc.IBAN:
-		if s = max(s, 0.55) + 0.2; !value.IBANHolds(c.Value) {
-			s = 0.25
+		if s = max(s, weight.Account) + weight.AccountHolds; !value.IBANHolds(c.Value) {
+			s = weight.AccountBroken
 		}
 	case doc.VATID:
-		if s = max(s, 0.3) + 0.15; !value.VATFormed(c.Value) {
-			s = 0.4
+		if s = max(s, weight.TaxNumber) + weight.TaxFormed; !value.VATFormed(c.Value) {
+			s = weight.TaxMalformed
 		}
 	case doc.Email:
-		s = max(s, 0.3)
+		s = max(s, weight.Email)
 	default:
 		if f.Relation == NoLabel {
 			return 0
 		}
 	}
-	return Clamp(s * (0.7 + 0.3*f.WordConf))
+	return AsRead(s, f.WordConf)
 }
 
 // LabelScore is how strongly a caption leads to a candidate, by its words and its place.
@@ -79,17 +80,17 @@ func LabelScore(f Features) float64 {
 	if f.Relation == NoLabel {
 		return 0
 	}
-	s := 0.45*f.Label*f.Label + 0.3*f.Strength
+	s := weight.Caption*f.Label*f.Label + weight.CaptionOrder*f.Strength
 	if f.Edge {
-		s += 0.08
+		s += weight.CaptionEnds
 	}
 	if f.Relation == Below {
-		s -= 0.08
+		s -= weight.Below
 	}
-	s -= min(0.15, 0.008*f.Gap)
-	s -= 0.1 * float64(min(f.Between, 3))
+	s -= min(weight.GapMost, weight.Gap*f.Gap)
+	s -= weight.Between * float64(min(f.Between, mostCounted))
 	if f.PageIndex > 0 && f.PageIndex < f.Pages-1 {
-		s -= 0.02
+		s -= weight.MiddlePage
 	}
 	return s
 }
@@ -99,48 +100,46 @@ func moneyScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 
 		if spec.Hint != "largest" {
 			return 0
 		}
-		s = 0.05
+		s = weight.AnyAmount
 		if f.Largest {
-			s += 0.1
+			s += weight.LargestAlone
 		}
 	}
 	switch {
 	case c.Decimals == 2:
-		s += 0.12
+		s += weight.Cents
 	case !f.HasSign:
-		s -= 0.2
+		s -= weight.BareNumber
 	}
 	if f.HasSign {
-		s += 0.03
+		s += weight.Currency
 	}
 	if f.OnEntry {
-		s -= 0.5 // a tax of one day is none of the whole
+		s -= weight.OnEntry
 	}
-	if f.Repeats > 1 {
-		s += min(0.06, 0.02*float64(f.Repeats-1))
-	}
+	s += weight.AmountAgain * f.again()
 	if spec.Hint == "largest" {
-		s += 0.05*f.Y + 0.03*(f.Height-1)
+		s += weight.Low*f.Y + weight.Tall*(f.Height-1)
 		if f.Largest {
-			s += largestBonus
+			s += weight.Largest
 		}
 		if f.Rounded {
-			s = max(s, 0.5) + 0.3
+			s = max(s, weight.Witnessed) + weight.Rounded
 		}
 		switch f.Tender {
 		case 1:
-			s = max(s, 0.5) + 0.2
+			s = max(s, weight.Witnessed) + weight.Tendered
 		case -1:
-			s -= 0.3
+			s -= weight.HandedOver
 		}
 		switch f.Settled {
 		case 1:
-			s = max(s, 0.5) + 0.2
+			s = max(s, weight.Witnessed) + weight.Charged
 		case -1:
-			s -= 0.3
+			s -= weight.NotCharged
 		}
 		if c.Value == "0.00" || c.Value[0] == '-' {
-			s -= 0.25
+			s -= weight.NoTotal
 		}
 	}
 	return s
@@ -150,54 +149,58 @@ func dateScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 {
 	if f.Relation == NoLabel {
 		switch {
 		case spec.Hint == "first" && f.First:
-			s = 0.36
+			s = weight.FirstDate
 		case spec.Hint == "first", spec.Hint == "range-start" && c.Range == 1, spec.Hint == "range-end" && c.Range == 2:
-			s = 0.3
+			s = weight.AnyDate
 		default:
 			return 0
 		}
 	}
 	switch {
-	case f.Cents == 0: // eight digits in a row are a date only where a label says so
-		s -= 0.25
+	case f.Cents == 0:
+		s -= weight.FlatDate
 	case f.Cents == 1, f.Cents == 2 && (c.Value < "1995" || c.Value > "2035"):
-		s -= 0.3
+		s -= weight.OddYear
 	case f.Cents == 4:
-		s += 0.05
+		s += weight.FullYear
 	}
 	if f.Clock {
-		s += 0.06
+		s += weight.Clock
 	}
 	if spec.Hint == "first" && f.Dated {
-		s = max(s, 0.5) + 0.15
+		s = max(s, weight.Witnessed) + weight.Dated
 	}
 	if spec.Hint == "first" && f.BesideID {
-		s = max(s, 0.5) + 0.2
+		s = max(s, weight.Witnessed) + weight.BesideID
 	}
 	if spec.Hint == "first" && f.Entry != 0 {
 		if f.Relation == Below {
-			s = 0.3 // the head of the column says so of all entries
+			s = weight.AnyDate // the head of the column says so of all entries
 		}
-		s += entryBonus * float64(f.Entry)
+		s += weight.LastEntry * float64(f.Entry)
 	}
 	switch {
 	case spec.Hint == "range-start" && c.Range == 1, spec.Hint == "range-end" && c.Range == 2:
-		s += 0.1
+		s += weight.RangeEnd
 	case spec.Hint == "range-start" && c.Range == 2, spec.Hint == "range-end" && c.Range == 1:
-		s -= 0.1
+		s -= weight.RangeEnd
 	}
-	if spec.Hint == "first" && f.Repeats > 1 {
-		s += min(0.09, 0.03*float64(f.Repeats-1))
+	if spec.Hint == "first" {
+		s += weight.DateAgain * f.again()
 	}
 	return s
 }
 
-// largestBonus is what being the document's largest amount adds to a total.
-const largestBonus = 0.08
+// mostCounted is how many repetitions of a value count, and how many values between it and its label.
+const mostCounted = 3
 
-// entryBonus is what being the day of an account's last entry adds to a document's date, and
-// that of another one takes off.
-const entryBonus = 0.15
+// again counts the other places where the value stands.
+func (f Features) again() float64 { return float64(min(max(f.Repeats-1, 0), mostCounted)) }
+
+// AsRead gives a score, 0..1, less what the doubt in its words takes; conf is the reader's confidence in them.
+func AsRead(score, conf float64) float64 {
+	return Clamp(score * (1 - weight.Legible + weight.Legible*conf))
+}
 
 // Clamp keeps a score between 0 and 1.
 func Clamp(x float64) float64 { return max(0, min(1, x)) }

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // Label is a label of a field, ready to be compared.
@@ -97,15 +98,13 @@ func (x *LabelIndex) find(s string) (found []Label, sim float64) {
 		}
 	}
 	if found == nil {
-		return x.faint[fainted(s)], faintSim
+		return x.faint[fainted(s)], weight.FaintCaption
 	}
 	return found, 1 - float64(best)/float64(len(s))
 }
 
-const (
-	leastFuzzy = 5   // letters of a label that may be misread
-	faintSim   = 0.7 // how well a label fits of which only faint print is left
-)
+// leastFuzzy is how many letters a label has at least that may be misread.
+const leastFuzzy = 5
 
 // fainted gives what is left of a form where the upper edge of the print is lost: T reads as
 // I, O as U, R as K, beside what OCR confuses anyway. "TUIAL" is "TOTAL" then.
@@ -284,8 +283,8 @@ func (r *Page) Labelled(m LabelMatch, c Candidate, rel Relation, between int) Fe
 	if s, ok := r.strength[r.Fields[m.Field].Name][m.Form]; ok {
 		f.Strength = s
 	}
-	if c.Type != doc.Money && c.Type != doc.Date { // the order of labels says much about sums and dates, and little about the rest
-		f.Strength = 0.5 + f.Strength/2
+	if c.Type != doc.Money && c.Type != doc.Date {
+		f.Strength = weight.OrderAside + (1-weight.OrderAside)*f.Strength
 	}
 	lb := m.Row.BoxOf(m.At)
 	h := float64(max(r.Layout.Heights[c.Page], 1))
@@ -334,9 +333,9 @@ var WithOrWithout = locale.NewPattern(`(?i)^\W?{with or without}\.?$`)
 
 // Weight says how well a label names a column: earlier labels are stronger.
 func (m LabelMatch) Weight() float64 {
-	w := 1 - 0.5*float64(m.Rank)/float64(max(m.Of, 1))
+	w := 1 - weight.HeadOrder*float64(m.Rank)/float64(max(m.Of, 1))
 	if !m.Edge {
-		w -= 0.2
+		w -= weight.HeadGoesOn
 	}
 	return w * m.Sim
 }

@@ -75,7 +75,7 @@ func (r *Page) LineValue(ft doc.FieldType, rw *layout.Row, at layout.Span, text 
 	}
 	v, _ := value.Canonical(ft, read, r.Hints)
 	c := Candidate{Type: ft, Raw: text, Value: v, Page: rw.Page, Row: rw.Index, Box: rw.BoxOf(at), Conf: rw.ConfOf(at), At: at}
-	return Scored{Candidate: c, Features: r.FeaturesOf(c), Score: Clamp(score * (0.7 + 0.3*c.Conf)), Method: "layout"}
+	return Scored{Candidate: c, Features: r.FeaturesOf(c), Score: AsRead(score, c.Conf), Method: "layout"}
 }
 
 // BestOfEach ranks candidates by score, each value once; what the rules think

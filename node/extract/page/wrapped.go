@@ -7,6 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // variants judges a value and, for names and short texts, the other forms in
@@ -20,8 +21,8 @@ func (r *Page) variants(m LabelMatch, spec doc.FieldSpec, c Candidate, f Feature
 	}
 	if long, sure := r.runsOn(m, spec, c); long.Value != "" {
 		s := r.Score(spec, long, f)
-		if s.Score += wrapDoubt; sure {
-			s.Score += wrapSure
+		if s.Score -= weight.Variant; sure {
+			s.Score += weight.Unfinished
 		}
 		s.Score = Clamp(s.Score)
 		out = append(out, s)
@@ -30,7 +31,7 @@ func (r *Page) variants(m LabelMatch, spec doc.FieldSpec, c Candidate, f Feature
 		bare := c
 		bare.Value = strings.TrimSpace(c.Value[:loc[0]])
 		s := r.Score(spec, bare, f)
-		s.Score = Clamp(s.Score + wrapDoubt)
+		s.Score = Clamp(s.Score - weight.Variant)
 		out = append(out, s)
 	}
 	return out
@@ -64,11 +65,8 @@ func firstOfTwo(m LabelMatch, spec doc.FieldSpec, value string) string {
 	return value
 }
 
-const (
-	wrapDoubt = -0.03 // a variant against the value as it stands on its line
-	wrapSure  = 0.06  // a line that cannot be the end of a value
-	maxWrap   = 2     // lines that a value may run on to
-)
+// maxWrap is how many lines a value may run on to.
+const maxWrap = 2
 
 var (
 	codeBehind = regexp.MustCompile(`\s*[\[(][^\])]*\d[^\])]*[\])]?$`)
