@@ -5,6 +5,20 @@ type Kind string
 
 // Kinds says of each kind of words what it is for.
 var Kinds = map[Kind]string{
+	"bare number marks":   "captions that only say that a number follows, of a house too: no, nr",
+	"number words":        "captions of the paper's number that other numbers have too, with a word behind them: Numer konta",
+	"from a day":          "captions of the day that follows them, which over a column head where periods begin",
+	"on a day":            "words before a day behind which a sentence says what happens then: am 9. Mai geliefert",
+	"dating words":        "between the place and the day at the head of a letter, in small letters: Potsdam, den",
+	"references":          "words before a caption by which a paper speaks of another one: zur Rechnung 4711",
+	"name captions":       "what stands before a name under or behind another caption: Landlord, Name",
+	"code captions":       "words that make the caption of a name that of something else: Advertiser Code",
+	"data captions":       "words of captions that lead to no name: date, number",
+	"revisions":           "the second half of a caption over a number and its revision: Contract / Revision",
+	"products":            "the second half of a caption of a name and what is advertised: Advertiser / Product",
+	"joining words":       "what no name ends with, so that it goes on in the next line: and, of",
+	"without discount":    "what stands behind the last day to pay, as it is written: netto, at the latest",
+	"collected":           "what ends a sentence that says when a sum is taken from an account, as it is written",
 	"legal forms":         "what ends the name of a company: GmbH, Ltd",
 	"trades":              "what companies are or do, as in their names: bakery, group",
 	"streets before":      "words that begin a street: rue, calle",
