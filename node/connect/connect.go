@@ -47,7 +47,7 @@ type Connection interface {
 type Site struct {
 	State    State // that all members share; values are sealed
 	Log      Log
-	Document func(ctx context.Context, id doc.ID) (doc.Record, error) // its latest revision
+	Document func(ctx context.Context, id doc.ID) (doc.Record, error) // its latest revision in this member's index
 	// Documents lists those that match, as this member's index knows them.
 	Documents func(ctx context.Context, q doc.Query) (doc.List, error)
 	// Original gives the bytes that were delivered. Whoever asks closes them.
@@ -90,7 +90,7 @@ type Log interface {
 	// Behind gives the next revisions behind a place, none at the end. When the log is
 	// another one by now, or was cut, they are its first, and so is the place from.
 	Behind(ctx context.Context, at record.Position) (revs []record.Revision, from record.Position, err error)
-	// Wait returns when there is something behind a place, or ctx ends.
+	// Wait returns when this member's index has the revision at a place, or ctx ends.
 	Wait(ctx context.Context, seq uint64) error
 	Lag(ctx context.Context, at record.Position) (record.Lag, error)
 }

@@ -39,8 +39,14 @@ func (t *Task) Take(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Recei
 	return t.site.Deliver.Submit(ctx, r, d)
 }
 
-// Document gives the latest revision of a document.
+// Document gives a document as it was at the revision that Next gave last, or later. Next reads the log itself, and this
+// member's index follows it: Unavailable says that it is not that far yet.
 func (t *Task) Document(ctx context.Context, id doc.ID) (doc.Record, error) {
+	wait, cancel := context.WithTimeout(ctx, savePeriod)
+	defer cancel()
+	if err := t.site.Log.Wait(wait, t.read.Seq); err != nil {
+		return doc.Record{}, &doc.Error{Code: doc.Unavailable, Message: "this member's index of documents is behind", Err: err}
+	}
 	return t.site.Document(ctx, id)
 }
 

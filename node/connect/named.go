@@ -91,7 +91,22 @@ type entry[S System] struct {
 	Paused  bool            `json:"paused,omitempty"`
 	Made    time.Time       `json:"made"`
 	By      string          `json:"by"`
-	From    record.Position `json:"from"` // end of the log then
+	From    record.Position `json:"from"`           // end of the log then
+	Saved   moment          `json:"saved,omitzero"` // of this setting, when it is not the first
+}
+
+// moment is a time, and where the log ended then or earlier.
+type moment struct {
+	At  time.Time       `json:"at"`
+	End record.Position `json:"end"`
+}
+
+// saved says since when the setting holds.
+func (e entry[S]) saved() moment {
+	if e.Saved.At.IsZero() {
+		return moment{e.Made, e.From}
+	}
+	return e.Saved
 }
 
 // systems are those of one kind.
@@ -145,6 +160,13 @@ func (s *systems[S]) set(ctx context.Context, name string, in S, by string) erro
 			return err
 		}
 		e = entry[S]{Made: time.Now().UTC(), From: end}
+	} else {
+		e.Saved = moment{time.Now().UTC(), e.saved().End}
+		ask, cancel := context.WithTimeout(ctx, savePeriod)
+		defer cancel()
+		if end, err := s.site.Log.End(ask); err == nil { // a setting can be changed without the log
+			e.Saved.End = end
+		}
 	}
 	if e.Setting, err = s.withSecrets(in, e.Setting); err != nil {
 		return err

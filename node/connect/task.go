@@ -37,6 +37,7 @@ type Task struct {
 	site   Site
 	kind   string
 	name   string
+	set    moment // when its setting was saved
 	now    progress
 	read   record.Position
 	ahead  []record.Revision // behind read
@@ -62,7 +63,7 @@ func (s *systems[S]) work(ctx context.Context, name string, raw []byte) {
 	if err := json.Unmarshal(raw, &e); err != nil || e.Paused {
 		return // Now says so
 	}
-	t := &Task{site: s.site, kind: s.Name, name: name, now: s.site.progress(s.Name, name, e.Made, e.From)}
+	t := &Task{site: s.site, kind: s.Name, name: name, set: e.saved(), now: s.site.progress(s.Name, name, e.Made, e.From)}
 	defer func() { t.save(ctx, true) }()
 	for pause := time.Second; ctx.Err() == nil; pause = min(2*pause, mostPause) {
 		t.read, t.ahead, t.feed, t.looked, t.began = t.now.At, nil, nil, time.Time{}, time.Now()
@@ -146,15 +147,16 @@ func (t *Task) renewed(from record.Position) {
 // Renewed says whether an error of Next only means that the work is to begin again.
 func Renewed(err error) bool { return errors.Is(err, errRenewed) }
 
-// FromNow passes over what is waiting.
-func (t *Task) FromNow(ctx context.Context) error {
-	end, err := t.site.Log.End(ctx)
-	if err != nil {
-		return err
-	}
-	t.now.At, t.read, t.ahead, t.dirty = end, end, nil, true
-	return nil
+// FromSetting passes over what came before the setting was saved, and says when that was. The work for a system begins
+// later than that: a second, or as long as no member is on duty.
+func (t *Task) FromSetting() time.Time {
+	t.now.At, t.dirty = t.set.End, true
+	t.Again()
+	return t.set.At
 }
+
+// Again has Next give once more what the system was not told.
+func (t *Task) Again() { t.read, t.ahead = t.now.At, nil }
 
 // Told says that the system has all up to a place: what comes behind is given again after a failure.
 func (t *Task) Told(seq uint64) { t.now.At.Seq, t.dirty = seq, true }

@@ -145,7 +145,7 @@ func serveMail(c net.Conn, mails chan<- string) {
 		case "EHLO":
 			say("250-mail.example\r\n250 8BITMIME")
 		case "MAIL":
-			if !strings.Contains(rest, "@site.example") {
+			if !strings.Contains(rest, "@site.example") && !strings.Contains(rest, "<>") {
 				say("550 5.7.1 Sender not allowed")
 				continue
 			}

@@ -37,15 +37,15 @@ type answers struct {
 // answerSenders looks for some seconds for messages of which something could not be read.
 func (a Recipients) answerSenders(ctx context.Context, t *connect.Task, known *memory) error {
 	if len(a.Answer) == 0 {
-		known.answers = answers{}
+		if !known.Since.IsZero() { // what comes from now on is not answered later, either
+			known.answers = answers{}
+			t.Keep(ctx, *known)
+		}
 		background.Pause(ctx, period)
 		return nil
 	}
 	if known.Since.IsZero() { // what came before is nobody's business any more
-		if err := t.FromNow(ctx); err != nil {
-			return err
-		}
-		known.Since = time.Now().UTC()
+		known.Since = t.FromSetting()
 		t.Keep(ctx, *known)
 	}
 	until := time.Now().Add(period)
@@ -60,7 +60,13 @@ func (a Recipients) answerSenders(ctx context.Context, t *connect.Task, known *m
 		case !some:
 			continue
 		}
-		if err := a.answer(ctx, t, known, rev.Record); err != nil {
+		err = a.answer(ctx, t, known, rev.Record)
+		if doc.CodeOf(err) == doc.Unavailable { // the node's trouble, of which alarms have to tell
+			t.Again()
+			background.Pause(ctx, time.Until(until))
+			return nil
+		}
+		if err != nil {
 			return err
 		}
 		t.Told(rev.Seq)

@@ -132,11 +132,6 @@ func TestAnswer_SendersHearWhatCouldNotBeRead(t *testing.T) {
 		}
 	}
 	set("alarm", "house", alarm.Recipients{Address: "smtp://127.0.0.1:" + port, From: "Rechnungen <anna@site.example>", Answer: []string{"in", "smtp"}, Language: "de", Private: []string{"127.0.0.1"}})
-	s.Until("it has begun", func(ctx context.Context) bool {
-		list, err := m.Connections(ctx)
-		return err == nil && len(list) > 0
-	})
-	set("mailbox", "in", box)
 	send := func(way, from, file string, more ...string) {
 		t.Helper()
 		args := append([]string{"--server", "127.0.0.1", "--port", way, "--helo", "mail.customer.example", "--from", from, "--h-From", from, "--body", "Guten Tag", "--attach-type", "application/pdf", "--attach-name", "Rechnung <b>7.pdf", "--attach", "@" + file}, more...)
@@ -159,17 +154,20 @@ func TestAnswer_SendersHearWhatCouldNotBeRead(t *testing.T) {
 	damage(3)
 	send(port, "fine@customer.example", "../../../packaging/samples/e-invoice.pdf", to...)
 	send(port, "bert@customer.example", broken, append(to, "--header", "Subject: Rechnung <script>7</script>", "--header", "Message-Id: <7@customer.example>")...)
+	s.Until("they are in the mailbox", func(context.Context) bool { return len(letters(t, dir, "anna")) == 4 })
+	set("mailbox", "in", box) // it looks at once, and then not for 20 seconds
 	s.Until("the sender has an answer", func(context.Context) bool { return len(letters(t, dir, "bert")) > 0 })
 	checkAnswer(t, letters(t, dir, "bert")[0])
 
 	m.Stop() // what was said is remembered
-	m.Start()
 	damage(4)
 	send(port, "bert@customer.example", broken, to...) // within the hour
+	s.Until("it is in the mailbox", func(context.Context) bool { return len(letters(t, dir, "anna")) == 1 })
+	m.Start()
 	var v station.StationsView
-	if err := m.Call(t.Context(), http.MethodGet, "/api/v1/stations", nil, &v); err != nil {
-		t.Fatal(err)
-	}
+	s.Until("it takes mail", func(ctx context.Context) bool {
+		return m.Call(ctx, http.MethodGet, "/api/v1/stations", nil, &v) == nil && len(v.Ways) == 1 && v.Ways[0].Port != 0
+	})
 	key, err := m.NewKey(t.Context(), client.KeyRequest{Name: "Forwarder", Role: "station"})
 	if err != nil {
 		t.Fatal(err)
