@@ -8,6 +8,10 @@ import (
 	"mime"
 	"net/mail"
 	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/htmlindex"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -44,15 +48,24 @@ func titled(subject string) string {
 	return subject + ".eml"
 }
 
+// Legible gives a name in UTF-8. Old devices write that of western Windows, and don't say so.
+func Legible(name string) string {
+	if utf8.ValidString(name) {
+		return name
+	}
+	out, _ := charmap.Windows1252.NewDecoder().String(name) // it takes every byte
+	return out
+}
+
 // Subject decodes what a header says.
 func Subject(subject string) string {
-	words := mime.WordDecoder{CharsetReader: func(_ string, r io.Reader) (io.Reader, error) { // others than UTF-8 are close to Latin-1
-		raw, err := io.ReadAll(r)
-		text := make([]rune, len(raw))
-		for i, b := range raw {
-			text[i] = rune(b)
+	subject = Legible(subject)
+	words := mime.WordDecoder{CharsetReader: func(name string, r io.Reader) (io.Reader, error) {
+		set, err := htmlindex.Get(name)
+		if err != nil {
+			set = charmap.Windows1252
 		}
-		return strings.NewReader(string(text)), err
+		return set.NewDecoder().Reader(r), nil
 	}}
 	if said, err := words.DecodeHeader(subject); err == nil {
 		subject = said

@@ -21,6 +21,12 @@ type change struct {
 	ID         string   `json:"id"`
 	Categories []string `json:"categories"`
 	Removed    any      `json:"@removed"`
+	Subject    string   `json:"subject"` // this and From: only where there is a filter
+	From       struct {
+		EmailAddress struct {
+			Address string `json:"address"`
+		} `json:"emailAddress"`
+	} `json:"from"`
 }
 
 // followGraph works for a mailbox until ctx ends.
@@ -57,6 +63,9 @@ func (g *graph) fetch(ctx context.Context, t *connect.Task, from, to string) err
 		}
 	}
 	first := g.user() + "/mailFolders/" + url.PathEscape(from) + "/messages/delta?$select=categories"
+	if g.m.filter() != "" {
+		first += ",from,subject"
+	}
 	if g.at.Folder != first {
 		g.at.Folder, g.at.Delta = first, ""
 	}
@@ -75,7 +84,7 @@ func (g *graph) fetch(ctx context.Context, t *connect.Task, from, to string) err
 			return err
 		}
 		for _, x := range page.Value {
-			if x.Removed == nil && !slices.Contains(x.Categories, mark) {
+			if x.Removed == nil && !slices.Contains(x.Categories, mark) && g.m.wants(x.From.EmailAddress.Address, x.Subject) {
 				if err := g.take(ctx, t, x, to); err != nil {
 					return err
 				}

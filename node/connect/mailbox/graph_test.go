@@ -7,6 +7,7 @@ import (
 	"maps"
 	"net/http"
 	"net/http/httptest"
+	"net/mail"
 	"net/url"
 	"slices"
 	"strconv"
@@ -15,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/auth/authtest"
+	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -193,10 +195,15 @@ func (s *microsoft) delta(w http.ResponseWriter, r *http.Request, folder string)
 			value = append(value, map[string]any{"id": x.ID, "@removed": map[string]string{"reason": "deleted"}})
 		default:
 			value = append(value, map[string]any{"@odata.type": "#microsoft.graph.message", "id": x.ID, "categories": m.categories})
+			if head, err := mail.ReadMessage(strings.NewReader(m.text)); err == nil && strings.HasSuffix(q.Get("$select"), ",from,subject") {
+				maps.Copy(value[len(value)-1], map[string]any{
+					"subject": connect.Subject(head.Header.Get("Subject")), "from": map[string]any{"emailAddress": map[string]string{"address": head.Header.Get("From")}},
+				})
+			}
 		}
 	}
 	out, next := map[string]any{"value": value}, "@odata.deltaLink"
-	link := fmt.Sprintf("%s%s?$deltatoken=%d", s.URL, r.URL.EscapedPath(), at)
+	link := fmt.Sprintf("%s%s?$deltatoken=%d&$select=%s", s.URL, r.URL.EscapedPath(), at, q.Get("$select"))
 	if at < len(s.log) {
 		next, link = "@odata.nextLink", strings.Replace(link, "$deltatoken", "$skiptoken", 1)
 	}

@@ -3,12 +3,14 @@
 package mailbox
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"embed"
 	"errors"
 	"io"
 	"net/http"
+	"net/mail"
 	"net/url"
 	"slices"
 	"time"
@@ -32,7 +34,9 @@ var Kind = connect.Named[Mailbox]{
 		{Name: "address", Example: "imaps://mail.example:993", Form: connect.Text},
 		{Name: "user", Example: "invoices@site.example", Form: connect.Text, About: "user name"},
 		{Name: "password", Form: connect.Secret, About: "password"},
-		{Name: "folder", Example: "INBOX", Form: connect.Text, About: "folder of which all messages are taken (default INBOX)"},
+		{Name: "folder", Example: "INBOX", Form: connect.Text, About: "folder of which messages are taken (default INBOX)"},
+		{Name: "from", Example: "supplier.example, anna@other.example", Form: connect.List, About: "take only messages of these senders or domains, with commas between"},
+		{Name: "subject", Example: "Invoice", Form: connect.Text, About: "take only messages with this text in their subject"},
 		{Name: "move", Example: "Recto", Form: connect.Text, About: "folder that they are moved to afterwards (default: they stay, marked as read)"},
 		{Name: "type", Example: "invoice", Form: connect.Text, About: "document type of what arrives (default: detected)"},
 		{Name: "token_url", Example: "https://login.microsoftonline.com/TENANT/oauth2/v2.0/token", Form: connect.Text, About: "OAuth 2: where tokens are issued"},
@@ -55,6 +59,8 @@ type Mailbox struct {
 	User         string   `json:"user"`
 	Password     string   `json:"password,omitempty"`
 	Folder       string   `json:"folder,omitempty"`
+	From         []string `json:"from,omitempty"`    // addresses and domains; empty: all
+	Subject      string   `json:"subject,omitempty"` // that a message has in its own
 	Move         string   `json:"move,omitempty"`
 	Type         string   `json:"type,omitempty"`
 	TokenURL     string   `json:"token_url,omitempty"`
@@ -90,13 +96,14 @@ func (m Mailbox) Check() error {
 	if m.Move != "" && m.Move == m.folder() {
 		return doc.Errorf(doc.Invalid, "messages cannot be moved to the folder that they are taken from")
 	}
-	return m.to().Check()
+	return cmp.Or(m.checkFilter(), m.to().Check())
 }
 
 // place is how far a folder was taken. It is kept for the member that takes over.
 type place struct {
 	Validity uint32   `json:"validity"` // of the numbers: with another one they begin anew
 	Last     imap.UID `json:"last"`
+	Filter   string   `json:"filter,omitempty"`  // by which messages were passed over
 	Refresh  string   `json:"refresh,omitempty"` // the refresh token that came last
 	// Of Microsoft Graph: the folder, a link to what changes in it from now on, and messages that are durable here and have no
 	// mark there yet.
@@ -132,6 +139,9 @@ func (m Mailbox) Test(ctx context.Context) error {
 func (m Mailbox) Run(ctx context.Context, t *connect.Task) error {
 	var at place
 	t.Kept(&at)
+	if at.Filter != m.filter() { // what the old one left out may be wanted now
+		at.Filter, at.Last, at.Delta = m.filter(), 0, ""
+	}
 	if m.overGraph() {
 		return m.followGraph(ctx, t, &at)
 	}
@@ -189,6 +199,9 @@ func (m Mailbox) fetch(ctx context.Context, t *connect.Task, c *imapclient.Clien
 // take makes a document of a message, and then moves or marks it. One that can never be taken is flagged, and stays.
 func (m Mailbox) take(ctx context.Context, t *connect.Task, c *imapclient.Client, id imap.UID) error {
 	one := imap.UIDSetNum(id)
+	if wanted, err := m.wanted(c, one); err != nil || !wanted {
+		return err
+	}
 	there, err := m.deliver(ctx, t, c, one)
 	code := doc.CodeOf(err)
 	switch {
@@ -210,6 +223,23 @@ func (m Mailbox) take(ctx context.Context, t *connect.Task, c *imapclient.Client
 		return err
 	}
 	return c.UIDExpunge(one).Close()
+}
+
+// wanted asks the filter, with no more of a message than that needs. Servers search too differently to leave it to them.
+func (m Mailbox) wanted(c *imapclient.Client, one imap.UIDSet) (bool, error) {
+	if m.filter() == "" {
+		return true, nil
+	}
+	part := &imap.FetchItemBodySection{Specifier: imap.PartSpecifierHeader, HeaderFields: []string{"From", "Subject"}, Peek: true}
+	all, err := c.Fetch(one, &imap.FetchOptions{BodySection: []*imap.FetchItemBodySection{part}}).Collect()
+	for _, message := range all {
+		for _, section := range message.BodySection {
+			if head, err := mail.ReadMessage(bytes.NewReader(section.Bytes)); err == nil {
+				return m.wants(address(head.Header.Get("From")), connect.Subject(head.Header.Get("Subject"))), nil
+			}
+		}
+	}
+	return false, err
 }
 
 // deliver reads a message as it is sent, without keeping it in memory. there is false when somebody removed it.
