@@ -22,7 +22,7 @@ type sheet struct {
 	back          bool // it was put behind its front by a second pass
 }
 
-var errPicture = doc.NewCause("no_picture", "the scanner sent something that is no whole page", "scan this page again")
+var errPicture = doc.NewCause("no_picture", "the page did not arrive in full", "check the scanner for jammed paper or an open cover, and scan this page again")
 
 // measure reads how large a picture is, without its points.
 func (s *sheet) measure() error {

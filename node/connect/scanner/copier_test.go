@@ -175,8 +175,8 @@ func (c *copier) next(w http.ResponseWriter, _ *http.Request) {
 		page = page[:len(page)/2]
 	}
 	time.Sleep(4 * c.hurry) // scanning takes longer than the rest after it
-	_, _ = w.Write(page)    // who hangs up has a reason
 	c.last = time.Now()
+	_, _ = w.Write(page) // who hangs up has a reason
 }
 
 func (c *copier) delete(http.ResponseWriter, *http.Request) {

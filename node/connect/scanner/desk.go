@@ -1,6 +1,7 @@
 package scanner
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -164,6 +165,9 @@ func (d *desk) fetch(ctx context.Context, t *tray, s Scanner, o order, p *pass) 
 			return err
 		}
 		sheet, err := d.receive(page, t)
+		if errors.Is(err, errPicture) { // the scanner may know why
+			return cmp.Or(device.now(ctx).trouble(), err)
+		}
 		if err != nil {
 			return err
 		}

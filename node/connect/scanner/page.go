@@ -210,7 +210,7 @@ func (v *pageView) offer(s seen, wanted order) {
 	v.Colour, v.Whole, v.Glass = wanted.Colour, wanted.Whole, s.can.Glass != nil
 	for _, name := range from {
 		if in := s.can.input(name); in.larger() {
-			v.Larger = max(v.Larger, int(in.Height)*254/30000)
+			v.Larger = max(v.Larger, (int(max(in.Width, in.Height))*254+15000)/30000)
 		}
 	}
 }

@@ -123,6 +123,7 @@ func TestScan_QuirksOfRealScanners(t *testing.T) {
 		"the glass":                             {&copier{paper: 3}, order{From: glass, DPI: 300}, "1", nil},
 		"pages that are not ready":              {&copier{paper: 2, notReady: 2, code: 503}, oneSide, "1 2", nil},
 		"Xerox: not ready is called not there":  {&copier{paper: 2, notReady: 1, code: 404, model: "B215", keeps: true, location: "http://[fe80"}, oneSide, "1 2", nil},
+		"a jam in the middle of a page":         {&copier{paper: 3, cut: 2, jam: 3}, oneSide, "1", errJam},
 		"Brother: not there when asked at once": {&copier{paper: 3, hurry: 3 * time.Millisecond, model: "Brother MFC-L2710DW"}, oneSide, "1 2 3", nil},
 		"HP: wants to be localhost":             {&copier{paper: 1, host: "localhost", location: "http://localhost", model: "HP LaserJet MFP M630"}, oneSide, "1", nil},
 		"409 at the end":                        {&copier{paper: 2, end: 409}, oneSide, "1 2", nil},

@@ -90,6 +90,8 @@ func (t *tray) put(s *sheet, o order, p *pass) {
 		t.look = s
 		return
 	}
+	t.look.drop() // it would stand above the pages
+	t.look = nil
 	at := len(t.sheets)
 	switch {
 	case p.replace != "":
