@@ -34,9 +34,9 @@ func TestStation_MailIsRead(t *testing.T) {
 		t.Fatalf("%+v %v", key, err)
 	}
 	var v station.StationsView
-	if err := m.Call(t.Context(), http.MethodGet, "/api/v1/stations", nil, &v); err != nil || len(v.Ways) != 1 || len(v.Stations) != 1 {
-		t.Fatalf("%+v %v", v, err)
-	}
+	s.Until("it takes mail", func(ctx context.Context) bool {
+		return m.Call(ctx, http.MethodGet, "/api/v1/stations", nil, &v) == nil && len(v.Ways) == 1 && v.Ways[0].Port != 0 && len(v.Stations) == 1
+	})
 	invoice, err := os.ReadFile("../../../packaging/samples/e-invoice.pdf")
 	if err != nil {
 		t.Fatal(err)

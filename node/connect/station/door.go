@@ -48,6 +48,11 @@ func (s *Stations) refused(w *way, who auth.Principal, name string, err error) e
 	return err
 }
 
+// turnedAway is the same for a device of which only the address is known.
+func (s *Stations) turnedAway(w *way, from net.Addr, err error) error {
+	return s.refused(w, auth.Principal{Name: host(from)}, "", err)
+}
+
 // signIn lets a device in by the user name and password of its station.
 func (s *Stations) signIn(ctx context.Context, w *way, name, password string, from net.Addr) (auth.Principal, error) {
 	who, err := s.site.Deliver.Auth.CheckStation(ctx, name, password, host(from))
@@ -55,7 +60,7 @@ func (s *Stations) signIn(ctx context.Context, w *way, name, password string, fr
 		err = doc.Errorf(doc.Forbidden, "this sign-in may not deliver documents")
 	}
 	if err != nil {
-		return auth.Principal{}, s.refused(w, auth.Principal{Name: host(from)}, "", err)
+		return auth.Principal{}, s.turnedAway(w, from, err)
 	}
 	return who, nil
 }
@@ -167,6 +172,16 @@ func (l *latest) add(a Arrival) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.list = append([]Arrival{a}, l.list[:min(len(l.list), mostLatest-1)]...)
+}
+
+// find gives the newest one that matches; nil: there is none.
+func (l *latest) find(matches func(Arrival) bool) *Arrival {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if i := slices.IndexFunc(l.list, matches); i >= 0 {
+		return new(l.list[i])
+	}
+	return nil
 }
 
 func (l *latest) all() []Arrival {

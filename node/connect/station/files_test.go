@@ -285,11 +285,12 @@ func TestFiles_FiftyAtOnce(t *testing.T) {
 // begun tells when somebody waits for the next word of a connection.
 type begun struct {
 	net.Conn
-	waits chan struct{}
+	waits, granted chan struct{}
 }
 
 func (c begun) Read(p []byte) (int, error) {
 	close(c.waits)
+	<-c.granted // however long that takes on a busy machine
 	return c.Conn.Read(p)
 }
 
@@ -313,7 +314,8 @@ func TestLine_WaitsAsLongAsItIsGranted(t *testing.T) {
 	}
 	defer c.Close()
 	l, waits, heard := lineOf(c), make(chan struct{}), make(chan error, 1)
-	l.Conn = begun{l.Conn, waits}
+	granted := make(chan struct{})
+	l.Conn = begun{l.Conn, waits, granted}
 	l.grant(200 * time.Millisecond)
 	go func() {
 		_, err := l.Read(make([]byte, 1))
@@ -321,6 +323,7 @@ func TestLine_WaitsAsLongAsItIsGranted(t *testing.T) {
 	}()
 	<-waits
 	l.grant(time.Minute)
+	close(granted)
 	<-time.After(300 * time.Millisecond)
 	if _, err := device.Write([]byte("x")); err != nil {
 		t.Fatal(err)

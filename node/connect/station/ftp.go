@@ -21,7 +21,7 @@ import (
 
 // serveOldFiles takes files by FTP: encrypted, and plain where that is allowed.
 func (s *Stations) serveOldFiles(ctx context.Context, l *lines) error {
-	encrypted, err := s.certificate()
+	encrypted, err := s.certificate(ctx, s.way("ftp"))
 	if err != nil {
 		return err
 	}
@@ -86,9 +86,22 @@ func (d *ftpDriver) ClientDisconnected(c ftp.ClientContext) {
 	delete(d.trays, c.ID())
 	d.mu.Unlock()
 	if t != nil {
+		if last := c.GetLastCommand(); last == "PORT" || last == "EPRT" { // the library refused it
+			_ = d.s.refused(d.w, t.who, "", errActive)
+		}
 		t.end()
 	}
 	d.open.Done()
+}
+
+var errActive = &doc.Error{Code: doc.Invalid, Message: "active FTP is not possible: switch on passive mode (PASV) in the device"}
+
+// PreAuthUser implements ftp.MainDriverExtensionUserVerifier.
+func (d *ftpDriver) PreAuthUser(c ftp.ClientContext, _ string) error {
+	if c.HasTLSForControl() || d.s.mayRead(c.RemoteAddr()) {
+		return nil
+	}
+	return said(d.s.turnedAway(d.w, c.RemoteAddr(), errEncrypt))
 }
 
 // AuthUser implements ftp.MainDriver.
@@ -240,8 +253,8 @@ func (t ftpTray) Rename(from, to string) error                        { return r
 func (t ftpTray) Remove(name string) error                            { return said(t.remove(name)) }
 func (ftpTray) RemoveAll(string) error                                { return nil }
 func (ftpTray) RemoveDir(string) error                                { return nil }
-func (ftpTray) Mkdir(string, os.FileMode) error                       { return nil }
-func (ftpTray) MkdirAll(string, os.FileMode) error                    { return nil }
+func (t ftpTray) Mkdir(name string, _ os.FileMode) error              { t.mkdir(name); return nil }
+func (t ftpTray) MkdirAll(name string, _ os.FileMode) error           { t.mkdir(name); return nil }
 func (ftpTray) Chmod(string, os.FileMode) error                       { return nil }
 func (ftpTray) Chown(string, int, int) error                          { return nil }
 func (ftpTray) Chtimes(string, time.Time, time.Time) error            { return nil }

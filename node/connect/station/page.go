@@ -1,6 +1,8 @@
 package station
 
 import (
+	"cmp"
+	"context"
 	"net"
 	"net/url"
 	"slices"
@@ -21,7 +23,8 @@ const (
 	page      = "stations"
 	atToday   = "/station"
 	pageToday = "today"
-	shown     = 12 // deliveries
+	shown     = 12               // deliveries
+	trying    = 10 * time.Minute // for which a stranger may be the device that is being set up
 )
 
 // pageView is the page on which devices are set up.
@@ -37,7 +40,7 @@ type pageView struct {
 	Name    string // as typed
 	Choices []ui.Option
 	Types   []ui.Option
-	Tablet  string // address of the page for a tablet
+	Today   string // address of the page for a tablet
 }
 
 // todayView is the page for a tablet beside a device: what became of today's scans.
@@ -54,6 +57,7 @@ type setUp struct {
 	Name, Key, Login, Password, Way, Type string
 	Values                                []value
 	Tested                                bool
+	Local                                 bool     // the address is one that no other machine reaches
 	First                                 *Arrival // that came since; nil: none yet
 }
 
@@ -150,6 +154,10 @@ func (s *Stations) addTyped(r *api.Request, v url.Values) (string, error) {
 // test shows the values once more, which only the browser knows, and what the device has delivered since.
 func (s *Stations) test(r *api.Request, v url.Values) (string, error) {
 	n := s.fill(r, setUp{Name: v.Get("name"), Key: v.Get("key"), Login: v.Get("login"), Password: v.Get("password"), Way: v.Get("way"), Type: v.Get("type"), Tested: true})
+	var err error
+	if n.First, err = s.first(r.Context(), n.Key, n.Way); err != nil {
+		return "", err
+	}
 	return "", s.render(r, pageView{New: n})
 }
 
@@ -163,6 +171,8 @@ func (s *Stations) fill(r *api.Request, n setUp) *setUp {
 	if bound, _, err := net.SplitHostPort(w.at); err == nil && s.site.Deliver.Listen.Host == "" {
 		if ip := net.ParseIP(bound); ip != nil && !ip.IsUnspecified() {
 			host = bound
+		} else if local(host) { // the browser runs on this machine, the device does not
+			host = cmp.Or(ownAddress(), host)
 		}
 	}
 	add := func(label, text string) { n.Values = append(n.Values, value{label, text}) }
@@ -194,13 +204,38 @@ func (s *Stations) fill(r *api.Request, n setUp) *setUp {
 		add("user", n.Login)
 		add("password", n.Password)
 	}
-	for _, a := range s.latest.all() {
-		if a.Key == n.Key {
-			n.First = &a
-			break
+	n.Local = n.Way != "https" && local(host)
+	return &n
+}
+
+func local(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
+
+// ownAddress gives the first private IPv4 address of this machine; empty: it has none.
+func ownAddress() string {
+	all, _ := net.InterfaceAddrs() // none, then
+	for _, a := range all {
+		if n, ok := a.(*net.IPNet); ok && n.IP.To4() != nil && n.IP.IsPrivate() {
+			return n.IP.String()
 		}
 	}
-	return &n
+	return ""
+}
+
+// first gives what came last from a station: here, or by HTTPS, or at another member. Without anything, it gives the last device
+// that was turned away before it could say who it is.
+func (s *Stations) first(ctx context.Context, key, way string) (*Arrival, error) {
+	here := s.latest.find(func(a Arrival) bool { return a.Key == key && key != "" })
+	papers, err := s.papers(ctx, key)
+	if err != nil && doc.CodeOf(err) != doc.Unavailable {
+		return nil, err
+	}
+	if len(papers) > 0 && papers[0].ID != "" && key != "" && (here == nil || papers[0].At.After(here.At)) {
+		return &Arrival{Key: key, Name: papers[0].Name, Document: papers[0].ID}, nil
+	}
+	if here != nil {
+		return here, nil
+	}
+	return s.latest.find(func(a Arrival) bool { return a.Key == "" && a.Way == way && time.Since(a.At) < trying }), nil
 }
 
 func (s *Stations) render(r *api.Request, v pageView) error {
@@ -208,7 +243,7 @@ func (s *Stations) render(r *api.Request, v pageView) error {
 	if err != nil {
 		return err
 	}
-	v.Frame, v.Tablet = r.Frame(connect.Menu), r.Origin()+atToday
+	v.Frame, v.Today = r.Frame(connect.Menu), r.Origin()+atToday
 	listen := s.site.Deliver.Listen
 	v.Weak = len(now.Ways) > 0 && (listen.Plain || listen.OldCiphers)
 	v.Ways, v.List, v.Latest, v.Off = now.Ways, now.Stations, now.Latest[:min(len(now.Latest), shown)], len(now.Ways) == 0

@@ -20,7 +20,7 @@ func TestPage(t *testing.T) {
 	arrival := Arrival{At: now, Way: "smtp", Station: "copier", Name: "scan.pdf", Document: "x"}
 	refused := Arrival{At: now, Way: "ftp", Station: "10.0.0.7", Refused: "user name or password is wrong"}
 	whole := pageView{
-		Frame: ui.Frame{User: "anna"}, Error: "no", Weak: true, Ways: []Way{{"smtp", 2525}}, Name: "x", Types: []ui.Option{{Value: "invoice", Text: "Invoice"}},
+		Frame: ui.Frame{User: "anna"}, Error: "no", Today: "https://recto/station", Weak: true, Ways: []Way{{"smtp", 2525}}, Name: "x", Types: []ui.Option{{Value: "invoice", Text: "Invoice"}},
 		Choices: []ui.Option{{Value: "smtp"}, {Value: "sftp"}, {Value: "ftp"}, {Value: "https"}},
 		List:    []auth.StationView{{Key: "k", Name: "copier", Login: "copier", From: []string{"10.0.0.7"}, UsedAt: &now}, {Key: "old", Name: "old"}},
 		Latest:  []Arrival{arrival, refused},
@@ -52,6 +52,9 @@ func TestPage(t *testing.T) {
 			var out strings.Builder
 			if err := all.In(language).Render(&out, page, v); err != nil || !strings.Contains(out.String(), `href="`+atPages+`" aria-current="page"`) {
 				t.Errorf("%s: %v", language, err)
+			}
+			if v.User != "" && !strings.Contains(out.String(), `<nav class="nav"`) {
+				t.Errorf("%s: the main menu is missing", language)
 			}
 			if v.New != nil && !strings.Contains(out.String(), "text of folder") {
 				t.Errorf("%s: the values are missing", language)

@@ -109,7 +109,9 @@ func newRig(t *testing.T, change func(*connect.Deliver, *intake.Config)) *rig {
 	}
 	r.key, r.deliver = key.ID, &d
 	log := &bytes.Buffer{}
-	r.Stations = New(connect.Site{Deliver: d, Types: types, State: state{authtest.New()}, Logger: slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug}))})
+	none := func(context.Context, doc.Query) (doc.List, error) { return doc.List{}, nil }
+	one := func(_ context.Context, id doc.ID) (doc.Record, error) { d, _ := r.Known(id); return d, nil }
+	r.Stations = New(connect.Site{Deliver: d, Documents: none, Document: one, Types: types, State: state{authtest.New()}, Logger: slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug}))})
 	r.Start()
 	t.Cleanup(func() {
 		r.Stop()

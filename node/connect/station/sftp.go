@@ -6,10 +6,7 @@ import (
 	"crypto/elliptic"
 	"crypto/rand"
 	"crypto/rsa"
-	"crypto/x509"
-	"encoding/pem"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -20,7 +17,6 @@ import (
 	"golang.org/x/crypto/ssh"
 
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/doc"
 )
 
 // serveFiles takes files by SFTP.
@@ -65,26 +61,16 @@ func (s *Stations) sshConfig(ctx context.Context) (*ssh.ServerConfig, error) {
 	return c, nil
 }
 
-const hostKeys = "station_host_key"
-
 func (s *Stations) hostKey(ctx context.Context, name string, generate func() (any, error)) (ssh.Signer, error) {
-	raw, version, ok := s.site.State.Get(hostKeys, name)
-	if !ok {
+	raw, err := s.shared(ctx, name, func() ([]byte, error) {
 		key, err := generate()
 		if err != nil {
-			return nil, fmt.Errorf("make host key: %w", err)
+			return nil, err
 		}
-		der, err := x509.MarshalPKCS8PrivateKey(key)
-		if err != nil {
-			return nil, fmt.Errorf("encode host key: %w", err)
-		}
-		raw = pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der})
-		err = s.site.State.Put(ctx, hostKeys, name, raw, version)
-		if doc.CodeOf(err) == doc.Conflict { // another member was first
-			raw, _, _ = s.site.State.Get(hostKeys, name)
-		} else if err != nil {
-			return nil, fmt.Errorf("keep host key: %w", err)
-		}
+		return keyText(key)
+	})
+	if err != nil {
+		return nil, err
 	}
 	return ssh.ParsePrivateKey(raw)
 }
@@ -112,6 +98,9 @@ func (s *Stations) session(ctx context.Context, config ssh.ServerConfig, l *line
 		return check(c, answers[0])
 	}
 	c, channels, requests, err := ssh.NewServerConn(l, &config)
+	if errors.As(err, new(*ssh.AlgorithmNegotiationError)) {
+		return s.turnedAway(w, l.RemoteAddr(), errOld)
+	}
 	if err != nil {
 		return err
 	}
@@ -204,7 +193,10 @@ func (t sftpTray) Filecmd(r *sftp.Request) error {
 		return said(t.rename(r.Filepath, r.Target))
 	case "Remove":
 		return said(t.remove(r.Filepath))
-	case "Setstat", "Mkdir", "Rmdir":
+	case "Mkdir":
+		t.mkdir(r.Filepath)
+		return nil
+	case "Setstat", "Rmdir":
 		return nil
 	}
 	return sftp.ErrSSHFxOpUnsupported

@@ -10,6 +10,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"syscall"
 	"time"
 
 	"github.com/emersion/go-sasl"
@@ -26,6 +27,11 @@ const (
 	lastAnswers    = 2 * time.Second
 )
 
+var (
+	errSignIn  = &doc.Error{Code: doc.Forbidden, Message: "sign in with the user name and password of this station"}
+	errForward = &doc.Error{Code: doc.Invalid, Message: "Recto forwards no mail: send documents to scan@recto"}
+)
+
 // serveMail takes messages. Each is a document as it came; what is attached becomes documents of its own, as with
 // every other message.
 func (s *Stations) serveMail(ctx context.Context, l *lines) error {
@@ -33,7 +39,7 @@ func (s *Stations) serveMail(ctx context.Context, l *lines) error {
 	server := smtp.NewServer(smtp.BackendFunc(func(c *smtp.Conn) (smtp.Session, error) {
 		return &letters{s: s, w: w, ctx: ctx, conn: c, line: lineOf(c.Conn())}, nil
 	}))
-	encrypted, err := s.certificate()
+	encrypted, err := s.certificate(ctx, w)
 	if err != nil {
 		return err
 	}
@@ -126,7 +132,7 @@ func (l *letters) AuthMechanisms() []string {
 // Auth implements smtp.AuthSession.
 func (l *letters) Auth(mech string) (sasl.Server, error) {
 	if !l.safe() {
-		return nil, spoken(errEncrypt)
+		return nil, spoken(l.s.turnedAway(l.w, l.line.RemoteAddr(), errEncrypt))
 	}
 	check := func(name, password string) error {
 		who, err := l.s.signIn(l.ctx, l.w, name, password, l.line.RemoteAddr())
@@ -169,18 +175,18 @@ func (l *loginServer) Next(response []byte) (challenge []byte, done bool, err er
 // Mail implements smtp.Session.
 func (l *letters) Mail(from string, o *smtp.MailOptions) error {
 	if !l.safe() {
-		return spoken(errEncrypt)
+		return spoken(l.s.turnedAway(l.w, l.line.RemoteAddr(), errEncrypt))
 	}
 	if l.who.Kind == auth.Anonymous {
 		who, known := l.s.site.Deliver.Auth.StationAt(host(l.line.RemoteAddr()))
 		if !known {
-			return refusal(530, 5, 7, 0, "sign in with the user name and password of this station")
+			return spoken(l.s.turnedAway(l.w, l.line.RemoteAddr(), errSignIn))
 		}
 		l.who = who
 		l.line.known()
 	}
 	if room, err := l.s.site.Deliver.Room(); err == nil && room < max(1, o.Size) {
-		return refusal(452, 4, 3, 1, "the disk of Recto is full: nothing was kept, try again later")
+		return spoken(l.s.refused(l.w, l.who, "", full(syscall.ENOSPC)))
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -195,11 +201,11 @@ func (l *letters) Rcpt(to string, _ *smtp.RcptOptions) error {
 		name, domain = to[:i], to[i+1:]
 	}
 	if !l.s.ours(domain) {
-		return refusal(550, 5, 7, 1, "Recto forwards no mail: send documents to scan@recto")
+		return refusal(550, 5, 7, 1, panel(l.s.refused(l.w, l.who, to, errForward)))
 	}
 	p, err := l.s.placeOf(l.ctx, name)
 	if doc.CodeOf(err) == doc.Invalid {
-		return refusal(550, 5, 1, 1, panel(err))
+		return refusal(550, 5, 1, 1, panel(l.s.refused(l.w, l.who, to, err)))
 	}
 	if err != nil {
 		return spoken(err)

@@ -6,7 +6,6 @@ package station
 
 import (
 	"context"
-	"crypto/tls"
 	"embed"
 	"errors"
 	"net"
@@ -43,23 +42,6 @@ type Stations struct {
 	latest  latest
 	today   today
 	opening sync.Mutex // held while a certificate is read, which may have to be made first
-}
-
-// certificate is how servers encrypt, for old devices also as they can.
-func (s *Stations) certificate() (*tls.Config, error) {
-	s.opening.Lock()
-	defer s.opening.Unlock()
-	c, err := s.site.Deliver.TLS()
-	if err != nil {
-		return nil, err
-	}
-	if s.site.Deliver.Listen.OldCiphers {
-		c.MinVersion = tls.VersionTLS10
-		for _, suite := range append(tls.CipherSuites(), tls.InsecureCipherSuites()...) {
-			c.CipherSuites = append(c.CipherSuites, suite.ID)
-		}
-	}
-	return c, nil
 }
 
 // way is one of the servers.

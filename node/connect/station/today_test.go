@@ -26,6 +26,12 @@ import (
 
 const samples = "../../../packaging/samples/"
 
+// The tests begin at noon, so that no day ends between a scan and a look at today's.
+func TestMain(m *testing.M) {
+	time.Local = time.FixedZone("noon", (12-time.Now().UTC().Hour())*60*60)
+	m.Run()
+}
+
 // tool runs a program that makes files for the test.
 func tool(t *testing.T, name string, args ...string) {
 	t.Helper()

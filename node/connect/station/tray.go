@@ -19,9 +19,11 @@ import (
 )
 
 const (
-	mostUnfinished = 100      // files of a connection that wait for their final name
-	mostSeen       = 10_000   // files that a device sees
-	roomStep       = 16 << 20 // bytes after which the disk is asked again
+	mostUnfinished = 100         // files of a connection that wait for their final name
+	mostSeen       = 10_000      // files that a device sees
+	mostFolders    = 100         // that a device made
+	together       = time.Minute // within which a scan and its description arrive
+	roomStep       = 16 << 20    // bytes after which the disk is asked again
 )
 
 // tray is what a device sees that has signed in by SFTP or FTP: folders, which may have the name of a document type,
@@ -36,6 +38,7 @@ type tray struct {
 
 	mu    sync.Mutex
 	files map[string]*paper
+	made  map[string]bool // folders
 }
 
 // paper is a file in a tray.
@@ -53,14 +56,19 @@ func (p *paper) drop() {
 }
 
 func (s *Stations) newTray(ctx context.Context, w *way, who auth.Principal, l *line) *tray {
-	return &tray{s: s, w: w, ctx: ctx, who: who, line: l, files: map[string]*paper{}}
+	return &tray{s: s, w: w, ctx: ctx, who: who, line: l, files: map[string]*paper{}, made: map[string]bool{}}
 }
 
-// end forgets what was not finished.
+var errNameless = &doc.Error{Code: doc.Invalid, Message: "the file kept a temporary name and was not taken: give it a name such as scan.pdf"}
+
+// end forgets what was not finished, and leaves a note of it: the device was told nothing.
 func (t *tray) end() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for _, p := range t.files {
+	for name, p := range t.files {
+		if base := called(name); p.spool != nil && !strings.HasPrefix(base, ".") { // systems put hidden files everywhere
+			_ = t.s.refused(t.w, t.who, base, errNameless)
+		}
 		p.drop()
 	}
 	clear(t.files)
@@ -87,11 +95,14 @@ func (t *tray) create(name string, goOn bool) (*incoming, error) {
 	}
 	if err != nil {
 		f.done()
-		return nil, t.s.refused(t.w, t.who, path.Base(name), full(err))
+		return nil, t.s.refused(t.w, t.who, called(name), full(err))
 	}
 	f.file = file
 	return f, nil
 }
+
+// called gives the name of a file as people read it.
+func called(name string) string { return connect.Legible(path.Base(name)) }
 
 // full tells a disk without room from other trouble.
 func full(err error) error {
@@ -103,7 +114,7 @@ func full(err error) error {
 
 // put takes a file under its name. The caller holds the lock.
 func (t *tray) put(name string, p *paper) error {
-	base := path.Base(name)
+	base := called(name)
 	switch {
 	case p.size == 0: // many devices try first whether they may write
 		p.drop()
@@ -124,7 +135,7 @@ func (t *tray) put(name string, p *paper) error {
 		if why := t.s.site.Deliver.Unfinished(p.spool, p.size); why != "" {
 			return t.s.refused(t.w, t.who, base, doc.Errorf(doc.Invalid, "the file is not whole (%s): send it again", why))
 		}
-		to := t.placeOf(path.Dir(name))
+		to := t.placeOf(path.Dir(strings.ReplaceAll(name, `\`, "/"))) // as people type it who know Windows
 		if _, err := t.s.take(t.ctx, t.w, t.who, io.NewSectionReader(p.spool, 0, p.size), doc.Delivery{Name: base, Channel: "station", Type: to.kind, Priority: to.priority}); err != nil {
 			return err
 		}
@@ -148,7 +159,7 @@ func (t *tray) forget() {
 
 // placeOf gives what a folder asks for: the first part of its path that says something does.
 func (t *tray) placeOf(dir string) place {
-	for part := range strings.SplitSeq(dir, "/") {
+	for part := range strings.SplitSeq(connect.Legible(dir), "/") {
 		if p, err := t.s.placeOf(t.ctx, part); err == nil && p != (place{}) {
 			return p
 		}
@@ -165,12 +176,31 @@ func (t *tray) describes(name string, p *paper) bool {
 	}
 	beside := false
 	for _, scan := range []string{".pdf", ".tif", ".tiff", ".jpg", ".jpeg", ".PDF", ".TIF", ".JPG"} {
-		other := t.files[strings.TrimSuffix(name, ending)+scan]
-		beside = beside || other != nil && other.spool == nil
+		scan = strings.TrimSuffix(name, ending) + scan
+		other := t.files[scan]
+		beside = beside || other != nil && other.spool == nil || t.s.latest.find(func(a Arrival) bool { // some connect anew for each file
+			return a.Key == t.who.ID && a.Document != "" && a.Name == called(scan) && time.Since(a.At) < together
+		}) != nil
 	}
-	head := make([]byte, 4096)
-	n, _ := p.spool.ReadAt(head, 0) // shorter ones end early
-	return beside && !bytes.Contains(head[:n], []byte("CrossIndustry")) && !bytes.Contains(head[:n], []byte("oasis:names:specification:ubl"))
+	if !beside {
+		return false
+	}
+	text := make([]byte, p.size) // an invoice may begin with pages of comments
+	if _, err := io.ReadFull(io.NewSectionReader(p.spool, 0, p.size), text); err != nil {
+		return false
+	}
+	text = bytes.ReplaceAll(text, []byte{0}, nil) // of UTF-16
+	return !bytes.Contains(text, []byte("CrossIndustry")) && !bytes.Contains(text, []byte("oasis:names:specification:ubl"))
+}
+
+// mkdir notes a folder, whose name may look like that of a file: 25.12.2026.
+func (t *tray) mkdir(name string) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if len(t.made) >= mostFolders {
+		clear(t.made)
+	}
+	t.made[path.Clean("/"+name)] = true
 }
 
 // rename gives a file its final name, which is how many devices say that it is finished.
@@ -217,7 +247,7 @@ func (t *tray) stat(name string) (fs.FileInfo, error) {
 	if p := t.files[name]; p != nil {
 		return entry{path.Base(name), p.size, p.at, false}, nil
 	}
-	if strings.Contains(path.Base(name), ".") {
+	if strings.Contains(path.Base(name), ".") && !t.made[name] {
 		return nil, fs.ErrNotExist
 	}
 	return entry{path.Base(name), 0, time.Now(), true}, nil
@@ -331,7 +361,7 @@ func (f *incoming) Close() error {
 	}
 	if f.err != nil {
 		_ = f.file.Close() // it has no name: nothing is left of it
-		return t.s.refused(t.w, t.who, path.Base(f.name), f.err)
+		return t.s.refused(t.w, t.who, called(f.name), f.err)
 	}
 	p := &paper{size: f.size, at: time.Now(), spool: f.file}
 	t.mu.Lock()
