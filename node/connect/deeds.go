@@ -14,13 +14,17 @@ import (
 const deedsPeriod = 3 * time.Second
 
 // Deeds gives who did what since the last call, also while the system was away, and a place for ToldDeeds. A system that
-// was just added has what comes from now on.
+// was just added has what came since then.
 func (t *Task) Deeds(ctx context.Context) ([]doc.Deed, audit.Place, error) {
 	if t.site.Journal == nil || time.Since(t.looked) < deedsPeriod {
 		return nil, audit.Place{}, nil
 	}
 	if t.now.Deeds == nil {
-		t.now.Deeds, t.dirty = &audit.Place{Since: time.Now().UTC()}, true
+		since := time.Now().UTC()
+		if t.first {
+			since = t.now.Of
+		}
+		t.now.Deeds, t.dirty = &audit.Place{Since: since}, true
 		t.save(ctx, true)
 	}
 	if t.feed == nil {

@@ -38,6 +38,7 @@ type Task struct {
 	kind   string
 	name   string
 	set    moment // when its setting was saved
+	first  bool   // nobody has worked for the system before
 	now    progress
 	read   record.Position
 	ahead  []record.Revision // behind read
@@ -64,6 +65,8 @@ func (s *systems[S]) work(ctx context.Context, name string, raw []byte) {
 		return // Now says so
 	}
 	t := &Task{site: s.site, kind: s.Name, name: name, set: e.saved(), now: s.site.progress(s.Name, name, e.Made, e.From)}
+	_, _, before := s.site.State.Get(s.Name+progressSuffix, name)
+	t.first = !before
 	defer func() { t.save(ctx, true) }()
 	for pause := time.Second; ctx.Err() == nil; pause = min(2*pause, mostPause) {
 		t.read, t.ahead, t.feed, t.looked, t.began = t.now.At, nil, nil, time.Time{}, time.Now()

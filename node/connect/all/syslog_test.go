@@ -138,6 +138,9 @@ func TestSyslog_MissesNothing(t *testing.T) {
 			return m.Call(ctx, http.MethodPost, at+"/test", nil, nil) == nil && strings.Contains(l.lines(), "recto.test")
 		})
 	}
+	s.Until("what was done right after the setting is told", func(context.Context) bool {
+		return strings.Contains(logs["tls"].lines(), "audit.syslog.test")
+	})
 	all := func(id doc.ID) func(context.Context) bool {
 		return func(context.Context) bool {
 			for _, l := range logs {
