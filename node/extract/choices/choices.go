@@ -33,14 +33,12 @@ type Reader struct {
 func New(p *page.Page) *Reader {
 	t := taxes.New(p)
 	i := items.New(p, t)
-	return &Reader{Page: p, Party: party.New(p), Taxes: t, Items: i, prose: prose.New(p), Sums: sums.New(p, t, i)}
+	return &Reader{Page: p, Party: party.New(p), Taxes: t, Items: i, prose: prose.New(p), Sums: sums.New(p, t, i),
+		memo: map[int][]page.Scored{}, supports: map[int]map[int64]float64{}}
 }
 
 // Of gives the candidates of field i; the caller does not change them.
 func (r *Reader) Of(i int) []page.Scored {
-	if r.memo == nil {
-		r.memo = map[int][]page.Scored{}
-	}
 	list, ok := r.memo[i]
 	if !ok {
 		list = r.candidatesFor(i, r.Page.Fields[i])

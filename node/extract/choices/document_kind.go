@@ -23,9 +23,12 @@ var documentKinds = []struct {
 	{locale.NewPattern(`(?i){invoices}`), "380"},
 }
 
-var (
-	kindPrinted = regexp.MustCompile(`\((\d{3})\)`)
-	kindRows    = 30 // how far down a heading is looked for
+var kindPrinted = regexp.MustCompile(`\((\d{3})\)`)
+
+const (
+	kindRows   = 30 // how far down a heading is looked for
+	kindWords  = 14 // a row with more is a sentence
+	kindWithin = 30 // letters from a heading to its code
 )
 
 // kind ranks the code of the document's heading: the one printed behind it in
@@ -36,8 +39,8 @@ func (r *Reader) kind(i int, spec doc.FieldSpec) []page.Scored {
 		if n >= kindRows || rw.Page > 0 {
 			break
 		}
-		if len(strings.Fields(rw.Text)) > 14 {
-			continue // a sentence, not a heading
+		if len(strings.Fields(rw.Text)) > kindWords {
+			continue
 		}
 		for k, d := range documentKinds {
 			m := d.form.FindStringIndex(rw.Text)
@@ -46,7 +49,7 @@ func (r *Reader) kind(i int, spec doc.FieldSpec) []page.Scored {
 			}
 			s := rw.SpanAt(m[0], m[1])
 			code, score := d.code, weight.Heading-weight.HeadingKind*float64(k)-weight.HeadingRow*float64(n)
-			if p := kindPrinted.FindStringSubmatchIndex(rw.Text[m[1]:]); p != nil && p[0] < 30 {
+			if p := kindPrinted.FindStringSubmatchIndex(rw.Text[m[1]:]); p != nil && p[0] < kindWithin {
 				code, score = rw.Text[m[1]+p[2]:m[1]+p[3]], weight.KindPrinted
 				s = s.With(rw.SpanAt(m[1]+p[0], m[1]+p[1]))
 			}

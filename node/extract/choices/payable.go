@@ -1,8 +1,6 @@
 package choices
 
 import (
-	"regexp"
-
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
@@ -12,7 +10,7 @@ import (
 
 // What sentences say behind a date: "bis 22.11. abzüglich 2 % Skonto, bis 08.12. netto".
 var (
-	lastToPay = regexp.MustCompile(`^[\s,(]{0,3}(?:(?:rein )?netto\b|ohne (?:jeden )?(?:Abzug|Skonto)|net\b|au plus tard|at the latest|al più tardi|a más tardar|uiterlijk)|^(?:\S+\s){1,8}(?:abgebucht|eingezogen)\b`)
+	lastToPay = locale.NewPattern(`^[\s,(]{0,3}{without discount}|^(?:\S+\s){1,8}{collected}`)
 	discounts = locale.NewPattern(`(?i)^[^.;\d]{0,25}\d{1,2}(?:[.,]\d+)?\s?%[^.;\d]{0,12}(?:{discounts}|{cash discounts})`)
 )
 

@@ -7,17 +7,16 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// supportDepth is how many candidates of each other field are tried.
-const supportDepth = 3
+const (
+	supportDepth = 3   // candidates of each other field that are tried
+	supportScore = 0.3 // their least score: among amounts that no caption leads to, some add up by chance
+)
 
 // Support gives the amounts, in hundredths, that a check of the type asks of
 // field i when the other fields are what the rules find for them, each with the
 // least score among those: 0..1. "paid-change=total" says what the total is where
 // the paid and the change are known.
 func (r *Reader) Support(i int) map[int64]float64 {
-	if r.supports == nil {
-		r.supports = map[int]map[int64]float64{}
-	}
 	if s, ok := r.supports[i]; ok {
 		return s
 	}
@@ -82,7 +81,7 @@ func (r *Reader) ruled(i int) []page.Scored {
 	}
 	list := r.Of(i)
 	for k, c := range list {
-		if k == supportDepth || c.Score < 0.3 {
+		if k == supportDepth || c.Score < supportScore {
 			return list[:k]
 		}
 	}

@@ -37,7 +37,7 @@ func fit(t doc.Type, ds []*preparedLesson, o LearnOptions) map[string]*Scorer {
 			}
 			continue
 		}
-		base := (yes + 0.1) / (all + 0.2)
+		base := (yes + unseen) / (all + 2*unseen)
 		counted := countWords(ds, i)
 		var rows []trees.Example
 		for _, d := range ds {
@@ -63,6 +63,11 @@ func fit(t doc.Type, ds []*preparedLesson, o LearnOptions) map[string]*Scorer {
 	return out
 }
 
+const (
+	unseen       = 0.1  // right candidates, and wrong ones, that are counted besides, so that no share is 0 or 1
+	learningRate = 0.08 // of all trees: so small that no single one decides
+)
+
 // Of many wrong candidates the rules' first ones and a part of the others train.
 const (
 	allOf = 24 // the first so many
@@ -84,9 +89,9 @@ func sampled(k int, right bool) (times float64, ok bool) {
 // boosting is how far the trees may go from the rules: a few lessons change
 // little, hundreds as much as they say.
 func boosting(found int) trees.Options {
-	o := trees.Options{Trees: max(15, min(160, found/3)), Depth: 2, Rate: 0.08, Leaf: 3, Penalty: 2}
+	o := trees.Options{Trees: max(15, min(160, found/3)), Depth: 2, Rate: learningRate, Leaf: 3, Penalty: 2}
 	if found >= 100 {
-		o.Depth, o.Leaf = 3, 1.5
+		o.Depth, o.Leaf = 3, o.Leaf/2
 	}
 	return o
 }

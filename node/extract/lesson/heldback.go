@@ -120,7 +120,7 @@ func judge(strangers, known []*pickedField, rates map[string]float64, folds int)
 	for i, p := range all {
 		rate, ok := rates[p.field]
 		if !ok {
-			rate = 0.5
+			rate = evenOdds
 		}
 		p.x[rateColumn] = float32(rate)
 		rows[i] = trees.Example{X: p.x, Yes: p.right, Weight: p.weight, Prior: beforeJudging(rate, p.x)}
@@ -158,10 +158,13 @@ func judge(strangers, known []*pickedField, rates map[string]float64, folds int)
 	return trees.Mean(judges), held, heldKnown
 }
 
+// evenOdds is how often a field is taken to be right of which nothing was held back.
+const evenOdds = 0.5
+
 // judgeOf trains one judge. One question a tree makes it additive: with some hundred
 // wrong choices to learn from, deeper trees find flukes and are sure of them.
 func judgeOf(rows []trees.Example) *trees.Forest {
-	f, err := trees.Train(rows, trees.Options{Trees: 120, Depth: 1, Rate: 0.08, Leaf: 10, Penalty: 5})
+	f, err := trees.Train(rows, trees.Options{Trees: 120, Depth: 1, Rate: learningRate, Leaf: 10, Penalty: 5})
 	if err != nil {
 		return &trees.Forest{Columns: len(SureColumns)} // says what the rates say
 	}

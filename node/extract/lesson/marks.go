@@ -85,11 +85,15 @@ func (m *Memory) find(marks []string, r *Reader, name string) *VendorMemory {
 			next = max(next, s)
 		}
 	}
-	if top < 0.6 || top-next < 0.3 {
+	if top < leastMarks || top-next < leastMarks/2 {
 		return nil
 	}
 	return best
 }
+
+// leastMarks is what the marks of a vendor come to at least, half of it ahead of any other. A mark that two vendors have
+// counts a half for each, which is not enough.
+const leastMarks = 0.6
 
 // What speaks against a vendor, as marks that speak for it.
 const (

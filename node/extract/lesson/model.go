@@ -292,8 +292,12 @@ func (m *Model) scorer(field string) *Scorer {
 	return m.Scorers[field]
 }
 
+// Rules are never certain: a score of 0 is taken for the probability priorLeast, and one of 1 for priorSpan more. The
+// trees of every stored model correct exactly this.
+const priorLeast, priorSpan = 0.02, 0.9
+
 // prior is what the rules' score says before anything is learned, as log odds.
-func prior(rule float64) float64 { return trees.Logit(0.02 + 0.9*page.Clamp(rule)) }
+func prior(rule float64) float64 { return trees.Logit(priorLeast + priorSpan*page.Clamp(rule)) }
 
 // fullViews gives the columns of views and of spans.
 func (r *Reader) fullViews(i int, list []page.Scored) [][]float32 {
@@ -302,10 +306,8 @@ func (r *Reader) fullViews(i int, list []page.Scored) [][]float32 {
 	for k := range out {
 		if top {
 			out[k] = append(out[k], r.Choices.Party.SpanView(&list[k])...)
-			continue
-		}
-		for range party.SpanColumns {
-			out[k] = append(out[k], trees.Missing)
+		} else {
+			out[k] = append(out[k], missing(len(party.SpanColumns))...)
 		}
 	}
 	return out

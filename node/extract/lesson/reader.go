@@ -18,7 +18,9 @@ type Reader struct {
 	pointed map[pointedAt]map[int]float64 // see otherLabel
 }
 
-func on(p *page.Page) *Reader { return &Reader{Page: p, Choices: choices.New(p)} }
+func on(p *page.Page) *Reader {
+	return &Reader{Page: p, Choices: choices.New(p), viewed: map[int]*viewed{}}
+}
 
 // New makes the reader of a document for fields of type t.
 func New(reading doc.Reading, t doc.Type) *Reader {

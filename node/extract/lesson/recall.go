@@ -1,6 +1,8 @@
 package lesson
 
 import (
+	"math"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/trees"
@@ -16,6 +18,11 @@ var recallColumns = []string{
 	"missed", "first by rules",
 	"twin", "rounded before",
 }
+
+const (
+	leastScore = 0.01 // that memory begins from, so that it can raise what the rules think nothing of
+	sameColumn = 0.2  // of a page's width: scans and photographs of one form shift by less
+)
 
 // recollection is what memory says of a candidate.
 type recollection struct {
@@ -149,7 +156,7 @@ func (v *VendorMemory) recollectPlaces(r *Reader, spec doc.FieldSpec, list []pag
 // weigh makes the prior of a candidate's score, which counts the less the more misled,
 // 0..1, what is usual was at this vendor.
 func (m *recollection) weigh(score, misled float64) {
-	m.prior = (1-weight.Misleading*misled)*trees.Logit(max(score, 0.01)) + m.add
+	m.prior = (1-weight.Misleading*misled)*trees.Logit(max(score, leastScore)) + m.add
 }
 
 // missed says on how many of a vendor's documents, 0..1, the rules would have taken another
@@ -168,7 +175,7 @@ func (m *recollection) placeOf(r *Reader, c *page.Scored, habits map[string]habi
 	any := false
 	for _, at := range r.placesOf(c.Candidate) {
 		any = any || at.words != ""
-		if h, ok := habits[at.words]; ok && at.x-h.X < 0.2 && h.X-at.x < 0.2 {
+		if h, ok := habits[at.words]; ok && math.Abs(at.x-h.X) < sameColumn {
 			share := float64(h.N) / float64(placed)
 			if at.words == "" {
 				bare = max(bare, share)

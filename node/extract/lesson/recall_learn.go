@@ -93,7 +93,7 @@ func fitRecall(rows []trees.Example) *trees.Forest {
 	if len(rows) < minRecallRows {
 		return nil
 	}
-	f, err := trees.Train(rows, trees.Options{Trees: 80, Depth: 2, Rate: 0.08, Leaf: 3, Penalty: 3})
+	f, err := trees.Train(rows, trees.Options{Trees: 80, Depth: 2, Rate: learningRate, Leaf: 3, Penalty: 3})
 	if err != nil {
 		return nil
 	}

@@ -33,6 +33,9 @@ type Answer struct {
 	View  []float32
 }
 
+// plausibleScore is the score over which a candidate counts as a rival; stored judges have learned with it.
+const plausibleScore = 0.1
+
 // ConfidenceView gives the columns of SureColumns for the first of ranked.
 func (r *Reader) ConfidenceView(i int, ranked []page.Scored, sum bool) []float32 {
 	c := &ranked[0]
@@ -46,7 +49,7 @@ func (r *Reader) ConfidenceView(i int, ranked []page.Scored, sum bool) []float32
 				byRule++
 			}
 		}
-		if ranked[k].Score > 0.1 {
+		if ranked[k].Score > plausibleScore {
 			plausible++
 		}
 	}

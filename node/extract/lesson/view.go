@@ -40,9 +40,6 @@ type viewed struct {
 
 // seen is offered with the views.
 func (r *Reader) seen(i int) *viewed {
-	if r.viewed == nil {
-		r.viewed = map[int]*viewed{}
-	}
 	o, ok := r.viewed[i]
 	if !ok {
 		o = &viewed{list: r.Choices.Of(i)}
@@ -148,6 +145,9 @@ func (r *Reader) view(i int, list []page.Scored, k int, dates map[string]int) []
 	return x
 }
 
+// missing gives n columns that do not apply.
+func missing(n int) []float32 { return slices.Repeat([]float32{trees.Missing}, n) }
+
 func cellOf(rw *layout.Row, s layout.Span) int {
 	if s.From < len(rw.Tokens) {
 		return rw.Tokens[s.From].Cell
@@ -158,7 +158,7 @@ func cellOf(rw *layout.Row, s layout.Span) int {
 func (r *Reader) moneyView(c *page.Scored) []float32 {
 	n, ok := value.Minor(c.Value)
 	if !ok || c.Type != doc.Money {
-		return []float32{trees.Missing, trees.Missing, trees.Missing}
+		return missing(3)
 	}
 	return []float32{float32(r.Choices.Sums.Facts().Twin[n]), trees.Flag(c.HasSign), float32(r.Page.TenderRounded[n])}
 }
@@ -166,7 +166,7 @@ func (r *Reader) moneyView(c *page.Scored) []float32 {
 func (r *Reader) sumView(i int, c *page.Scored) []float32 {
 	n, ok := value.Minor(c.Value)
 	if !ok || c.Type != doc.Money {
-		return []float32{trees.Missing, trees.Missing, trees.Missing, trees.Missing, trees.Missing, trees.Missing, trees.Missing}
+		return missing(7)
 	}
 	f := r.Choices.Sums.Facts()
 	size := trees.Missing
@@ -179,7 +179,7 @@ func (r *Reader) sumView(i int, c *page.Scored) []float32 {
 func textView(c *page.Scored) []float32 {
 	switch c.Type {
 	case doc.Money, doc.Date, doc.Number, doc.Percent:
-		return []float32{trees.Missing, trees.Missing, trees.Missing, trees.Missing, trees.Missing, trees.Missing, trees.Missing}
+		return missing(7)
 	}
 	d, l := value.Counts(c.Value)
 	upper := 0

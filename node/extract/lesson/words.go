@@ -195,16 +195,19 @@ func countWords(ds []*preparedLesson, i int) map[uint32]*wordCount {
 
 // logOdds is what yes and no say against the rate that is usual.
 func logOdds(yes, no, base float64) float64 {
-	const belief = 2.0
+	const belief = 2 // candidates, as which the usual rate counts
 	p := (yes + belief*base) / (yes + no + belief)
-	return 0.5 * (math.Log(p/(1-p)) - math.Log(base/(1-base)))
+	return (math.Log(p/(1-p)) - math.Log(base/(1-base))) / 2 // neighbouring words say much the same
 }
+
+// leastSaid is the log odds under which a word is not worth its room in a model.
+const leastSaid = 0.15
 
 // wordTable keeps what more than one vendor's words say.
 func wordTable(counted map[uint32]*wordCount, base float64) *WordTable {
 	t := &WordTable{}
 	for w, c := range counted {
-		if len(c.vendors) >= fewestVendors && math.Abs(logOdds(c.yes, c.no, base)) > 0.15 {
+		if len(c.vendors) >= fewestVendors && math.Abs(logOdds(c.yes, c.no, base)) > leastSaid {
 			t.Words = append(t.Words, w)
 		}
 	}

@@ -25,7 +25,7 @@ func (r *Page) Accounts(i int) []Scored {
 // PaidTo says whether nothing beside or over an account says that it is debited, and no account of the site's own is it.
 func (r *Page) PaidTo(c Candidate) bool {
 	rw := r.Layout.Rows[c.Row]
-	cell := rw.Cells[rw.Tokens[c.At.From].Cell]
+	cell := cellOf(rw, c.At.From)
 	return !notPaidTo.MatchString(rw.Text) && (c.At.From != cell.From || !notPaidTo.MatchString(r.Layout.TextOver(rw, cell))) &&
 		r.Site.Ours(site.Mark{Kind: site.ByAccount, Value: c.Value}) == nil
 }

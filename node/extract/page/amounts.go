@@ -41,13 +41,12 @@ func moneyOn(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 // taxedInBrackets takes the minus from what a tax is of, which some print in brackets beside it: "VAT 20 % (100.00)  20.00".
 func taxedInBrackets(amounts, rates []Candidate) []Candidate {
 	for i, b := range amounts {
-		basis, _ := value.Minor(b.Value)
+		basis := b.Minor()
 		if basis >= 0 || !strings.Contains(b.Raw, "(") || len(rates) != 1 {
 			continue
 		}
 		if slices.ContainsFunc(amounts, func(a Candidate) bool {
-			amount, _ := value.Minor(a.Value)
-			return amount > 0 && a.Decimals == b.Decimals && value.Abs(-basis*value.Hundredths(rates[0].Value)-amount*hundredths) <= 2*hundredths
+			return a.Minor() > 0 && a.Decimals == b.Decimals && value.Abs(-basis*value.Hundredths(rates[0].Value)-a.Minor()*hundredths) <= 2*hundredths
 		}) {
 			amounts[i].Value = value.Negate(b.Value)
 		}
@@ -129,7 +128,7 @@ func (r *Page) AmountsAround(rw *layout.Row, n int) []Candidate {
 // LastAmount gives the last place where an amount stands.
 func (r *Page) LastAmount(n int64) *Candidate {
 	for i := len(r.Candidates) - 1; i >= 0; i-- {
-		if v, ok := value.Minor(r.Candidates[i].Value); ok && r.Candidates[i].Type == doc.Money && r.Candidates[i].Decimals == 2 && v == n {
+		if v, ok := r.Candidates[i].withCents(); ok && v == n {
 			return &r.Candidates[i]
 		}
 	}

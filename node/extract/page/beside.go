@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/extract/weight"
 )
@@ -16,7 +17,6 @@ const Reach = 4
 // Beside gives the candidates that the label at m points at: to the right of it
 // on its row, and below it in its column.
 func (r *Page) Beside(m LabelMatch, spec doc.FieldSpec) []Scored {
-	var out []Scored
 	switch {
 	case r.inText(m, spec):
 		m.Sim *= 1 - weight.InText
@@ -25,29 +25,30 @@ func (r *Page) Beside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	}
 	switch spec.Type {
 	case doc.Text, doc.Name, doc.Address, doc.Identifier, doc.Number, doc.Country, doc.Currency:
-		if m.At.From > m.Row.Cells[m.Row.Tokens[m.At.From].Cell].From && !m.Edge && (spec.Type == doc.Name || spec.Type == doc.Text) {
+		if m.At.From > m.cell().From && !m.Edge && (spec.Type == doc.Name || spec.Type == doc.Text) {
 			return nil // a word of running text
 		}
 		right, atRight := r.textRight(m, spec)
 		below, under := r.textBelow(m, spec)
 		if c, ok := r.boxed(m, spec); ok {
-			return append(out, r.Score(spec, c, r.Labelled(m, c, Below, 0)))
+			return []Scored{r.Score(spec, c, r.Labelled(m, c, Below, 0))}
 		}
-		heads := under && (r.amongCaptions(m) || spec.Type == doc.Name && speaksOfData(right.Raw) && !speaksOfData(below.Raw) || // a row of labels, values under them
+		heads := under && (r.amongCaptions(m) || spec.Type == doc.Name && dataWord.MatchString(right.Raw) && !dataWord.MatchString(below.Raw) || // a row of labels, values under them
 			spec.Type == doc.Identifier && strings.Contains(right.Raw, " ") && BareNumber.MatchString(right.Raw)) // a telephone of the next column
 		switch {
 		case atRight && !heads:
-			return append(out, r.variants(m, spec, right, r.Labelled(m, right, RightOf, 0))...)
+			return r.variants(m, spec, right, r.Labelled(m, right, RightOf, 0))
 		case under && (m.Sim == 1 || m.Edge): // what only resembles a label, and goes on, heads nothing
-			return append(out, r.variants(m, spec, below, r.Labelled(m, below, Below, 0))...)
+			return r.variants(m, spec, below, r.Labelled(m, below, Below, 0))
 		}
-		return out
+		return nil
 	case doc.Table:
 		return nil
 	}
 	if c, ok := r.dayBefore(m, spec); ok {
-		return append(out, r.Score(spec, c, r.Labelled(m, c, RightOf, 0)))
+		return []Scored{r.Score(spec, c, r.Labelled(m, c, RightOf, 0))}
 	}
+	var out []Scored
 	n := 0
 	right := slices.DeleteFunc(r.OnRow(m.Row.Index, spec.Type), func(c Candidate) bool {
 		return c.At.To <= m.At.To || c.At.From <= m.At.From || r.otherLabelBetween(m, c) // a sign may end the label and begin the amount
@@ -65,21 +66,15 @@ func (r *Page) Beside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	if c, ok := r.broken(m, spec); ok && n == 0 {
 		return append(out, r.Score(spec, c, r.Labelled(m, c, RightOf, 2)))
 	}
-	if n > 0 && (spec.Type != doc.Money || slices.ContainsFunc(out, func(c Scored) bool { return c.Decimals == 2 })) {
+	if n > 0 && (spec.Type != doc.Money || slices.ContainsFunc(out, func(c Scored) bool { return c.Decimals == 2 })) || fromDay.MatchString(m.Form) {
 		return out
 	}
-	if prepositions[m.Form] {
-		return out
-	}
-	k := 0
 	below := endOfRange(spec, r.withEnd(r.columnBelow(m, spec.Type)))
-	if sums := r.columnSum(m, spec, below); len(sums) > 0 {
-		below = append(sums, below...)
-	}
+	below = append(r.columnSum(m, spec, below), below...)
 	if c, ok := r.outermost(spec, below); ok {
 		below = append([]Candidate{c}, below...)
 	}
-	for _, c := range below {
+	for k, c := range below {
 		f := r.Labelled(m, c, Below, k)
 		if k == 0 {
 			f.Gap = min(f.Gap, Reach)
@@ -88,28 +83,29 @@ func (r *Page) Beside(m LabelMatch, spec doc.FieldSpec) []Scored {
 			f.Between++
 		}
 		out = append(out, r.Score(spec, c, f))
-		k++
 	}
 	return out
 }
 
-// bareMarks are labels that only say that a number follows: of a house, or of what a word before
-// them says, unless they have a cell of their own.
-var bareMarks = map[string]bool{"no": true, "nr": true}
+// What captions and the words around them may be, in the form of value.Squash; locale.Kinds says what each is.
+var (
+	bareMark   = locale.NewPattern(`(?i)^{bare number marks}$`)
+	numberWord = locale.NewPattern(`(?i)^{number words}$`)
+	fromDay    = locale.NewPattern(`(?i)^{from a day}$`)
+	onDay      = locale.NewPattern(`(?i)^{on a day}$`)
+	refers     = locale.NewPattern(`(?i)^{references}$`)
+)
 
-// numberWords are labels that any kind of number has with another word behind them: "Numer konta", "Number of pages".
-var numberWords = map[string]bool{"number": true, "numer": true, "numero": true, "nummer": true}
-
-// otherNumber says whether such a word goes on.
+// otherNumber says whether a word for a number goes on, and so names another one: "Number of pages".
 func otherNumber(m LabelMatch) bool {
 	i := m.At.To
-	return numberWords[m.Form] && !m.Edge && i < len(m.Row.Tokens) && m.Row.Tokens[i].Cell == m.Row.Tokens[i-1].Cell && value.HasLetters(m.Row.Tokens[i].Text, 3) && !value.HasDigit(m.Row.Tokens[i].Text)
+	return !m.Edge && numberWord.MatchString(m.Form) && i < len(m.Row.Tokens) && m.Row.Tokens[i].Cell == m.Row.Tokens[i-1].Cell && value.HasLetters(m.Row.Tokens[i].Text, 3) && !value.HasDigit(m.Row.Tokens[i].Text)
 }
 
 // ownNumber says whether a word for a number, a colon and one value of two words at most are
 // all that stands in a cell.
 func ownNumber(m LabelMatch) bool {
-	cell := m.Row.Cells[m.Row.Tokens[m.At.From].Cell]
+	cell := m.cell()
 	colon, words := strings.HasSuffix(m.Row.Tokens[m.At.To-1].Text, ":"), 0
 	end := cell.To
 	if m.At.To == end && end < len(m.Row.Tokens) { // the value has a cell of its own
@@ -125,15 +121,10 @@ func ownNumber(m LabelMatch) bool {
 	return begins && colon && words > 0 && words <= 2
 }
 
-// prepositions are labels of the date that follows them; over a column they head where periods begin.
-var prepositions = map[string]bool{"vom": true, "von": true}
-
-var with = regexp.MustCompile(`(?i)^\(?(inkl|incl|inc|including|exkl|excl|excluding|ohne|ex)\W*$`)
-
 // qualifies says whether a label only says more about the one before it: "Gesamtbetrag inkl. USt." is no tax.
 func qualifies(m LabelMatch, all []LabelMatch) bool {
 	i := m.At.From - 1
-	return i > 0 && m.Row.Tokens[i-1].Cell == m.Row.Tokens[m.At.From].Cell && with.MatchString(m.Row.Tokens[i].Text) &&
+	return i > 0 && m.Row.Tokens[i-1].Cell == m.Row.Tokens[m.At.From].Cell && WithOrWithout.MatchString(m.Row.Tokens[i].Text) &&
 		slices.ContainsFunc(all, func(o LabelMatch) bool { return o.Row == m.Row && o.At.To == i })
 }
 
@@ -143,16 +134,13 @@ func (r *Page) inText(m LabelMatch, spec doc.FieldSpec) bool {
 	if m.Edge || spec.Type != doc.Identifier && spec.Type != doc.Currency && (spec.Type != doc.Date || spec.Hint != "first") {
 		return false
 	}
-	return r.unlabelledBefore(m) >= 2 || m.At.From > m.Row.Cells[m.Row.Tokens[m.At.From].Cell].From && refers[m.Row.Tokens[m.At.From-1].Squash]
+	return r.unlabelledBefore(m) >= 2 || m.At.From > m.cell().From && refers.MatchString(m.Row.Tokens[m.At.From-1].Squash)
 }
-
-// refers are words before a label by which a paper speaks of another one: "zur Rechnung 4711".
-var refers = map[string]bool{"zur": true, "zu": true, "zum": true, "ihre": true, "ihrer": true, "unsere": true, "unserer": true, "against": true, "for": true, "re": true, "sur": true, "votre": true, "notre": true, "concernant": true, "alla": true, "sulla": true, "sobre": true, "til": true, "till": true, "do": true, "bij": true, "betreft": true, "betrifft": true, "concerne": true, "concerns": true}
 
 // unlabelledBefore counts the words before a label in its cell that belong to no label.
 func (r *Page) unlabelledBefore(m LabelMatch) int {
 	before := 0
-	for i := m.Row.Cells[m.Row.Tokens[m.At.From].Cell].From; i < m.At.From; i++ {
+	for i := m.cell().From; i < m.At.From; i++ {
 		labelled := slices.ContainsFunc(r.OnLabels(m.Row), func(o LabelMatch) bool { return o.At.From <= i && i < o.At.To })
 		if !labelled && m.Row.Tokens[i].Squash != "" {
 			before++
@@ -160,9 +148,6 @@ func (r *Page) unlabelledBefore(m LabelMatch) int {
 	}
 	return before
 }
-
-// onDay are words before a date behind which German and Dutch sentences say what happens then.
-var onDay = map[string]bool{"am": true, "zum": true, "bis": true, "op": true}
 
 // dayBefore gives the date that stands before a label in a sentence: "am 9. Mai 2025 geliefert",
 // "op 9 mei 2025 hebben geleverd".
@@ -175,7 +160,7 @@ func (r *Page) dayBefore(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 		return Candidate{}, false // its own follows: "fällig am 9. Mai"
 	}
 	for _, c := range ds {
-		if c.At.From > 0 && onDay[m.Row.Tokens[c.At.From-1].Squash] && c.At.To <= m.At.From && m.At.From-c.At.To <= 2 &&
+		if c.At.From > 0 && onDay.MatchString(m.Row.Tokens[c.At.From-1].Squash) && c.At.To <= m.At.From && m.At.From-c.At.To <= 2 &&
 			!strings.ContainsAny(m.Row.Text[m.Row.Starts[c.At.To]-2:m.Row.Starts[m.At.From]], ".,;:") {
 			return c, true
 		}

@@ -32,7 +32,7 @@ func (r *Page) textRight(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 	to := row.Cells[row.Tokens[from].Cell].To
 	inCell := row.Tokens[from].Cell == row.Tokens[m.At.To-1].Cell
 	text := row.TextOf(layout.Span{From: from, To: to})
-	if inCell && (otherLabel(text, spec.Type) || explains.MatchString(text)) || formCaption.MatchString(text) {
+	if inCell && ((spec.Type == doc.Name || spec.Type == doc.Text) && otherEnds.MatchString(text) || explains.MatchString(text)) || formCaption.MatchString(text) {
 		return Candidate{}, false
 	}
 	if strings.HasSuffix(row.Tokens[to-1].Text, ":") && to-from <= 3 || spec.Type == doc.Identifier && value.NumberMark.MatchString(row.Tokens[to-1].Text) ||
@@ -52,20 +52,10 @@ func (r *Page) textRight(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 
 var (
 	explains  = regexp.MustCompile(`^\((\S+\s){3,}\S+\)$`) // a caption: "Advertiser (legal name, as on file)"
-	named     = regexp.MustCompile(`(?i)^name\W*$`)
-	otherEnds = regexp.MustCompile(`(?i)^(external )?(code|ref|reference|id|nr|no\.|number|num|type|class|category|group|kennung|nummer|kürzel)\W*$`)
+	named     = locale.NewPattern(`(?i)^{name captions}\W*$`)
+	otherEnds = locale.NewPattern(`(?i)^{code captions}\W*$`)
+	dataWord  = locale.NewPattern(`(?i){data captions}(\W|$)|#`)
 )
-
-// otherLabel says whether what stands behind a label makes it another one: "Advertiser Code"
-// is no label of the advertiser's name.
-func otherLabel(rest string, ft doc.FieldType) bool {
-	return (ft == doc.Name || ft == doc.Text) && otherEnds.MatchString(rest)
-}
-
-var dataWord = regexp.MustCompile(`(?i)\b(date|datum|period|revision|number|no\.|nr\.|code)(\W|$)|#`)
-
-// speaksOfData says whether a text reads like the label of something else than a name.
-func speaksOfData(s string) bool { return dataWord.MatchString(s) }
 
 // farRight is how far to the right of a label its value may begin, in pixels: a
 // label with a colon, or alone in its cell, points across a form.

@@ -9,10 +9,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// How the lines of a box follow each other, in word heights.
 const (
-	boxLine = 1.2
-	boxRows = 8 // in which they stand, with those of other boxes
+	boxLine = 1.2 // word heights between the lines of a box at most: more is a blank line, which ends it
+	boxRows = 8   // in which they stand, with those of other boxes
 )
 
 // Boxed says whether a caption heads a box of a form: what it names stands under it, and what stands beside it is the caption
@@ -25,18 +24,23 @@ func (r *Page) Boxed(m LabelMatch) bool {
 // amongCaptions says whether a caption stands in a row of captions, each over its value: the last one is a caption as well, and
 // something begins under both.
 func (r *Page) amongCaptions(m LabelMatch) bool {
-	cells := m.Row.Cells
-	end := cells[len(cells)-1]
-	if m.At.To > end.From || m.At != cells[m.Row.Tokens[m.At.From].Cell] || strings.HasSuffix(m.Row.Tokens[end.To-1].Text, ":") ||
+	end := m.Row.Cells[len(m.Row.Cells)-1]
+	if m.At.To > end.From || m.At != m.cell() || strings.HasSuffix(m.Row.Tokens[end.To-1].Text, ":") ||
 		!slices.ContainsFunc(r.OnLabels(m.Row), func(o LabelMatch) bool { return o.Sim == 1 && o.At == end }) {
 		return false
 	}
-	h, below := r.Layout.Heights[m.Row.Page], r.Layout.Below(m.Row, 1)
-	begins := func(at layout.Span) bool {
-		left := m.Row.BoxOf(at)[0]
-		return slices.ContainsFunc(below[0].Cells, func(c layout.Span) bool { x := below[0].BoxOf(c)[0] - left; return x > -h && x < h })
+	return r.under(m.Row, m.At) != "" && r.under(m.Row, end) != ""
+}
+
+// under gives the text that begins right under a span, on the next row; "" for none.
+func (r *Page) under(rw *layout.Row, at layout.Span) string {
+	h := r.Layout.Heights[rw.Page]
+	for _, b := range r.Layout.Below(rw, 1) {
+		if cell, ok := cellAt(b, rw.BoxOf(at)[0], h-1); ok && b.Box[1]-rw.Box[3] < Reach*h {
+			return b.TextOf(cell)
+		}
 	}
-	return len(below) > 0 && below[0].Box[1]-m.Row.Box[3] < Reach*h && begins(m.At) && begins(end)
+	return ""
 }
 
 // overFigure says whether a caption and what stands beside it are both over something, and only what is under the caption has a
@@ -46,41 +50,28 @@ func (r *Page) overFigure(m LabelMatch) bool {
 	if m.At != m.Row.Cells[k] || k+1 == len(m.Row.Cells) || strings.HasSuffix(m.Row.TextOf(m.At), ":") || value.HasDigit(m.Row.TextOf(m.Row.Cells[k+1])) {
 		return false
 	}
-	h, below := r.Layout.Heights[m.Row.Page], r.Layout.Below(m.Row, 1)
-	if len(below) == 0 || below[0].Box[1]-m.Row.Box[3] >= Reach*h {
-		return false
-	}
-	under := func(at layout.Span) int {
-		left := m.Row.BoxOf(at)[0]
-		return slices.IndexFunc(below[0].Cells, func(c layout.Span) bool { x := below[0].BoxOf(c)[0] - left; return x > -h && x < h })
-	}
-	own := under(m.At)
-	return own >= 0 && under(m.Row.Cells[k+1]) >= 0 && value.HasDigit(below[0].TextOf(below[0].Cells[own]))
+	return value.HasDigit(r.under(m.Row, m.At)) && r.under(m.Row, m.Row.Cells[k+1]) != ""
 }
 
 // box gives the lines under a caption that heads a box; none where it heads none.
 func (r *Page) box(m LabelMatch) (lines []Candidate) {
-	cell := m.Row.Cells[m.Row.Tokens[m.At.From].Cell]
+	cell := m.cell()
 	if m.At.To < cell.To || cell.To == len(m.Row.Tokens) || strings.HasSuffix(m.Row.Tokens[cell.To-1].Text, ":") {
 		return nil
 	}
 	next := m.Row.BoxOf(m.Row.Cells[m.Row.Tokens[cell.To].Cell])
-	last, h := m.Row.BoxOf(m.At), float64(r.Layout.Heights[m.Row.Page])
+	last, h := m.Row.BoxOf(m.At), r.Layout.Heights[m.Row.Page]
 	left, number := last[0], false
 	for _, b := range r.Layout.Below(m.Row, boxRows) {
-		k := slices.IndexFunc(b.Cells, func(c layout.Span) bool {
-			x := float64(b.BoxOf(c)[0] - left)
-			return x > -h && x < h
-		})
-		if k < 0 {
+		at, ok := cellAt(b, left, h-1)
+		if !ok {
 			continue // of another box
 		}
-		at := b.Cells[k]
 		box, text := b.BoxOf(at), b.TextOf(at)
-		if float64(box[1]-last[3]) > boxLine*h || strings.HasSuffix(text, ":") || slices.ContainsFunc(r.OnLabels(b), func(o LabelMatch) bool { return o.At.From == at.From }) {
+		if float64(box[1]-last[3]) > boxLine*float64(h) || strings.HasSuffix(text, ":") || slices.ContainsFunc(r.OnLabels(b), func(o LabelMatch) bool { return o.At.From == at.From }) {
 			break
 		}
-		beside := slices.ContainsFunc(b.Cells[k+1:], func(c layout.Span) bool { return b.BoxOf(c)[0] < next[2] })
+		beside := slices.ContainsFunc(b.Cells[b.Tokens[at.From].Cell+1:], func(c layout.Span) bool { return b.BoxOf(c)[0] < next[2] })
 		number = number || !beside && value.HasDigit(text)
 		last, lines = box, append(lines, Candidate{Raw: text, Page: b.Page, Row: b.Index, Box: box, Conf: b.ConfOf(at), At: at})
 	}

@@ -70,6 +70,14 @@ func (c Candidate) Minor() int64 {
 	return n
 }
 
+// withCents gives an amount that is printed with cents, in hundredths.
+func (c Candidate) withCents() (int64, bool) {
+	if c.Type != doc.Money || c.Decimals != 2 {
+		return 0, false
+	}
+	return value.Minor(c.Value)
+}
+
 // CandidateAt makes a candidate of bytes [start, end) of a row's text.
 func CandidateAt(r *layout.Row, ft doc.FieldType, start, end int, value string) Candidate {
 	s := r.SpanAt(start, end)
@@ -185,12 +193,7 @@ func formsOn(r *layout.Row, ft doc.FieldType, form *regexp.Regexp, h value.Hints
 
 // OverlapsAny says whether a span has tokens in common with one of the candidates.
 func OverlapsAny(s layout.Span, cs []Candidate) bool {
-	for _, c := range cs {
-		if s.From < c.At.To && c.At.From < s.To {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(cs, func(c Candidate) bool { return s.From < c.At.To && c.At.From < s.To })
 }
 
 // rangesOverLines marks the dates of ranges that begin at the end of a cell and end at the
@@ -202,7 +205,7 @@ func rangesOverLines(l *layout.Text, all []Candidate) {
 			continue
 		}
 		rw := l.Rows[a.Row]
-		cell := rw.Cells[rw.Tokens[a.At.From].Cell]
+		cell := cellOf(rw, a.At.From)
 		rest := rw.TextOf(layout.Span{From: a.At.To - 1, To: cell.To})
 		if !value.RangeMark.MatchString(rest[strings.LastIndexAny(rest, "0123456789")+1:]) { // "10/06/14-" may be one word
 			continue
@@ -218,8 +221,7 @@ func rangesOverLines(l *layout.Text, all []Candidate) {
 
 // beginsUnder says whether a candidate begins its cell, which stands under a box.
 func beginsUnder(l *layout.Text, c Candidate, above doc.Box) bool {
-	rw := l.Rows[c.Row]
-	return rw.Cells[rw.Tokens[c.At.From].Cell].From == c.At.From && c.Box[0] < above[2] && c.Box[2] > above[0]
+	return cellOf(l.Rows[c.Row], c.At.From).From == c.At.From && c.Box[0] < above[2] && c.Box[2] > above[0]
 }
 
 // nationalVATs gives the numbers that are printed without the prefix of their country, where their

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // Forms, tills and old programs print cents apart from the rest of an amount: in a box of their own, raised, or
@@ -101,11 +102,10 @@ func centsApart(ws []doc.Word) (at []int, raised bool) {
 		gap := b.Box[0] - a.Box[2]
 		return a.Line == b.Line && gap >= -1 && gap <= centsGap*a.Box.H() && b.Box[1] < a.Box[3] && b.Box[3] > a.Box[1]
 	}
-	digit := func(w doc.Word) bool { return strings.ContainsAny(w.Text, "0123456789") }
 	money := 0
 	for i := 0; i+1 < len(ws); i++ {
 		a, b := ws[i], ws[i+1]
-		if !centsPart.MatchString(b.Text) || !wholePart.MatchString(a.Text) || !near(a, b) || i > 0 && near(ws[i-1], a) && digit(ws[i-1]) {
+		if !centsPart.MatchString(b.Text) || !wholePart.MatchString(a.Text) || !near(a, b) || i > 0 && near(ws[i-1], a) && value.HasDigit(ws[i-1].Text) {
 			continue
 		}
 		sign := i+2 < len(ws) && near(b, ws[i+2])
@@ -135,7 +135,7 @@ func columnAddsUp(ws []doc.Word, at []int) bool {
 			return false
 		}
 		zero = zero || b.Text[0] == '0'
-		n, _ := strconv.ParseInt(strings.Map(onlyDigits, ws[k].Text+b.Text), 10, 64)
+		n, _ := strconv.ParseInt(strings.Join(strings.FieldsFunc(ws[k].Text+b.Text, func(r rune) bool { return !value.IsDigit(r) }), ""), 10, 64)
 		sums = append(sums, n)
 	}
 	for i, a := range sums {
@@ -146,13 +146,6 @@ func columnAddsUp(ws []doc.Word, at []int) bool {
 		}
 	}
 	return false
-}
-
-func onlyDigits(r rune) rune {
-	if r < '0' || r > '9' {
-		return -1
-	}
-	return r
 }
 
 func countCents(ws []doc.Word) (points, commas int) {

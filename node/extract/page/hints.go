@@ -163,8 +163,8 @@ func currencyHere(l *layout.Text, x lands, said string, shared []string) (string
 	}
 	shown, suggested := map[string]int{}, map[string]int{}
 	for _, r := range l.Rows {
-		if r.Page > 1 && r.Page < len(l.Pages)-1 {
-			continue // where a sender names itself is enough
+		if inMiddle(l, r) {
+			continue
 		}
 		if said == "USD" && strings.Contains(r.Text, "U.S.") {
 			return said, value.Shown

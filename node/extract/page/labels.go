@@ -29,6 +29,12 @@ type LabelMatch struct {
 	Edge bool    // nothing but label marks follows in its cell, or a colon does
 }
 
+// cell gives the cell in which the label begins.
+func (m LabelMatch) cell() layout.Span { return cellOf(m.Row, m.At.From) }
+
+// cellOf gives the cell of token i.
+func cellOf(rw *layout.Row, i int) layout.Span { return rw.Cells[rw.Tokens[i].Cell] }
+
 // LabelsOf collects the labels of specs. A label that begins with "!" is a
 // phrase that contains a label of the field without being one ("total qty").
 func LabelsOf(specs []doc.FieldSpec) []Label {
@@ -203,9 +209,7 @@ func (x *LabelIndex) inRow(r *layout.Row) []LabelMatch {
 				if sim < 1 && endsOtherwise(l.Form, s, r.Tokens[j].Squash) {
 					continue
 				}
-				m := LabelMatch{Label: l, Row: r, At: layout.Span{From: i, To: j + 1}, Sim: sim}
-				m.Edge = endsLabel(r, j)
-				all = append(all, m)
+				all = append(all, LabelMatch{Label: l, Row: r, At: layout.Span{From: i, To: j + 1}, Sim: sim, Edge: endsLabel(r, j)})
 			}
 		}
 	}
@@ -246,7 +250,7 @@ const mostShort = 5
 // firstHalf gives where a caption in two languages begins of which token i begins the second:
 // "Nº de factura / Invoice no".
 func firstHalf(r *layout.Row, i int) int {
-	from := r.Cells[r.Tokens[i].Cell].From
+	from := cellOf(r, i).From
 	if i-from < 2 || i-from > mostHalf || r.Tokens[i-1].Text != "/" || value.HasDigit(r.TextOf(layout.Span{From: from, To: i})) {
 		return i
 	}
@@ -269,7 +273,7 @@ func endsLabel(r *layout.Row, j int) bool {
 	if j+1 >= len(r.Tokens) || r.Tokens[j+1].Cell != r.Tokens[j].Cell {
 		return true
 	}
-	return strings.HasPrefix(r.Tokens[j+1].Text, ":") || r.Tokens[j+1].Text == "#" || explains.MatchString(r.TextOf(layout.Span{From: j + 1, To: r.Cells[r.Tokens[j].Cell].To}))
+	return strings.HasPrefix(r.Tokens[j+1].Text, ":") || r.Tokens[j+1].Text == "#" || explains.MatchString(r.TextOf(layout.Span{From: j + 1, To: cellOf(r, j).To}))
 }
 
 // OnLabels gives the labels that stand on a row.
@@ -288,10 +292,8 @@ func (r *Page) Labelled(m LabelMatch, c Candidate, rel Relation, between int) Fe
 	}
 	lb := m.Row.BoxOf(m.At)
 	h := float64(max(r.Layout.Heights[c.Page], 1))
-	if rel == RightOf && c.At.From == m.At.To {
-		f.Edge = true
-	}
 	if rel == RightOf {
+		f.Edge = f.Edge || c.At.From == m.At.To
 		f.Gap = float64(max(0, c.Box[0]-lb[2])) / h
 	} else {
 		f.Gap = float64(max(0, c.Box[1]-lb[3])) / h
@@ -329,7 +331,7 @@ func (x *LabelIndex) InCells(rw *layout.Row) []LabelMatch {
 }
 
 // WithOrWithout is said of a tax that a price has or has not.
-var WithOrWithout = locale.NewPattern(`(?i)^\W?{with or without}\.?$`)
+var WithOrWithout = locale.NewPattern(`(?i)^\W?{with or without}\W*$`)
 
 // Weight says how well a label names a column: earlier labels are stronger.
 func (m LabelMatch) Weight() float64 {

@@ -94,19 +94,19 @@ func written(l *layout.Text, x lands, h value.Hints, t doc.Type, strength map[st
 			r.first[c.Type] = c.Row
 		}
 		r.last[c.Type] = c.Row
-		if n, ok := value.Minor(c.Value); ok && c.Type == doc.Money && c.Decimals == 2 {
+		if n, ok := c.withCents(); ok {
 			r.Largest = max(r.Largest, value.Abs(n)) // of a credit note all may be negative
 		}
 	}
 	r.rounded, r.Tender = r.roundings(), r.tendered(0)
 	if r.TenderRounded = r.Tender; r.TenderRounded == nil {
-		r.TenderRounded = r.tendered(tenderOff)
+		r.TenderRounded = r.tendered(MaxTwin)
 	}
 	r.account = r.findAccount()
 	r.labels = IndexLabels(LabelsOf(t.Fields))
 	found := r.labels.Matches(l.Rows)
 	r.Matches = slices.DeleteFunc(slices.Clone(found), func(m LabelMatch) bool {
-		return bareMarks[m.Form] && !ownNumber(m) || otherNumber(m) || qualifies(m, found) || hasBoxes(t) && r.isOption(m)
+		return bareMark.MatchString(m.Form) && !ownNumber(m) || otherNumber(m) || qualifies(m, found) || hasBoxes(t) && r.isOption(m)
 	})
 	r.rowLabels = make([][]LabelMatch, len(l.Rows))
 	for _, m := range r.Matches {

@@ -1,11 +1,11 @@
 package page
 
 import (
-	"regexp"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 // Rank gives the candidates of field i, best first, each value once.
@@ -50,12 +50,13 @@ func (r *Page) besideID(c Candidate) bool {
 	return spec.Required && !r.inText(last, spec)
 }
 
-var datedPlace = regexp.MustCompile(`^\p{Lu}[\p{L}.\-]+(?:[ /]\p{L}[\p{L}.\-]*){0,3}(?:, ?|,? (?:den|le|li|dnia|dne|am|el|il) )(?:(?:den|le|li|dnia|dne|am|el|il) )?$`)
+var datedPlace = locale.NewPattern(`^\p{Lu}[\p{L}.\-]+(?:[ /]\p{L}[\p{L}.\-]*){0,3}(?:, ?|,? {dating words} )(?:{dating words} )?$`)
 
-// dated says whether nothing but a place stands before a date in its cell: "Potsdam, den 11.09.2026".
-func (r *Page) dated(c Candidate) bool {
+// Placed says whether a day stands as letters are dated, wherever on the page: nothing but a place stands before it
+// in its cell, as in "Potsdam, den 11.09.2026".
+func (r *Page) Placed(c Candidate) bool {
 	rw := r.Layout.Rows[c.Row]
-	cell := rw.Cells[rw.Tokens[c.At.From].Cell]
+	cell := cellOf(rw, c.At.From)
 	if c.At.To != cell.To {
 		return false
 	}
@@ -68,6 +69,3 @@ func (r *Page) dated(c Candidate) bool {
 	}
 	return datedPlace.MatchString(rw.TextOf(layout.Span{From: cell.From, To: c.At.From}) + " ")
 }
-
-// Placed says whether a day stands as letters are dated, wherever on the page that is.
-func (r *Page) Placed(c Candidate) bool { return r.dated(c) }

@@ -1,17 +1,11 @@
 package page
 
 import (
-	"regexp"
-
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-var (
-	clock        = regexp.MustCompile(`\d{1,2}\s?[:.]\s?\d{2}(\s?[:.]\s?\d{2})?\s?([AaPp][Mm]|Uhr)?`)
-	roundingWord = locale.NewPattern(`(?i){rounding}`)
-)
+var roundingWord = locale.NewPattern(`(?i){rounding}`)
 
 // maxRounding is the most that a till rounds by, in hundredths.
 const maxRounding = 50
@@ -23,13 +17,13 @@ func (r *Page) roundings() map[int64]bool {
 	out := map[int64]bool{}
 	amounts := map[int64]bool{}
 	for _, c := range r.Candidates {
-		n, ok := value.Minor(c.Value)
-		if !ok || c.Type != doc.Money || c.Decimals != 2 {
+		n, ok := c.withCents()
+		if !ok {
 			continue
 		}
 		amounts[n] = true
 		rw := r.Layout.Rows[c.Row]
-		if n != 0 && value.Abs(n) <= maxRounding && (roundingWord.MatchString(rw.Text) || roundingWord.MatchString(r.Layout.TextOver(rw, rw.Cells[rw.Tokens[c.At.From].Cell]))) {
+		if n != 0 && value.Abs(n) <= maxRounding && (roundingWord.MatchString(rw.Text) || roundingWord.MatchString(r.Layout.TextOver(rw, cellOf(rw, c.At.From)))) {
 			r.RoundedBy = append(r.RoundedBy, n)
 		}
 	}

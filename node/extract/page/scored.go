@@ -2,6 +2,7 @@ package page
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -27,6 +28,13 @@ type Scored struct {
 // Nearness says how a reading comes near to what was confirmed.
 type Nearness int
 
+// How near a reading comes.
+const (
+	NotNear    Nearness = iota // nothing like it was confirmed
+	NearInPart                 // lines of it are lines of a confirmed value misread
+	NearInAll                  // it is a confirmed value misread
+)
+
 // ByScorer is the method of what something learned has chosen.
 const ByScorer = "scorer"
 
@@ -41,7 +49,7 @@ const FoundOnPage = "found-on-page"
 // kinds of places on the page say the same.
 const Proven = "proven"
 
-// MinScore is the score under which a candidate is no answer at all.
+// MinScore is the score under which a candidate is no answer at all. The weights are set against it.
 const MinScore = 0.2
 
 // Score scores c for spec.
@@ -161,18 +169,15 @@ func (r *Page) FeaturesOf(c Candidate) Features {
 		f.Rounded, f.Tender, f.Settled = r.rounded[n], r.Tender[n], r.account.says(n)
 		f.OnEntry = r.account.rows[c.Row]
 	}
-	f.BesideID = c.Type == doc.Date && r.besideID(c)
 	if c.Type == doc.Date {
-		f.Entry = r.account.days[c.Value]
+		f.BesideID, f.Entry = r.besideID(c), r.account.days[c.Value]
+		f.Dated, f.Clock = f.Y < datedAbove && r.Placed(c), clock.MatchString(r.Layout.Rows[c.Row].Text)
 	}
-	f.Dated = c.Type == doc.Date && f.Y < 0.6 && r.dated(c)
-	f.Clock = c.Type == doc.Date && clock.MatchString(r.Layout.Rows[c.Row].Text)
 	return f
 }
 
-// How near a reading comes.
-const (
-	NotNear    Nearness = iota // nothing like it was confirmed
-	NearInPart                 // lines of it are lines of a confirmed value misread
-	NearInAll                  // it is a confirmed value misread
-)
+// datedAbove is how far down its page a letter is dated at most: a place and a day further down are those of a signature.
+const datedAbove = 0.6
+
+// clock is what may be a time of day.
+var clock = regexp.MustCompile(`\d\s?[:.]\s?\d{2}`)

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // withoutSuggested leaves out the amounts that a receipt only proposes: under the total, rows with a rate for the tip,
@@ -14,7 +13,7 @@ func withoutSuggested(all []Candidate) []Candidate {
 	printed := map[int64]int{}   // row where an amount stands first
 	offers := map[int64][]rate{} // by the total that they add a tip to
 	for _, c := range all {
-		if n, ok := value.Minor(c.Value); ok && c.Type == doc.Money && c.Decimals == 2 {
+		if n, ok := c.withCents(); ok {
 			on[c.Row] = append(on[c.Row], n)
 			if _, before := printed[n]; !before {
 				printed[n] = c.Row
@@ -35,9 +34,6 @@ func withoutSuggested(all []Candidate) []Candidate {
 		for _, r := range rates {
 			rows[r.row] = true
 		}
-	}
-	if len(rows) == 0 {
-		return all
 	}
 	return slices.DeleteFunc(all, func(c Candidate) bool { return c.Type == doc.Money && rows[c.Row] })
 }

@@ -12,7 +12,6 @@ const (
 	changeRows   = 4 // rows from it down to the change
 	changeAfter  = 2 // amounts from it to the change
 	tenderWithin = 8 // amounts from what was to be paid down to the change
-	tenderOff    = 4 // cents by which a sum was rounded to be paid in cash
 )
 
 // tendered finds what was to be paid (1) and what was handed over for it (-1): of three
@@ -31,9 +30,9 @@ func (r *Page) tendered(off int64) map[int64]int {
 	var ps []printed
 	var zeros []int // rows that say 0.00
 	for _, c := range r.Candidates {
-		n, ok := value.Minor(c.Value)
+		n, ok := c.withCents()
 		switch {
-		case !ok || c.Type != doc.Money || c.Decimals != 2:
+		case !ok:
 		case n == 0:
 			zeros = append(zeros, c.Row)
 		default:
@@ -44,12 +43,7 @@ func (r *Page) tendered(off int64) map[int64]int {
 		return slices.ContainsFunc(zeros, func(row int) bool { return row > given.row && row < change.row })
 	}
 	beside := func(k int, n int64) bool {
-		for i, p := range ps {
-			if i != k && p.n == n && p.row == ps[k].row {
-				return true
-			}
-		}
-		return false
+		return slices.Contains(ps[:k], printed{n, ps[k].row}) || slices.Contains(ps[k+1:], printed{n, ps[k].row})
 	}
 	most := int64(0) // of the amounts under the change: nobody hands over less than what is to be paid
 	for k := len(ps) - 1; k > 1; k-- {

@@ -19,7 +19,7 @@ func (r *Page) MoneyProven(currency string) bool {
 	marks := map[string]bool{} // of the first kind: two different ones bear each other out
 	said := map[string]bool{}  // in full
 	for _, rw := range r.Layout.Rows {
-		if exchange.MatchString(rw.Text) || converted.MatchString(rw.Text) || rw.Page > 1 && rw.Page < len(r.Layout.Pages)-1 {
+		if exchange.MatchString(rw.Text) || converted.MatchString(rw.Text) || inMiddle(r.Layout, rw) {
 			continue
 		}
 		count := func(kind int, countries []*locale.Entry) {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/extract/weight"
 )
@@ -38,9 +39,9 @@ func (r *Page) variants(m LabelMatch, spec doc.FieldSpec, c Candidate, f Feature
 }
 
 var (
-	revisionNamed = regexp.MustCompile(`(?i)/\s*(rev|revision|ver|version|mod|modification|amendment)\b`)
+	revisionNamed = locale.NewPattern(`(?i)/\s*{revisions}`)
 	revisionTail  = regexp.MustCompile(`/[A-Z]{0,3}\d{0,3}$`)
-	productNamed  = regexp.MustCompile(`(?i)/\s*(product|brand|campaign)\b`)
+	productNamed  = locale.NewPattern(`(?i)/\s*{products}`)
 	productTail   = regexp.MustCompile(`\s/\s[^/]+$`)
 )
 
@@ -55,7 +56,7 @@ func firstOfTwo(m LabelMatch, spec doc.FieldSpec, value string) string {
 	if cut == nil || cut[0] == 0 {
 		return value
 	}
-	caption := m.Row.TextOf(layout.Span{From: m.At.From, To: m.Row.Cells[m.Row.Tokens[m.At.To-1].Cell].To})
+	caption := m.Row.TextOf(layout.Span{From: m.At.From, To: cellOf(m.Row, m.At.To-1).To})
 	if i := strings.Index(caption, ":"); i > 0 {
 		caption = caption[:i] // the value is in the same cell
 	}
@@ -70,7 +71,7 @@ const maxWrap = 2
 
 var (
 	codeBehind = regexp.MustCompile(`\s*[\[(][^\])]*\d[^\])]*[\])]?$`)
-	unfinished = regexp.MustCompile(`(?i)([,&/+\-–]|\b(for|of|and|the|in|to|at|by|on|für|und|der|die|das|von|de|du|des|la|le|et|pour|di|e|y|del|van|voor|en))$`)
+	unfinished = locale.NewPattern(`(?i)([,&/+\-–]|{joining words})$`)
 )
 
 // runsOn joins the lines right under a value that begin where it begins and
@@ -82,7 +83,7 @@ func (r *Page) runsOn(m LabelMatch, spec doc.FieldSpec, c Candidate) (long Candi
 	sure = unfinished.MatchString(strings.TrimSpace(raw)) || strings.Count(raw, "(") > strings.Count(raw, ")") && !codeBehind.MatchString(raw)
 	lines := 0
 	for _, b := range r.Layout.Below(r.Layout.Rows[c.Row], maxWrap+2) {
-		at, ok := r.cellAt(b, left, h/2)
+		at, ok := cellAt(b, left, h/2)
 		if b.Box[1]-last[3] > h || lines == maxWrap {
 			break
 		}
@@ -115,7 +116,7 @@ func (r *Page) runsOn(m LabelMatch, spec doc.FieldSpec, c Candidate) (long Candi
 }
 
 // cellAt gives the cell of a row that begins at x, give or take slack pixels.
-func (r *Page) cellAt(rw *layout.Row, x, slack int) (layout.Span, bool) {
+func cellAt(rw *layout.Row, x, slack int) (layout.Span, bool) {
 	for _, c := range rw.Cells {
 		if b := rw.BoxOf(c); value.Abs(int64(b[0]-x)) <= int64(slack) {
 			return c, true
@@ -132,6 +133,6 @@ func (r *Page) labelAt(m LabelMatch, rw *layout.Row, at layout.Span) bool {
 			return true
 		}
 	}
-	c, ok := r.cellAt(rw, m.Row.BoxOf(m.At)[0], m.Row.Box.H())
+	c, ok := cellAt(rw, m.Row.BoxOf(m.At)[0], m.Row.Box.H())
 	return ok && c.To <= at.From
 }
