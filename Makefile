@@ -227,8 +227,12 @@ answers: build ## What every development document is answered, into OUT: diff tw
 
 RULES ?=
 .PHONY: rules
-rules: build ## Which functions, branches and conditions of the reading rules no development document needs (RULES='-only ^party/')
+rules: build ## Which functions, branches, conditions, weights and lists of words of the reading rules no development document needs (RULES='-only ^party/')
 	$(GO) run ./lab/rules $(RULES)
+
+.PHONY: weights
+weights: build ## Fit the weights of the reading rules, and say what each is worth (RULES=-write takes the fit)
+	$(GO) run ./lab/rules -fit $(RULES)
 
 .PHONY: licences
 licences: ## Collect the licence texts that travel with the program (after go.mod has changed)

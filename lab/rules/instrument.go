@@ -23,6 +23,8 @@ const (
 	aFunction  = "function"
 	aBranch    = "branch"    // what an if or a case does
 	aCondition = "condition" // a part of one that && or || join
+	aWeight    = "weight"    // left out, it is 0
+	someWords  = "words"     // those of a kind, in all countries and languages
 )
 
 // Rule is what is left out at a time.
@@ -30,9 +32,10 @@ type Rule struct {
 	Kind        string
 	File        string
 	Line        int
-	Lines       int
-	Text        string // the function's name; of others the source of the condition, too
-	First, Last int    // numbers of its parts
+	Lines       int     // of words, how many they are
+	Text        string  // the function's name; of others the source of the condition, too
+	Value       float64 // of a weight
+	First, Last int     // numbers of its parts
 }
 
 // notRules are packages that read files and pictures, or weigh what rules found.
@@ -40,9 +43,13 @@ var notRules = []string{"decode", "ocr", "einvoice", "flow", "split", "ticks", "
 
 // instrument writes copies of all files of rules, whose parts can be left out, and the
 // overlay that has Go build them in place of the real ones.
-func instrument(root, into string) (rules []Rule, overlay string, err error) {
+func instrument(root, into string, o options) (rules []Rule, overlay string, err error) {
+	data, err := dataParts(root)
+	if err != nil {
+		return nil, "", err
+	}
 	replace := map[string]string{}
-	next := 0
+	rules, next := slices.Clone(data), len(data)
 	err = filepath.WalkDir(filepath.Join(root, "node/extract"), func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -60,11 +67,13 @@ func instrument(root, into string) (rules []Rule, overlay string, err error) {
 		if err != nil {
 			return err
 		}
-		c := &copied{file: name, source: source, set: token.NewFileSet(), next: next}
-		if err := c.instrument(); err != nil || c.next == next {
+		c := &copied{file: name, source: source, set: token.NewFileSet(), next: next, data: data}
+		if err := c.instrument(o); err != nil {
 			return err
 		}
-		rules = append(rules, Rule{Kind: aFile, File: name, Line: 1, Lines: bytes.Count(source, []byte("\n")), First: next, Last: c.next - 1})
+		if c.next > next {
+			rules = append(rules, Rule{Kind: aFile, File: name, Line: 1, Lines: bytes.Count(source, []byte("\n")), First: next, Last: c.next - 1})
+		}
 		rules, next = append(rules, c.rules...), c.next
 		to := filepath.Join(into, fmt.Sprintf("%d.go", len(replace)))
 		replace[path] = to
@@ -86,7 +95,8 @@ type copied struct {
 	file   string
 	source []byte
 	set    *token.FileSet
-	next   int // number of the next part
+	next   int    // number of the next part
+	data   []Rule // see dataParts
 	rules  []Rule
 	edits  []edit
 }
@@ -101,20 +111,21 @@ func (c *copied) at(p token.Pos) int { return c.set.Position(p).Offset }
 
 func (c *copied) put(p token.Pos, text string) { c.edits = append(c.edits, edit{c.at(p), text}) }
 
-func (c *copied) instrument() error {
+func (c *copied) instrument(o options) error {
 	f, err := parser.ParseFile(c.set, c.file, c.source, parser.SkipObjectResolution)
 	if err != nil {
 		return err
 	}
 	c.put(f.Name.End(), `; import rulesOff "github.com/recto-edge/recto/lab/rules/off"`)
+	c.put(f.FileEnd, "\nvar _ = rulesOff.Goes\n")
 	for _, i := range f.Imports {
-		if i.Path.Value == `"regexp"` {
+		if i.Path.Value == `"regexp"` && !o.time {
 			c.put(i.Pos(), `regexp "github.com/recto-edge/recto/lab/rules/again" //`)
 		}
 	}
 	for _, d := range f.Decls {
 		fn, ok := d.(*ast.FuncDecl)
-		if !ok || fn.Body == nil || fn.Name.Name == "init" {
+		if !ok || fn.Body == nil || fn.Name.Name == "init" || o.kind == aWeight || o.kind == someWords {
 			continue
 		}
 		c.named(fn.Type.Results)
@@ -125,6 +136,7 @@ func (c *copied) instrument() error {
 			return true
 		})
 	}
+	c.switchData(f)
 	return nil
 }
 

@@ -64,6 +64,9 @@ type paper struct {
 	again   answer
 }
 
+func first(p *paper) answer { return p.first }
+func again(p *paper) answer { return p.again }
+
 // answer is what is said of a paper.
 type answer struct {
 	Result doc.Result
@@ -100,6 +103,13 @@ func openLibrary(ctx context.Context, o options) (*library, error) {
 			return nil, errors.Join(fmt.Errorf("%s: %w", s.Folder, err), r.Close())
 		}
 	}
+	off.Begin()
+	for _, p := range l.papers {
+		off.Reached()
+		off.Within(0)
+		p.first = l.answer(p)
+		p.again, p.reached, p.steps = p.first, off.Reached(), off.Within(0)
+	}
 	return l, nil
 }
 
@@ -123,12 +133,7 @@ func (l *library) load(ctx context.Context, o options, s *set) error {
 		if is := c.Notes["type"]; s.Type != "" && is != "" && is != s.Type {
 			return nil
 		}
-		p := &paper{set: s, c: c, words: extract.PagesAlone(pages), q: q}
-		off.Reached()
-		off.Within(0)
-		p.first = l.answer(p)
-		p.again, p.reached, p.steps = p.first, off.Reached(), off.Within(0)
-		l.papers = append(l.papers, p)
+		l.papers = append(l.papers, &paper{set: s, c: c, words: extract.PagesAlone(pages), q: q})
 		return nil
 	})
 }

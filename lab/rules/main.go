@@ -1,9 +1,10 @@
-// Command rules finds the parts of the reading rules that no labelled paper needs: functions, branches
-// and conditions that can all go together, and every paper is answered as before.
+// Command rules finds the parts of the reading rules that no labelled paper needs: functions, branches,
+// conditions, weights and lists of words that can all go together, and every paper is answered as before.
 //
 //	go run ./lab/rules                              all of them; hours
 //	go run ./lab/rules -kind function -only ^party/ the functions of one room; minutes
 //	go run ./lab/rules -worth -kind file            what each file is worth by itself, in values right and wrong
+//	go run ./lab/rules -fit                         fits the weights, and says whether that reads other papers better
 //	go run ./lab/rules -answers FILE                how all sets are read, and each answer, to compare two builds by
 //
 // Of two parts that do the same one stays. What it finds may stand for papers that no set has: the tests
@@ -34,6 +35,9 @@ type options struct {
 	kind    string
 	only    string
 	worth   bool
+	time    bool
+	fit     bool
+	write   bool
 	limit   int
 	words   string
 	data    string
@@ -48,9 +52,12 @@ type options struct {
 
 func main() {
 	var o options
-	flag.StringVar(&o.kind, "kind", "", "leave out only these: file, function, branch or condition")
+	flag.StringVar(&o.kind, "kind", "", "leave out only these: file, function, branch, condition, weight or words")
 	flag.StringVar(&o.only, "only", "", "only parts whose file and text match this pattern; files are named from node/extract on")
 	flag.BoolVar(&o.worth, "worth", false, "count what each part is worth by itself, which takes long; else find those that can go together")
+	flag.BoolVar(&o.time, "time", false, "with -worth, time each part too; far slower, since patterns then remember nothing, as in the product")
+	flag.BoolVar(&o.fit, "fit", false, "fit the weights with countries and suppliers left out, and count what each is worth")
+	flag.BoolVar(&o.write, "write", false, "with -fit, write the fitted weights into "+weightFile)
 	flag.IntVar(&o.limit, "limit", 0, "read only the first N papers of each set")
 	flag.StringVar(&o.words, "readings", ".cache/readings", "folder that keeps the words read")
 	flag.StringVar(&o.data, "data", cmp.Or(os.Getenv("RECTO_DATA"), "../shared/data"), "folder of the development data")
@@ -61,6 +68,9 @@ func main() {
 	flag.StringVar(&o.worker, "worker", "", "used by the command itself")
 	flag.IntVar(&o.from, "from", 0, "used by the command itself")
 	flag.Parse()
+	if o.fit {
+		o.kind, o.worth = aWeight, false
+	}
 	run := measure
 	switch {
 	case o.worker != "":
@@ -87,7 +97,7 @@ func measure(ctx context.Context, o options) error {
 		return err
 	}
 	defer os.RemoveAll(into)
-	rules, overlay, err := instrument(root, into)
+	rules, overlay, err := instrument(root, into, o)
 	if err != nil {
 		return fmt.Errorf("%w (start it in the root of the repository)", err)
 	}
@@ -97,7 +107,7 @@ func measure(ctx context.Context, o options) error {
 	}
 	rules = slices.DeleteFunc(rules, func(r Rule) bool {
 		r.File = strings.TrimPrefix(r.File, "node/extract/")
-		return o.kind != r.Kind && (o.kind != "" || r.Kind == aFile) || !only.MatchString(r.File+" "+r.Text)
+		return o.kind != r.Kind && (o.kind != "" || r.Kind == aFile) || !o.fit && !only.MatchString(r.File+" "+r.Text)
 	})
 	program, list := filepath.Join(into, "rules"), filepath.Join(into, "rules.json")
 	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-overlay", overlay, "-o", program, "./lab/rules")
@@ -129,7 +139,7 @@ func measure(ctx context.Context, o options) error {
 			worths = append(worths, Worth{Rule: rules[len(worths)], Needed: true})
 		}
 	}
-	return table(os.Stdout, worths)
+	return table(os.Stdout, worths, o.time)
 }
 
 // passed gives the flags that the worker needs as well.

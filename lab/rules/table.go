@@ -9,19 +9,26 @@ import (
 	"strings"
 )
 
+const legend = `come: papers that come to the part; moved: those answered otherwise without it. Then how many values more or
+fewer are right, wrong, and accepted though wrong (unseen), and how many papers need nobody.`
+
 // table prints what each part is worth, least first.
-func table(to io.Writer, worths []Worth) error {
+func table(to io.Writer, worths []Worth, timed bool) error {
 	out := bufio.NewWriter(to)
 	slices.SortStableFunc(worths, func(a, b Worth) int { return cmp.Compare(a.weight(), b.weight()) })
-	fmt.Fprintf(out, "%6s %6s %6s %6s %6s %6s %6s  %s\n", "lines", "come", "moved", "right", "wrong", "unseen", "alone", "part")
+	fmt.Fprintf(out, "%6s %6s %6s %6s %6s %6s %6s %6s  %s\n", "lines", "come", "moved", "right", "wrong", "unseen", "alone", "ms", "part")
 	for _, w := range worths {
 		if w.Needed {
-			fmt.Fprintf(out, "%6d %41s  %s\n", w.Lines, "reading falls or hangs without it", w)
+			fmt.Fprintf(out, "%6d %48s  %s\n", w.Lines, "reading falls or hangs without it", w)
 			continue
 		}
-		fmt.Fprintf(out, "%6d %6d %6d %+6d %+6d %+6d %+6d  %s\n", w.Lines, w.Come, w.Moved, w.Right, w.Wrong, w.Silent, w.Alone, w)
+		ms := "-"
+		if timed {
+			ms = fmt.Sprintf("%+.1f", 1000*w.Time.Seconds())
+		}
+		fmt.Fprintf(out, "%6d %6d %6d %+6d %+6d %+6d %+6d %6s  %s\n", w.Lines, w.Come, w.Moved, w.Right, w.Wrong, w.Silent, w.Alone, ms, w)
 	}
-	fmt.Fprintln(out, "\ncome: papers that come to the part; moved: those answered otherwise without it. Then how many values more or\nfewer are right, wrong, and accepted though wrong (unseen), and how many papers need nobody.")
+	fmt.Fprintln(out, "\n"+legend+"\nms: how much longer a paper takes without it, with -time.")
 	return out.Flush()
 }
 

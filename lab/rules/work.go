@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"slices"
+	"time"
 
 	"github.com/recto-edge/recto/lab/rules/off"
 	"github.com/recto-edge/recto/node/eval"
@@ -21,13 +22,14 @@ import (
 // Worth is what changes when a part is left out.
 type Worth struct {
 	Rule
-	Come   int  // papers that come to it
-	Moved  int  // of these, answered otherwise
-	Right  int  // values, more or fewer
-	Wrong  int  // of these
-	Silent int  // wrong, and accepted
-	Alone  int  // papers that need nobody
-	Needed bool // reading ends without it
+	Come   int           // papers that come to it
+	Moved  int           // of these, answered otherwise
+	Right  int           // values, more or fewer
+	Wrong  int           // of these
+	Silent int           // wrong, and accepted
+	Alone  int           // papers that need nobody
+	Time   time.Duration // that a paper which comes to it takes longer
+	Needed bool          // reading ends without it
 }
 
 // work reads all papers with every part in its place, and then without one after the other.
@@ -45,6 +47,9 @@ func work(ctx context.Context, o options) error {
 		return err
 	}
 	defer l.Close()
+	if o.fit {
+		return l.fit(o, rules)
+	}
 	if !o.worth {
 		return l.needless(rules)
 	}
@@ -53,25 +58,43 @@ func work(ctx context.Context, o options) error {
 		return err
 	}
 	for _, r := range rules[o.from:] {
-		w := Worth{Rule: r}
-		come := l.come(r)
-		w.Come = len(come)
-		for _, p := range come {
-			if p.again = l.without(p, []Rule{r}); p.again.Said != p.first.Said {
-				w.Moved++
-			}
-		}
-		if w.Moved > 0 {
-			w.count(l)
-		}
-		for _, p := range come {
-			p.again = p.first
-		}
-		if err := out.Encode(w); err != nil {
+		if err := out.Encode(l.worth(r, l.come(r), o.time)); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// worth answers some papers without a part, and counts what changes.
+func (l *library) worth(r Rule, papers []*paper, timed bool) Worth {
+	w := Worth{Rule: r, Come: len(papers)}
+	moved := map[*set]bool{}
+	for _, p := range papers {
+		if p.again = l.without(p, []Rule{r}); p.again.Said != p.first.Said {
+			w.Moved, moved[p.set] = w.Moved+1, true
+		}
+		if timed { // the second time, when all that is made once is there
+			w.Time += (l.took(p, r) - l.took(p)) / time.Duration(len(papers))
+		}
+	}
+	for s := range moved {
+		before, now := l.report(s, first), l.report(s, again)
+		w.Right += now.Micro.Right - before.Micro.Right
+		w.Wrong += now.Micro.Predicted - now.Micro.Right - before.Micro.Predicted + before.Micro.Right
+		w.Silent += now.SilentErrors - before.SilentErrors
+		w.Alone += now.StraightThrough - before.StraightThrough
+	}
+	for _, p := range papers {
+		p.again = p.first
+	}
+	return w
+}
+
+// took says how long it takes to answer a paper with some parts left out.
+func (l *library) took(p *paper, parts ...Rule) time.Duration {
+	began := time.Now()
+	l.without(p, parts)
+	return time.Since(began)
 }
 
 // without answers a paper with some parts left out.
@@ -131,17 +154,6 @@ func (l *library) needless(rules []Rule) error {
 	return out.Flush()
 }
 
-// count adds how the sets are read now, against how they are read with all parts.
-func (w *Worth) count(l *library) {
-	for _, s := range l.sets {
-		before, now := l.score(s, func(p *paper) answer { return p.first }), l.score(s, func(p *paper) answer { return p.again })
-		w.Right += now.Micro.Right - before.Micro.Right
-		w.Wrong += now.Micro.Predicted - now.Micro.Right - before.Micro.Predicted + before.Micro.Right
-		w.Silent += now.SilentErrors - before.SilentErrors
-		w.Alone += now.StraightThrough - before.StraightThrough
-	}
-}
-
 // compare prints how all sets are read, and writes what is answered.
 func compare(ctx context.Context, o options) error {
 	l, err := openLibrary(ctx, o)
@@ -162,14 +174,14 @@ func compare(ctx context.Context, o options) error {
 	}
 	fmt.Printf("%-24s %6s %6s %6s %6s %9s %6s\n", "", "papers", "F1", "alone", "wrong", "accepted", "wrong")
 	for _, s := range l.sets {
-		r := l.score(s, func(p *paper) answer { return p.first })
+		r := l.report(s, first)
 		fmt.Printf("%-24s %6d %6.4f %6d %6d %9d %6d\n", s.name(), r.Of, r.Micro.F1, r.StraightThrough, r.WrongAlone, r.Accepted, r.SilentErrors)
 	}
 	return nil
 }
 
-// score counts what the papers of a set are answered.
-func (l *library) score(s *set, which func(*paper) answer) eval.Part {
+// report counts what the papers of a set are answered.
+func (l *library) report(s *set, which func(*paper) answer) eval.Report {
 	var cases []eval.Case
 	var outcomes []eval.Outcome
 	for _, p := range l.papers {
@@ -178,7 +190,7 @@ func (l *library) score(s *set, which func(*paper) answer) eval.Part {
 			outcomes = append(outcomes, eval.Outcome{ID: p.c.ID, Answer: eval.Answer{Result: which(p).Result}})
 		}
 	}
-	return eval.Score(cases, outcomes, eval.Options{Types: types.Shipped(), Form: value.CompareForm}).Part
+	return eval.Score(cases, outcomes, eval.Options{Types: types.Shipped(), Form: value.CompareForm})
 }
 
 // siteOf gives what is known of the site of a set's papers, where it lies beside them.

@@ -9,6 +9,8 @@ var (
 	left    [Most]bool // these are left out
 	reached [Most]bool
 	steps   int
+	making  int       // how many values of Once are being made
+	weights []float64 // see Weigh
 	last    = 1 << 62 // of the steps that a paper may take
 )
 
@@ -31,6 +33,9 @@ func Within(most int) int {
 
 // Goes says whether a part is there, and notes that a paper came to it.
 func Goes(n int) bool {
+	if making > 0 { // what is kept would lack the part for good
+		return true
+	}
 	if steps++; steps > last {
 		panic("it goes on for ever")
 	}
@@ -40,6 +45,20 @@ func Goes(n int) bool {
 
 // Without says whether a condition is left out, and notes that a paper does not meet it.
 func Without(n int) bool { return !Goes(n) }
+
+// Weigh has the weights be these values, by their numbers; nil for those of the product.
+func Weigh(values []float64) { weights = values }
+
+// Weight gives what a weight is now: nothing where it is left out.
+func Weight(n int, is float64) float64 {
+	switch {
+	case !Goes(n):
+		return 0
+	case weights != nil:
+		return weights[n]
+	}
+	return is
+}
 
 // Reached gives the parts that were come to since it was last called.
 func Reached() []int32 {

@@ -9,7 +9,10 @@ import (
 )
 
 // Rank gives the candidates of field i, best first, each value once.
-func (r *Page) Rank(i int) []Scored {
+func (r *Page) Rank(i int) []Scored { return r.BestOfEach(r.Found(i)) }
+
+// Found gives the candidates of field i in no order, a value as often as something leads to it.
+func (r *Page) Found(i int) []Scored {
 	spec := r.Fields[i]
 	var out []Scored
 	for _, m := range r.Matches {
@@ -27,7 +30,7 @@ func (r *Page) Rank(i int) []Scored {
 	if spec.Hint == "largest" {
 		out = append(out, r.charged(spec)...)
 	}
-	return r.BestOfEach(out)
+	return out
 }
 
 // wideTypes are the types whose values are all tried as a value of each field.
