@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -163,4 +164,29 @@ func (l *library) answer(p *paper) (a answer) {
 		}
 	}
 	return answer{out.Result, b.String()}
+}
+
+// byType parts each set that has papers of several types. Counted together, an invoice's gross_total would be a wrong
+// value too, as the total that only the receipts have a label for.
+func (l *library) byType() {
+	var out sets
+	for _, s := range l.sets {
+		of := map[string][]*paper{}
+		for _, p := range l.papers {
+			if p.set == s {
+				of[p.c.Notes["type"]] = append(of[p.c.Notes["type"]], p)
+			}
+		}
+		for _, name := range slices.Sorted(maps.Keys(of)) {
+			part := *s
+			if len(of) > 1 {
+				part.Type = name
+			}
+			for _, p := range of[name] {
+				p.set = &part
+			}
+			out = append(out, &part)
+		}
+	}
+	l.sets = out
 }

@@ -47,6 +47,7 @@ func work(ctx context.Context, o options) error {
 		return err
 	}
 	defer l.Close()
+	l.byType()
 	if o.fit {
 		return l.fit(o, rules)
 	}
