@@ -47,7 +47,7 @@ func dataParts(root string) ([]Rule, error) {
 		}
 	}
 	for _, k := range slices.Sorted(maps.Keys(locale.Kinds)) {
-		out = append(out, Rule{Kind: someWords, File: "node/extract/locale/kinds.go", Line: 1, Lines: len(locale.Words(k)), Text: string(k), First: len(out), Last: len(out)})
+		out = append(out, Rule{Kind: someWords, File: "node/extract/locale", Lines: len(locale.Words(k)), Text: string(k), First: len(out), Last: len(out)})
 	}
 	return out, nil
 }

@@ -28,7 +28,7 @@ func table(to io.Writer, worths []Worth, timed bool) error {
 		}
 		fmt.Fprintf(out, "%6d %6d %6d %+6d %+6d %+6d %+6d %6s  %s\n", w.Lines, w.Come, w.Moved, w.Right, w.Wrong, w.Silent, w.Alone, ms, w)
 	}
-	fmt.Fprintln(out, "\n"+legend+"\nms: how much longer a paper takes without it, with -time.")
+	fmt.Fprintln(out, "\n"+legend+"\nms: processor time that a paper takes more or less without it, with -time.")
 	return out.Flush()
 }
 
@@ -40,5 +40,8 @@ func (w Worth) weight() int {
 }
 
 func (r Rule) String() string {
+	if r.Kind == someWords {
+		return r.Kind + " " + r.Text
+	}
 	return fmt.Sprintf("%s:%d %s %s", strings.TrimPrefix(r.File, "node/extract/"), r.Line, r.Kind, r.Text)
 }

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"slices"
+	"syscall"
 	"time"
 
 	"github.com/recto-edge/recto/lab/rules/off"
@@ -42,6 +43,7 @@ func work(ctx context.Context, o options) error {
 	if err := json.Unmarshal(b, &rules); err != nil {
 		return err
 	}
+	debug.SetGCPercent(300) // all papers stay in memory, with what patterns found in them
 	l, err := openLibrary(ctx, o)
 	if err != nil {
 		return err
@@ -74,7 +76,7 @@ func (l *library) worth(r Rule, papers []*paper, timed bool) Worth {
 		if p.again = l.without(p, []Rule{r}); p.again.Said != p.first.Said {
 			w.Moved, moved[p.set] = w.Moved+1, true
 		}
-		if timed { // the second time, when all that is made once is there
+		if timed { // after an answer that has made all that is made once
 			w.Time += (l.took(p, r) - l.took(p)) / time.Duration(len(papers))
 		}
 	}
@@ -91,11 +93,17 @@ func (l *library) worth(r Rule, papers []*paper, timed bool) Worth {
 	return w
 }
 
-// took says how long it takes to answer a paper with some parts left out.
+// took gives the processor time of answering a paper with some parts left out, without that of collecting garbage.
 func (l *library) took(p *paper, parts ...Rule) time.Duration {
-	began := time.Now()
+	defer debug.SetGCPercent(debug.SetGCPercent(-1))
+	spent := func() time.Duration {
+		var u syscall.Rusage
+		_ = syscall.Getrusage(syscall.RUSAGE_SELF, &u) // it fails only for other arguments
+		return time.Duration(u.Utime.Nano() + u.Stime.Nano())
+	}
+	before := spent()
 	l.without(p, parts)
-	return time.Since(began)
+	return spent() - before
 }
 
 // without answers a paper with some parts left out.
