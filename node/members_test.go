@@ -45,10 +45,23 @@ func startLoad(t *testing.T, s *nodetest.Site, what string) *load {
 				l.mu.Lock()
 				l.acked = append(l.acked, r.ID)
 				l.mu.Unlock()
+				l.keepPace(ctx, m)
 			}
 		}
 	})
 	return l
+}
+
+// keepPace waits a little for members that are some documents behind. On a busy machine they read fewer than
+// come, and each step of a test would take longer than the one before. Documents still come while none is read.
+func (l *load) keepPace(ctx context.Context, m *nodetest.Member) {
+	const ahead = 5
+	if len(l.acked) <= ahead { // only the caller changes it
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	_, _ = m.Wait(ctx, l.acked[len(l.acked)-1-ahead], nil) // whether it is read is asked at the end
 }
 
 // end stops the load and gives what was acknowledged.
