@@ -45,10 +45,15 @@ func (p paper) alike(o paper) []string {
 	if !p.near(o) {
 		return nil
 	}
-	seller, sum, number := p.seller(o), p.sameSum(o), p.sameNumber(o)
+	sum, number := p.sameSum(o), p.sameNumber(o)
+	sumAlone := sum && (!p.sure || !o.sure || p.misread(o))
+	if !number && !sumAlone {
+		return nil // before names are compared, which takes long: a day may bring hundreds of invoices of one amount
+	}
+	seller := p.seller(o)
 	switch {
 	case number && seller == oneSeller && (sum || p.soon(o)), number && sum && seller != twoSellers:
-	case sum && seller == oneSeller && (!p.sure || !o.sure || p.misread(o)):
+	case sumAlone && seller == oneSeller:
 	default:
 		return nil
 	}
