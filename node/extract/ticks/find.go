@@ -150,22 +150,24 @@ func inkOf(img image.Image) *paper {
 // gray gives the brightness of a picture; of colours that of the green in them.
 func gray(img image.Image) *image.Gray {
 	b := img.Bounds()
-	out := image.NewGray(image.Rect(0, 0, b.Dx(), b.Dy()))
+	whole := image.Rect(0, 0, b.Dx(), b.Dy())
 	switch img := img.(type) {
 	case *image.Gray:
-		return &image.Gray{Pix: img.Pix[img.PixOffset(b.Min.X, b.Min.Y):], Stride: img.Stride, Rect: out.Rect}
+		return &image.Gray{Pix: img.Pix[img.PixOffset(b.Min.X, b.Min.Y):], Stride: img.Stride, Rect: whole}
 	case *image.YCbCr:
-		return &image.Gray{Pix: img.Y[img.YOffset(b.Min.X, b.Min.Y):], Stride: img.YStride, Rect: out.Rect}
+		return &image.Gray{Pix: img.Y[img.YOffset(b.Min.X, b.Min.Y):], Stride: img.YStride, Rect: whole}
 	case *image.RGBA:
+		out := image.NewGray(whole)
 		for y := range b.Dy() {
 			row := img.Pix[img.PixOffset(b.Min.X, b.Min.Y+y):]
 			for x := range b.Dx() {
 				out.Pix[y*out.Stride+x] = row[4*x+1]
 			}
 		}
-	default:
-		draw.Draw(out, out.Rect, img, b.Min, draw.Src)
+		return out
 	}
+	out := image.NewGray(whole)
+	draw.Draw(out, whole, img, b.Min, draw.Src)
 	return out
 }
 
