@@ -2,7 +2,9 @@ package kind
 
 import (
 	"math"
+	"slices"
 	"strings"
+	"sync/atomic"
 
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -22,9 +24,31 @@ type typeWords struct {
 	zone             bool
 }
 
-// wordsOfTypes gives the words of each type. A word that several types have says
-// less about each.
+// lastWords holds the words of the types that were asked about last: types change seldom, and have thousands.
+var lastWords atomic.Pointer[wordsOfRevisions]
+
+type wordsOfRevisions struct {
+	revisions []string
+	words     []typeWords
+}
+
+// wordsOfTypes gives the words of each type; the caller does not change them.
 func wordsOfTypes(types []doc.Type) []typeWords {
+	revisions := make([]string, len(types))
+	for i, t := range types {
+		revisions[i] = t.Revision()
+	}
+	last := lastWords.Load()
+	if last == nil || !slices.Equal(last.revisions, revisions) {
+		last = &wordsOfRevisions{revisions, weighWords(types)}
+		lastWords.Store(last)
+	}
+	return last.words
+}
+
+// weighWords gathers the words of each type. A word that several types have says
+// less about each.
+func weighWords(types []doc.Type) []typeWords {
 	owners := map[string]int{}
 	out := make([]typeWords, len(types))
 	for i, t := range types {
