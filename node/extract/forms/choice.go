@@ -18,9 +18,10 @@ type option struct {
 }
 
 const (
-	optionGap  = 14  // word heights between the options of one line, at most
-	optionRows = 30  // lines of options that a caption has
-	optionLine = 1.8 // word heights between two of them
+	optionGap  = 14   // word heights between the options of one line, at most
+	optionRows = 30   // lines of options that a caption has
+	optionLine = 1.8  // word heights between two of them
+	secondTick = 0.15 // doubt in each further tick where one may be chosen: it is a slip
 )
 
 // choices gives what is ticked of the boxes that a caption has. Where it has none, a choice may be
@@ -42,7 +43,7 @@ func (r Reader) choices(m page.LabelMatch, spec doc.FieldSpec) []found {
 		if o.on && o.at.From < o.at.To {
 			for _, f := range r.textOf(spec, []line{o.line}, relation) {
 				if !spec.Repeated {
-					f.doubt = 0.15 * float64(len(out)) // of one choice the second is a slip
+					f.doubt = secondTick * float64(len(out))
 				}
 				out = append(out, f)
 			}

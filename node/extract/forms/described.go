@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -22,7 +23,7 @@ type described struct {
 var quotes = regexp.MustCompile(`\(([^()]+)\)|"([^"]+)"|“([^”]+)”|„([^“”]+)[“”]|«([^»]+)»`)
 
 // boxSaid is how people name a box of a form: "box 2", "Feld 16a".
-var boxSaid = regexp.MustCompile(`(?i)\b(?:box|feld|case|casella|casilla|vak)\s+(\d{1,2}[a-z]?|[a-z])\b`)
+var boxSaid = locale.NewPattern(`(?i){boxes}\s+(\d{1,2}[a-z]?|[a-z])\b`)
 
 // isBox says whether a caption has the number of the box that a description names. One box may have two: "e/f".
 func (d described) isBox(c caption) bool {
@@ -51,14 +52,11 @@ func describedBy(f doc.FieldSpec) described {
 	return d
 }
 
-// example begins what is no caption but a value, in English, German and French.
-var example = regexp.MustCompile(`(?i)^\W*(?:e\. ?g|eg|such as|like|z\. ?B|wie|p\. ?ex|par exemple|comme)\b`)
-
 // quotedIn gives the parts of a description that stand in brackets or quotes, but for examples of values.
 func quotedIn(text string) (out []string) {
 	for _, m := range quotes.FindAllStringSubmatch(text, -1) {
 		said := strings.Join(m[1:], "")
-		if example.MatchString(said) {
+		if locale.Begins("examples", said) {
 			continue
 		}
 		for _, part := range strings.FieldsFunc(said, func(r rune) bool { return r == ',' || r == ';' }) {
@@ -89,16 +87,10 @@ func covers(caption, title string) bool {
 	})
 }
 
-// places are words for where somebody is.
-var places = []string{"address", "adresse", "anschrift", "direccion", "indirizzo", "adres"}
-
-// names are words for how somebody is called.
-var names = []string{"name", "nom", "nombre", "nome", "naam"}
-
 // besides gives the caption of whom an address belongs to, where it has none of its own: "Customer" over the name and the address.
 func besides(fields []doc.FieldSpec, i int, done map[int]bool) []string {
 	words := wordsIn(fields[i].Title)
-	if len(words) < 2 || !slices.Contains(places, words[len(words)-1]) {
+	if len(words) < 2 || !locale.Is("addresses", words[len(words)-1]) {
 		return nil
 	}
 	for k, f := range fields {
@@ -135,10 +127,10 @@ func plainWords(text string) []string {
 
 // How much a caption says that a description has word by word.
 const (
-	quotedLike = 1.2
-	phraseLike = 0.62
-	forTitle   = 0.35 // of which so much by the words that the title has too
-	forLetter  = 0.002
+	quotedLike = 1.2   // more than any likeness of words
+	phraseLike = 0.62  // just enough: see leastLike
+	forTitle   = 0.35  // of which so much by the words that the title has too
+	forLetter  = 0.002 // of two that fit the longer one wins
 	mostLetter = 50
 )
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/ticks"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -131,10 +132,7 @@ func (r Reader) share(m page.LabelMatch, lines []line) []line {
 
 // nameOnly says whether a caption is that of a name with its address, and a field only wants the name.
 func nameOnly(caption, title string) bool {
-	hasPlace := func(text string) bool {
-		return slices.ContainsFunc(wordsIn(text), func(w string) bool { return slices.Contains(places, w) })
-	}
-	return hasPlace(caption) && !hasPlace(title) && slices.ContainsFunc(wordsIn(title), func(w string) bool { return slices.Contains(names, w) })
+	return locale.Has("addresses", caption) && !locale.Has("addresses", title) && locale.Has("names", title)
 }
 
 // longerCaption is how much speaks against words that follow a caption without a colon or a gap: they may belong to it,
@@ -158,9 +156,11 @@ func (r Reader) textOf(spec doc.FieldSpec, lines []line, relation page.Relation)
 }
 
 const (
-	mostLines = 40  // of one text
-	lineGap   = 0.9 // word heights between two lines of it, at most
-	fullLine  = 0.8 // of the widest row reaches a line that was broken at the edge
+	mostLines   = 40  // of one text
+	lineGap     = 0.9 // word heights between two lines of it, at most
+	fullLine    = 0.8 // of the widest row reaches a line that was broken at the edge
+	flush       = 0.6 // word heights by which its lines may begin apart
+	headingSize = 1.6 // of its first line: a line that is larger heads something else
 
 	mostCaption = 5 // words of a caption in a text, with the colon that stands apart
 )
@@ -177,7 +177,7 @@ func (r Reader) goingOn(m page.LabelMatch, first line) []line {
 		if inline && r.reachesEdge(last, first.row.Page) {
 			left = caption[0]
 		}
-		i := slices.IndexFunc(row.Cells, func(c layout.Span) bool { d := float64(row.BoxOf(c)[0] - left); return d < 0.6*h && -d < 0.6*h })
+		i := slices.IndexFunc(row.Cells, func(c layout.Span) bool { return float64(value.Abs(row.BoxOf(c)[0]-left)) < flush*h })
 		if float64(row.Box[1]-last[3]) > lineGap*h {
 			break
 		}
@@ -194,7 +194,7 @@ func (r Reader) goingOn(m page.LabelMatch, first line) []line {
 			break
 		}
 		box := next.box()
-		if gap := float64(box[1] - last[3]); gap > lineGap*h || float64(highest(next)) > 1.6*float64(highest(first)) {
+		if gap := float64(box[1] - last[3]); gap > lineGap*h || float64(highest(next)) > headingSize*float64(highest(first)) {
 			break
 		}
 		out, last = append(out, next), box

@@ -91,4 +91,22 @@ var Kinds = map[Kind]string{
 	"payments":            "words that head what was paid, in a column or an account",
 	"debits":              "the same for what is charged on an account",
 	"balances":            "words for what is left of an account",
+
+	// Small words, and those around numbers and days.
+	"numbers":         "words that announce a number: no, Nr",
+	"page of":         "what stands between the number of a page and how many there are",
+	"per cent":        "the sign % in letters, as it is written",
+	"ordinals":        "what follows the digits of a day: 1st, 1er",
+	"date links":      "words between day, month and year: 3 de mayo",
+	"until":           "words between the two days of a range",
+	"whole times":     "words between a number and its unit of time: three full years",
+	"per":             "words before the unit that a price is for",
+	"measured in":     "words before the unit in a caption: height in cm",
+	"lone signs":      "signs of money that need no amount beside them, as they are written",
+	"short spellings": "short words of addresses in which a misread l is put right, as they are written",
+	"other papers":    "headings of papers that no other kind names: receipt, contract",
+	"boxes":           "words before the number of a box on a form",
+	"examples":        "words before an example",
+	"addresses":       "what an address is called",
+	"names":           "what a name is called",
 }

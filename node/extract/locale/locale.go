@@ -50,6 +50,9 @@
 // word: "-straße" ends one, "Steuer-" begins one. What cannot be said this way is a regular
 // expression (RE2) between strokes: "/\\bco\\./".
 //
+// Rules ask for words by their kind: Has, Begins, Is and Exactly where nothing else matters, NewPattern where the words
+// are part of a shape.
+//
 // # Places
 //
 // "postcode" is a regular expression. "lines" says what stands where: "postcode town", "town postcode", and

@@ -15,14 +15,58 @@ import (
 type Pattern struct{ get func() *regexp.Regexp }
 
 // placeholder stands in a pattern for all words of a kind. RE2 gives braces around small letters no meaning.
-var placeholder = regexp.MustCompile(`\{[a-z]{3,}(?: [a-z]+)*\}`)
+var placeholder = regexp.MustCompile(`\{-?[a-z]{3,}(?: [a-z]+)*-?\}`)
 
 // NewPattern prepares a regular expression in which "{taxes}" stands for the words of that kind in
-// all countries and languages. The expression and the kinds must be right, or it panics when used.
+// all countries and languages. A hyphen means what it does in a word: "{-taxes}" may end a longer one.
+// The expression and the kinds must be right, or it panics when used.
 func NewPattern(expr string) *Pattern {
 	return &Pattern{sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(placeholder.ReplaceAllStringFunc(expr, func(s string) string { return Any(Kind(s[1 : len(s)-1])) }))
 	})}
+}
+
+// Has says whether a word of a kind stands in s.
+func Has(k Kind, s string) bool { return listOf(k).has.MatchString(s) }
+
+// Begins says whether s begins with a word of a kind. Marks before it do not count.
+func Begins(k Kind, s string) bool { return listOf(k).begins.MatchString(s) }
+
+// Is says whether s is a word of a kind and nothing else. Marks around it do not count.
+func Is(k Kind, s string) bool { return listOf(k).is.MatchString(s) }
+
+// Exactly says whether a word is one of a kind letter by letter: "de" links the parts of a name, and "De" begins one.
+func Exactly(k Kind, word string) bool { return listOf(k).words()[word] }
+
+// list holds the ways to look for the words of one kind. Each is made when it is first used.
+type list struct {
+	has, begins, is *Pattern
+	words           func() map[string]bool
+}
+
+var lists = sync.OnceValue(func() map[Kind]*list {
+	const marks = `[^\pL\d]*`
+	out := map[Kind]*list{}
+	for k := range Kinds {
+		word := "{" + string(k) + "}"
+		out[k] = &list{NewPattern(`(?i)` + word), NewPattern(`(?i)^` + marks + word), NewPattern(`(?i)^` + marks + word + marks + `$`),
+			sync.OnceValue(func() map[string]bool {
+				set := map[string]bool{}
+				for _, w := range Words(k) {
+					set[w] = true
+				}
+				return set
+			})}
+	}
+	return out
+})
+
+func listOf(k Kind) *list {
+	l := lists()[k]
+	if l == nil {
+		panic("locale: there are no words of the kind " + string(k))
+	}
+	return l
 }
 
 // Any gives the words of a kind as one regular expression, in brackets. Two kinds are made of the
@@ -39,10 +83,22 @@ func Any(k Kind) string {
 		}, strings.ToUpper)
 	case k == "money letters":
 		return moneySigns(func(c Currency) []string { return slices.Concat(c.Signs, c.Shared) }, func(s string) string { return s })
-	case Kinds[k] == "":
-		panic("locale: there are no words of the kind " + string(k))
 	}
-	return OneOf(Words(k))
+	name, goesOn := strings.CutSuffix(string(k), "-")
+	name, within := strings.CutPrefix(name, "-")
+	if Kinds[Kind(name)] == "" {
+		panic("locale: there are no words of the kind " + name)
+	}
+	words := Words(Kind(name))
+	for i, w := range words {
+		if within && w[0] != '/' {
+			words[i] = "-" + strings.TrimPrefix(w, "-")
+		}
+		if goesOn && w[0] != '/' {
+			words[i] = strings.TrimSuffix(words[i], "-") + "-"
+		}
+	}
+	return OneOf(words)
 }
 
 // longestSign is how many letters a sign has at most; "euros" belongs to what stands before the amount.

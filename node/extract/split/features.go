@@ -5,9 +5,10 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // featureNames name what two neighbouring pages say about a document ending
@@ -33,23 +34,24 @@ type side struct {
 }
 
 var (
-	pageOf    = regexp.MustCompile(`(?i)\b(?:page|seite|pagina|página|pág|blatt|sheet|p\.|s\.|sivu|side|sida|strona)\s*:?\s*(?:no\.?\s*|nr\.?\s*)?(\d{1,3})(?:\s*(?:/|of|von|de|di|sur|van|af|av|z)\s*(\d{1,3}))?\b`)
-	bareOf    = regexp.MustCompile(`^\W*(\d{1,3})\s*(?:/|of|von|de|di|sur|van)\s*(\d{1,3})\W*$`)
+	pageOf    = locale.NewPattern(`(?i)(?:{pages-}|\b[ps]\.)\s*:?\s*(?:{-numbers-}\.?\s*)?(\d{1,3})(?:\s*(?:/|{-page of-})\s*(\d{1,3}))?\b`)
+	bareOf    = locale.NewPattern(`^\W*(\d{1,3})\s*(?:/|{-page of-})\s*(\d{1,3})\W*$`)
 	dateForms = regexp.MustCompile(`\b\d{1,2}[./-]\d{1,2}[./-]\d{2,4}\b|\b\d{4}-\d{2}-\d{2}\b|\b\d{1,2}\.?\s+\p{L}{3,9}\.?,?\s+\d{4}\b|\b\p{L}{3,9}\s+\d{1,2},?\s+\d{4}\b`)
 )
 
 // valueForm is a number that names nothing: an amount, a date or a time.
 var valueForm = regexp.MustCompile(`^\D?\d[\d.,' ]*[.,]\d{1,2}\D{0,3}$|^\d{1,2}[./-]\d{1,2}[./-]\d{2,4}$|^\d{4}-\d{2}-\d{2}$|^\d{1,2}:\d{2}`)
 
-// Shares of a page's height that are its head and its foot.
 const (
-	headShare = 0.2
-	footShare = 0.88
+	headShare   = 0.2  // of a page's height, where its head ends
+	footShare   = 0.88 // and where its foot begins
+	narrow      = 0.5  // of a page's width: print that takes less is a till roll on a sheet
+	unknownLike = 0.3  // how alike two sets of words count of which one is empty
 )
 
 func newSide(p doc.Page) *side {
 	s := &side{page: p, head: map[string]bool{}, foot: map[string]bool{}, all: map[string]bool{}, ids: map[string][2]float64{}, top: 1, left: 1}
-	w, h := math.Max(float64(p.Width), 1), math.Max(float64(p.Height), 1)
+	w, h := max(float64(p.Width), 1), max(float64(p.Height), 1)
 	lines := map[int][]string{}
 	var order []int
 	heights, letters, digits, right := 0.0, 0.0, 0.0, 0.0
@@ -58,12 +60,12 @@ func newSide(p doc.Page) *side {
 			order = append(order, word.Line)
 		}
 		lines[word.Line] = append(lines[word.Line], word.Text)
-		key := strings.ToLower(strings.TrimFunc(word.Text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }))
+		key := strings.ToLower(strings.TrimFunc(word.Text, func(r rune) bool { return !value.IsAlnum(r) }))
 		y := float64(word.Box[1]+word.Box[3]) / 2 / h
-		s.top, s.bottom = math.Min(s.top, y), math.Max(s.bottom, y)
-		s.left, right = math.Min(s.left, float64(word.Box[0])/w), math.Max(right, float64(word.Box[2])/w)
+		s.top, s.bottom = min(s.top, y), max(s.bottom, y)
+		s.left, right = min(s.left, float64(word.Box[0])/w), max(right, float64(word.Box[2])/w)
 		heights += float64(word.Box.H()) / w
-		d := strings.Count(strings.Map(onlyDigits, key), "0")
+		d, _ := value.Counts(key)
 		letters, digits = letters+float64(len(key)), digits+float64(d)
 		if len(key) < 3 {
 			continue
@@ -79,32 +81,20 @@ func newSide(p doc.Page) *side {
 			s.ids[key] = [2]float64{float64(word.Box[0]) / w, y}
 		}
 	}
-	s.width, s.height, s.digits = math.Max(right-s.left, 0), heights/math.Max(float64(len(p.Words)), 1), digits/math.Max(letters, 1)
+	s.width, s.height, s.digits = max(right-s.left, 0), heights/max(float64(len(p.Words)), 1), digits/max(letters, 1)
 	for i, n := range order {
 		text := strings.Join(lines[n], " ")
 		s.numbered(text)
 		if i < 12 {
 			s.dated = s.dated || dateForms.MatchString(text)
-			s.titled = s.titled || titleWords[strings.ToLower(strings.Trim(strings.Join(strings.Fields(text), " "), " .:#"))]
+			s.titled = s.titled || title.MatchString(text)
 		}
 	}
 	return s
 }
 
-// titleWords are what documents call themselves, alone on a line.
-var titleWords = map[string]bool{
-	"invoice": true, "tax invoice": true, "receipt": true, "rechnung": true, "facture": true, "fattura": true, "factura": true, "factuur": true,
-	"contract": true, "order": true, "order confirmation": true, "auftragsbestätigung": true, "lieferschein": true, "delivery note": true,
-	"purchase order": true, "bestellung": true, "credit note": true, "gutschrift": true, "angebot": true, "quotation": true, "agreement": true,
-	"statement": true, "kontoauszug": true, "mahnung": true, "reminder": true, "quittung": true, "bon de commande": true, "contract agreement": true,
-}
-
-func onlyDigits(r rune) rune {
-	if r >= '0' && r <= '9' {
-		return '0'
-	}
-	return 'x'
-}
+// title is what a document calls itself, alone on a line.
+var title = locale.NewPattern(`(?i)^[ .:#]*(?:{invoices}|{credit notes}|{offers}|{order confirmations}|{delivery papers}|{statements}|{reminders}|{other papers})[ .:#]*$`)
 
 // numbered takes the page's number from a line that has one.
 func (s *side) numbered(text string) {
@@ -125,7 +115,7 @@ func (s *side) numbered(text string) {
 
 // features gives what pages a and b, one after the other, say.
 func features(a, b *side) []float64 {
-	heightOf := func(s *side) float64 { return float64(s.page.Height) / math.Max(float64(s.page.Width), 1) }
+	heightOf := func(s *side) float64 { return float64(s.page.Height) / max(float64(s.page.Width), 1) }
 	inPlace, elsewhere, other := sharedIDs(a, b)
 	both := a.number > 0 && b.number > 0
 	return []float64{
@@ -136,16 +126,16 @@ func features(a, b *side) []float64 {
 		truth(a.of > 0 && a.number == a.of),
 		truth(a.of > 0 && b.of > 0 && a.of != b.of),
 		truth(a.of > 1 && a.of == b.of && b.number == a.number+1),
-		math.Min(4*math.Abs(math.Log(heightOf(a)/math.Max(heightOf(b), 0.01))), 2),
+		min(4*math.Abs(math.Log(heightOf(a)/max(heightOf(b), 0.01))), 2),
 		truth(a.page.Rotation != b.page.Rotation),
 		truth(a.page.Source != b.page.Source),
 		alike(a.head, b.head), alike(a.foot, b.foot), alike(a.all, b.all),
 		math.Log1p(inPlace) / 2, math.Log1p(elsewhere), truth(inPlace+elsewhere == 0 && other > 2),
-		math.Min(math.Abs(math.Log((a.height+1e-4)/(b.height+1e-4))), 1.5),
-		math.Min(10*math.Abs(a.left-b.left), 2),
-		truth((a.width < 0.5) != (b.width < 0.5)),
+		min(math.Abs(math.Log((a.height+1e-4)/(b.height+1e-4))), 1.5),
+		min(10*math.Abs(a.left-b.left), 2),
+		truth((a.width < narrow) != (b.width < narrow)),
 		1 - a.bottom, b.top, truth(b.dated), truth(b.titled),
-		math.Min(4*math.Abs(a.digits-b.digits), 2),
+		min(4*math.Abs(a.digits-b.digits), 2),
 	}
 }
 
@@ -190,7 +180,7 @@ func truth(b bool) float64 {
 // empty sets are neither alike nor different.
 func alike(a, b map[string]bool) float64 {
 	if len(a) == 0 || len(b) == 0 {
-		return 0.3
+		return unknownLike
 	}
 	if len(b) < len(a) {
 		a, b = b, a

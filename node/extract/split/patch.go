@@ -16,6 +16,11 @@ const (
 	leastLength  = 7.0 // modules that bars are long at least
 	quietModules = 2   // of white before and behind the bars
 	inkSpread    = 0.6 // modules by which printing and scanning may move an edge
+	wideModules  = 2.5 // of a wide bar
+	barSlack     = 0.5 // modules by which a bar may be off beside that: narrow and wide ones stay a module apart
+	spaceSlack   = 0.3 // the same for a space, of which there is one width
+	leastPixels  = 2.5 // of a module: with fewer the widths cannot be told apart
+	sameSize     = 0.8 // of the larger is the smaller of two cuts through one code at least
 )
 
 // Shares of the longer side of a sheet that the bars take together: 0.80 inch of
@@ -188,7 +193,7 @@ func patchesAlong(lines, long int, dark func(line, at int) bool) []patch {
 			center, size := float64(h.from+h.to)/2, float64(h.to-h.from)
 			var own *chain
 			for _, c := range open {
-				if math.Abs(c.center-center) < c.size/patchModules && size > 0.8*c.size && size < 1.25*c.size {
+				if math.Abs(c.center-center) < c.size/patchModules && min(size, c.size) > sameSize*max(size, c.size) {
 					own = c
 				}
 			}
@@ -273,7 +278,7 @@ func hitsOn(runs []run, longer int) []hit {
 		}
 		total := runs[i+6].to - runs[i].from
 		module := float64(total) / patchModules
-		if share := float64(total) / float64(longer); module < 2.5 || share < leastShare || share > mostShare {
+		if share := float64(total) / float64(longer); module < leastPixels || share < leastShare || share > mostShare {
 			continue
 		}
 		if i > 0 && quiet(runs[i-1]) < quietModules*module || i+7 < len(runs) && quiet(runs[i+7]) < quietModules*module {
@@ -302,15 +307,15 @@ func barsOf(runs []run, module float64) (string, bool) {
 	for i, r := range runs {
 		v := quiet(r) / module
 		if i%2 == 1 {
-			if math.Abs(v-1+spread) > 0.3 {
+			if math.Abs(v-1+spread) > spaceSlack {
 				return "", false
 			}
 			continue
 		}
 		switch v -= spread; {
-		case v > 0.5 && v < 1.5:
+		case math.Abs(v-1) < barSlack:
 			bars = append(bars, 'N')
-		case v > 2 && v < 3:
+		case math.Abs(v-wideModules) < barSlack:
 			bars, wide = append(bars, 'W'), wide+1
 		default:
 			return "", false

@@ -44,7 +44,7 @@ func Sheet(typ string) ([]byte, error) {
 	var b strings.Builder
 	rect := func(x, y, w, h float64) { fmt.Fprintf(&b, "%.2f %.2f %.2f %.2f re f\n", x, y, w, h) }
 	at := patchEdge
-	for _, bar := range []float64{1, 2.5, 1, 2.5} { // T, from every edge inwards
+	for _, bar := range []float64{1, wideModules, 1, wideModules} { // T, from every edge inwards
 		w := bar * patchModule
 		rect((sheetWidth-patchLength)/2, sheetHeight-at-w, patchLength, w)
 		rect((sheetWidth-patchLength)/2, at, patchLength, w)

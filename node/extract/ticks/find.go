@@ -21,6 +21,7 @@ const (
 	straight  = 0.9  // share of ink along each side of a box
 	darker    = 0.82 // of the brightness around it has ink at most
 	someInk   = 0.05 // share of ink inside a box that is ticked
+	inkBehind = 0.3  // share of ink right behind a box, where its caption may begin
 	mostBoxes = 400  // a page with more has a pattern, and no form
 )
 
@@ -304,7 +305,7 @@ func (p *paper) apart(b doc.Box) bool {
 		}
 		return float64(n) / float64(wide*b.H())
 	}
-	return beside(b[0]-wide-1) <= 0.05 && beside(b[2]+1) <= 0.3
+	return beside(b[0]-wide-1) <= someInk && beside(b[2]+1) <= inkBehind
 }
 
 func (p *paper) share(from, to int, is func(int) bool) float64 {

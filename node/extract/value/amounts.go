@@ -3,6 +3,8 @@ package value
 import (
 	"regexp"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/extract/locale"
 )
@@ -61,7 +63,8 @@ var (
 		`(?:\d{1,2}(?:,\d{2})+,\d{3}(?:\.\d{2})?|` + // lakhs and crores
 		`\d[\dOolIS]{0,2}(?:[.,'’ \x{a0}\x{202f}][\dOolIS]{3})+(?:\s?[.,]\s?[\dOolIS]{2})?|[\dOoIlS]*\d[\dOolIS]*(?:\s?[.,·]\s?[\dOolIS]{1,4}\d?)?|[.,][\d]{2})` +
 		`(?:[.,][-–—]{1,2})?\)?(?:\s?(?:{money signs}|\p{Sc})| ?(?:-|−|CR))?`)
-	PercentForm = regexp.MustCompile(`(\d{1,3}(?: ?[.,] ?\d{1,3})?)\s?(?:%|٪|pct|prozent)`)
+	// PercentForm is a rate, with its number as the first group.
+	PercentForm = locale.NewPattern(`(\d{1,3}(?: ?[.,] ?\d{1,3})?)\s?(?:%|٪|{-per cent-})`)
 )
 
 func trimSpan(s string, start, end int) (int, int) {
@@ -72,7 +75,7 @@ func trimSpan(s string, start, end int) (int, int) {
 		end--
 	}
 	if i := strings.IndexByte(s[start:end], '\t'); i >= 0 { // never over the edge of a cell, unless a sign stands before it, and none behind
-		if _, ok := currencyOf(s[start:start+i], Hints{}); !ok || moneySign.MatchString(s[start+i:end]) {
+		if _, ok := currencyOf(s[start:start+i], Hints{}); !ok || beginsWithSign(s[start+i:end]) {
 			if d, _ := Counts(s[start : start+i]); d > 0 {
 				return start, start + i
 			}
@@ -82,7 +85,10 @@ func trimSpan(s string, start, end int) (int, int) {
 	return start, end
 }
 
-var moneySign = regexp.MustCompile(`^\s*\p{Sc}`)
+func beginsWithSign(s string) bool {
+	first, _ := utf8.DecodeRuneInString(strings.TrimLeft(s, " \t"))
+	return unicode.Is(unicode.Sc, first)
+}
 
 // spacedForm allows blanks where they may stand: beside a sign or a mark and
 // between groups of three digits.

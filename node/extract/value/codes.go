@@ -88,7 +88,7 @@ func canonicalIBAN(s string) (string, bool) {
 	if IBANHolds(t) {
 		return t, true
 	}
-	if n := IBANLength(t[:2]); n > 0 && n != len(t) && Abs(int64(n-len(t))) <= 3 {
+	if n := IBANLength(t[:2]); n > 0 && n != len(t) && Abs(n-len(t)) <= 3 {
 		if at := strings.Index(t, "00000"); at > 3 {
 			end := at
 			for end < len(t) && t[end] == '0' {

@@ -95,7 +95,7 @@ func canonicalCurrency(s string, h Hints) (string, bool) {
 }
 
 // currencySign is a sign or code of a currency; letters that may mean something else have an amount behind them.
-var currencySign = locale.NewPattern(`\b({money letters})\s?\d[\d.,]*[.,]\d{2,3}(?:[^\d.]|$)|\d\s?({money letters})(?:\PL|$)|(\b[A-Z]{1,3}\$|\p{Sc}|\b[A-Z]{3}(?:\b|\d[\d.,]*[.,]\d\d\b)|\b[Ee]uro?\b|\bRM(?:\b|\s?\d)|\bSFr\.?|\bkr\b|\bz[łl]\b|\bKč)`)
+var currencySign = locale.NewPattern(`\b({money letters})\s?\d[\d.,]*[.,]\d{2,3}(?:[^\d.]|$)|\d\s?({money letters})(?:\PL|$)|(\b[A-Z]{1,3}\$|\p{Sc}|\b[A-Z]{3}(?:\b|\d[\d.,]*[.,]\d\d\b)|{lone signs})`)
 
 // FindCurrencies finds the signs and codes of currencies that a text has, with the codes they stand for. A sign that
 // several currencies share, of which the rest of the document does not say whose it is, stands for "".
@@ -151,26 +151,21 @@ var names = sync.OnceValue(func() []currencyName {
 	return out
 })
 
-// An amount with its decimals right before or behind a code, in hundredths and in thousandths, or brackets around it.
+// An amount right behind or before a code, with its decimals as the first group, or a bracket before the code.
 var (
-	centsAfter, centsBefore = regexp.MustCompile(`^[\s:]*\d[\d.,' ]*[.,]\d{2,3}(?:[^\d.,]|$)`), regexp.MustCompile(`(?:[.,]\d{2,3}\s?|\()$`)
-	milsAfter, milsBefore   = regexp.MustCompile(`^[\s:]*\d[\d.,]*[.,]\d{3}(?:[^\d.,]|$)`), regexp.MustCompile(`(?:[.,]\d{3}\s?|\()$`)
+	amountAfter  = regexp.MustCompile(`^[\s:]*\d[\d.,' ]*[.,](\d{2,3})(?:[^\d.,]|$)`)
+	amountBefore = regexp.MustCompile(`(?:[.,](\d{2,3})\s?|\()$`)
 )
 
 // aWord says whether the code of a currency is something else where it stands, between before and after, on a page that does
 // not show its country: BHD ends the names of Malaysian companies, and TRY is English.
 func aWord(code, before, after string, h Hints) bool {
-	switch k := known(); {
-	case code == h.Currency:
+	k := known()
+	if code == h.Currency {
 		return false
-	case k.word[code]:
-		return true
-	case k.beside[code] && k.mils[code]:
-		return !milsAfter.MatchString(after) && !milsBefore.MatchString(before)
-	case k.beside[code]:
-		return !centsAfter.MatchString(after) && !centsBefore.MatchString(before)
 	}
-	return false
+	fits := func(m []string) bool { return m != nil && (!k.mils[code] || len(m[1]) != 2) }
+	return k.word[code] || k.beside[code] && !fits(amountAfter.FindStringSubmatch(after)) && !fits(amountBefore.FindStringSubmatch(before))
 }
 
 // SharedSign gives the currencies that a sign may stand for which says nothing by itself, as "kr".

@@ -1,11 +1,12 @@
 package value
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 const dg = `[\dOolI]` // a digit, or what OCR makes of one
@@ -18,12 +19,9 @@ var (
 	dateSlsh = strictDate(`/`)
 	dateGap  = regexp.MustCompile(`(\d{2})\s(\d{2})[-/](20\d{2}|\d{2})`)   // a thin first mark that was not read
 	dateThin = regexp.MustCompile(`(\d{2})[-/.:]?(\d{2})[-/.:]?(20\d{2})`) // 27:032018: a mark that was not read
-	dateDMon = regexp.MustCompile(`(?i)(\d{1,2})(?:st|nd|rd|th|er|º|\.)?(?:\s+day\s+of\s|\s+del?\s)?[\s\-/.,]{0,3}([\p{L}01]{3,12})\.?(?:\s+del?\s)?[\s\-/.,']{0,3}((?:19|20)\d{2}|\d{2})`)
-	dateMonD = regexp.MustCompile(`(?i)([\p{L}01]{3,10}?)\.?[\s\-/.]{0,2}(\d{1,2})(?:st|nd|rd|th)?[\s,.\-/']{1,3}((?:19|20)\d{2}|\d{2})`)
-	dateGlue = regexp.MustCompile(`(?i)(\p{L}{3,9})\.?(\d{1,2})['’]((?:19|20)\d{2}|\d{2})`) // May10'19
+	dateDMon = locale.NewPattern(`(?i)(\d{1,2})(?:{-ordinals-}|\.)?(?:\s+{date links}\s)?[\s\-/.,]{0,3}([\p{L}01]{3,12})\.?(?:\s+{date links}\s)?[\s\-/.,']{0,3}((?:19|20)\d{2}|\d{2})`)
+	dateMonD = locale.NewPattern(`(?i)([\p{L}01]{3,10}?)\.?[\s\-/.]{0,2}(\d{1,2}){-ordinals-}?[\s,.\-/'’]{1,3}((?:19|20)\d{2}|\d{2})`)
 	dateYMon = regexp.MustCompile(`(?i)((?:19|20)\d{2})[\s\-/.]{1,2}([\p{L}01]{3,10})\.?[\s\-/.]{1,2}(\d{1,2})`)
-	dateFlat = regexp.MustCompile(`^((?:19|20)\d{2})(\d{2})(\d{2})$`)
-	flatDMY  = regexp.MustCompile(`^(\d{2})(\d{2})((?:19|20)\d{2})$`)
 )
 
 // strictDate is day, month and year, or month, day and year, with twice the same
@@ -38,13 +36,11 @@ var yearNext = regexp.MustCompile(`^,?\s?(19|20)\d{2}\b|^/\d`)
 // dayNext says whether what may be a year of two digits is a day or month, by what follows it.
 func dayNext(year, rest string) bool { return len(year) == 2 && yearNext.MatchString(rest) }
 
-// centsNext follow what is the first part of a price then, and no year.
-var centsNext = regexp.MustCompile(`^[.,]\d{2}(?:\D|$)`)
-
 // isPrice says whether what may be a year of two digits belongs to a price: "Big Mac 12.90", "2 Mac 12.90", "Bohrer-Set 18,90".
 func isPrice(before, year, rest string) bool {
 	glued := strings.HasSuffix(before, ".") || strings.HasSuffix(before, ",")
-	return len(year) == 2 && (centsNext.MatchString(rest) || glued && before != "" && IsDigit(rune(before[0])))
+	cents := strings.IndexAny(rest, ".,") == 0 && len(rest)-len(strings.TrimLeft(rest[1:], "0123456789")) == len(".90")
+	return len(year) == 2 && (cents || glued && IsDigit(rune(before[0])))
 }
 
 // DateSpan is a date found in a text.
@@ -109,23 +105,21 @@ func FindDates(s string, h Hints) []DateSpan {
 			m[i] += from
 		}
 		if from = m[5]; from < m[1] { // "9 Datum 19. Januar 2026": a word that is no month hides none
-			if n, ok := MonthOf(part(m, 2)); ok && !(m[0] > 0 && IsAlnum(rune(s[m[0]-1]))) && !dayNext(part(m, 3), s[m[1]:]) && !isPrice("", part(m, 3), s[m[1]:]) {
+			if n, ok := monthOf(part(m, 2)); ok && !(m[0] > 0 && IsAlnum(rune(s[m[0]-1]))) && !dayNext(part(m, 3), s[m[1]:]) && !isPrice("", part(m, 3), s[m[1]:]) {
 				v, ok := ymd(part(m, 3), n, Int(part(m, 1)))
 				add(m, v, 0, ok)
 				from = m[1]
 			}
 		}
 	}
-	for _, form := range []*regexp.Regexp{dateMonD, dateGlue} {
-		for _, m := range form.FindAllStringSubmatchIndex(s, -1) {
-			if n, ok := MonthOf(part(m, 1)); ok && !dayNext(part(m, 3), s[m[1]:]) && !isPrice(s[m[4]:m[6]], part(m, 3), s[m[1]:]) {
-				v, ok := ymd(part(m, 3), n, Int(part(m, 2)))
-				add(m, v, 0, ok)
-			}
+	for _, m := range dateMonD.FindAllStringSubmatchIndex(s, -1) {
+		if n, ok := monthOf(part(m, 1)); ok && !dayNext(part(m, 3), s[m[1]:]) && !isPrice(s[m[4]:m[6]], part(m, 3), s[m[1]:]) {
+			v, ok := ymd(part(m, 3), n, Int(part(m, 2)))
+			add(m, v, 0, ok)
 		}
 	}
 	for _, m := range dateYMon.FindAllStringSubmatchIndex(s, -1) {
-		if n, ok := MonthOf(part(m, 2)); ok {
+		if n, ok := monthOf(part(m, 2)); ok {
 			v, ok := ymd(part(m, 1), n, Int(part(m, 3)))
 			add(m, v, 0, ok)
 		}
@@ -181,8 +175,6 @@ func Int(s string) int {
 	return n
 }
 
-var monthDays = [...]int{31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31}
-
 // ymd makes an ISO date; a year of two digits lies between 1970 and 2069.
 func ymd(year string, month, day int) (string, bool) {
 	y := Int(strings.TrimLeft(year, "'’"))
@@ -192,13 +184,11 @@ func ymd(year string, month, day int) (string, bool) {
 			y -= 100
 		}
 	}
-	if y < 1900 || y > 2199 || month < 1 || month > 12 || day < 1 || day > monthDays[month-1] {
+	t := time.Date(y, time.Month(month), day, 0, 0, 0, 0, time.UTC)
+	if y < 1900 || y > 2199 || int(t.Month()) != month || t.Day() != day {
 		return "", false
 	}
-	if leap := y%4 == 0 && (y%100 != 0 || y%400 == 0); month == 2 && day == 29 && !leap {
-		return "", false
-	}
-	return fmt.Sprintf("%04d-%02d-%02d", y, month, day), true
+	return t.Format(time.DateOnly), true
 }
 
 func canonicalDate(s string, h Hints) (string, bool) {
@@ -212,19 +202,15 @@ func canonicalDate(s string, h Hints) (string, bool) {
 	return "", false
 }
 
-// FlatDate reads eight digits without marks as a date.
+// FlatDate reads eight digits without marks as a date, with the year first or last.
 func FlatDate(s string) (string, bool) {
-	if m := dateFlat.FindStringSubmatch(s); m != nil {
-		month, _ := strconv.Atoi(m[2])
-		day, _ := strconv.Atoi(m[3])
-		if v, ok := ymd(m[1], month, day); ok {
+	if len(s) != len("20060102") || !DigitsOnly(s) {
+		return "", false
+	}
+	for _, d := range [][3]string{{s[:4], s[4:6], s[6:]}, {s[4:], s[2:4], s[:2]}} {
+		if v, ok := ymd(d[0], Int(d[1]), Int(d[2])); ok && (d[0][:2] == "19" || d[0][:2] == "20") {
 			return v, true
 		}
-	}
-	if m := flatDMY.FindStringSubmatch(s); m != nil {
-		month, _ := strconv.Atoi(m[2])
-		day, _ := strconv.Atoi(m[1])
-		return ymd(m[3], month, day)
 	}
 	return "", false
 }

@@ -1,29 +1,30 @@
 package value
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 // Ranges of dates print once what both dates have in common: "June 1 thru June 28, 2015",
 // "10/9 - 11/5/12", "Oct 6-26, 2014". They also run over the end of a line.
 
-const rangeWords = `(?:-|–|—|~|to|thru|through|until|bis|au|al|a|till?|tot|and ending(?: on)?|(?:through|to) and including)`
+const rangeWords = `(?:[-–—~]|{-until-})`
 
 // halfForm is a date without its year, not cut out of a longer one.
-const halfForm = `(?i)(?:^|[^\pL\d/.\-])(\p{L}{3,9}\.?\s?\d{1,2}(?:st|nd|rd|th)?|\d{1,2}\.?\s\p{L}{3,9}|\d{1,2}[/.]\d{1,2}\.?)`
+const halfForm = `(?i)(?:^|[^\pL\d/.\-])(\p{L}{3,9}\.?\s?\d{1,2}{-ordinals-}?|\d{1,2}\.?\s\p{L}{3,9}|\d{1,2}[/.]\d{1,2}\.?)`
 
 var (
 	// RangeMark is what stands between the two dates of a range.
-	RangeMark = regexp.MustCompile(`(?i)^\s*` + rangeWords + `\s*$`)
+	RangeMark = locale.NewPattern(`(?i)^\s*` + rangeWords + `\s*$`)
 	// halfDate is a date without its year before the mark of a range.
-	halfDate = regexp.MustCompile(halfForm + `\s*` + rangeWords + `\s*$`)
+	halfDate = locale.NewPattern(halfForm + `\s*` + rangeWords + `\s*$`)
 	// yearless is a range whose year stands elsewhere in the document.
-	yearless = regexp.MustCompile(halfForm + `\s*` + rangeWords + `\s*(\p{L}{3,9}\.?\s?\d{1,2}|\d{1,2}/\d{1,2})(?:[^\d/.,\-]|[.,]?$)`)
+	yearless = locale.NewPattern(halfForm + `\s*` + rangeWords + `\s*(\p{L}{3,9}\.?\s?\d{1,2}|\d{1,2}/\d{1,2})(?:[^\d/.,\-]|[.,]?$)`)
 	// inMonth is a range of days, with their month and year behind or around them.
-	inMonth = regexp.MustCompile(`(?i)(\p{L}{3,9})\.?\s(\d{1,2})(?:st|nd|rd|th)?\s?` + rangeWords + `\s?(\d{1,2})(?:st|nd|rd|th)?,?\s((?:19|20)\d{2})\b`)
+	inMonth = locale.NewPattern(`(?i)(\p{L}{3,9})\.?\s(\d{1,2}){-ordinals-}?\s?` + rangeWords + `\s?(\d{1,2}){-ordinals-}?,?\s((?:19|20)\d{2})\b`)
 )
 
 // halfReach is over how many bytes a date without its year and the mark of a range may stand.

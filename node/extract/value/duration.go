@@ -42,7 +42,7 @@ var times = sync.OnceValue(func() map[string]string {
 var durationForm = sync.OnceValue(func() *regexp.Regexp {
 	words := slices.Sorted(maps.Keys(times()))
 	slices.Reverse(words) // the longer ones first
-	return regexp.MustCompile(`(?i)(\d{1,3}|[\p{L}]+(?:-\p{L}+)?)\s*(?:[(\[]\s*(\d{1,3})\s*[)\]]\s*)?-?\s*(?:full |whole |calendar |consecutive |volle |vollen )?` +
+	return regexp.MustCompile(`(?i)(\d{1,3}|[\p{L}]+(?:-\p{L}+)?)\s*(?:[(\[]\s*(\d{1,3})\s*[)\]]\s*)?-?\s*(?:` + locale.Any("-whole times") + ` )?` +
 		`(` + strings.Join(words, "|") + `)(?:[^\p{L}\d]|$)`)
 })
 

@@ -3,13 +3,15 @@ package value
 import (
 	"regexp"
 	"strings"
+
+	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 var (
 	// NumberMark is a word that announces a number, such as "No".
-	NumberMark = regexp.MustCompile(`(?i)^\W*(nr|no|num(ber|mer)?|n°|nº|numéro|número)[.:]*$|^#$`)
-	gluedMark  = regexp.MustCompile(`(?i)^(?:(?:nr|no|id|num)[.:#]+|n[°º][.:#]*|№)\s*`)
-	gluedTail  = regexp.MustCompile(`(?i)\s*([-–,;/(]+\s*(page|seite|pag|pagina)|(page|seite|pag|pagina)\.?\s*\d.*)$`)
+	NumberMark = locale.NewPattern(`(?i)^\W*{numbers}[.:]*$|^#$`)
+	gluedMark  = locale.NewPattern(`(?i)^(?:(?:{numbers}|id)[.:#]+|n[°º]|№)\s*`)
+	gluedTail  = locale.NewPattern(`(?i)\s*(?:[-–,;/(]+\s*{pages}|{-pages-}\.?\s*\d.*)$`)
 )
 
 // BareIdentifier cuts off what is glued to an identifier and is none of it: the
@@ -61,7 +63,7 @@ func LooksLikeIdentifier(v string) bool {
 	if ds := FindDates(v, Hints{}); !DigitsOnly(v) && len(ds) > 0 && ds[0].End-ds[0].Start == len(v) && !mixedMarks(v) {
 		return false
 	}
-	return d > 0 && l <= 3*d+6 && !withCents.MatchString(v) && len(v) >= 1 && !strings.Contains(v, "@")
+	return d > 0 && l <= 3*d+6 && !withCents.MatchString(v) && !strings.Contains(v, "@")
 }
 
 // withCents is an amount, as it stands beside "Total this invoice".

@@ -11,6 +11,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
+// LegalForm finds the legal form in the name of a company, in many languages.
+var LegalForm = locale.NewPattern(`(?i){legal forms}`)
+
 // lexicon holds words that stand in many addresses and company names: kinds of
 // streets, buildings and businesses, legal forms, and names of countries, states
 // and large towns. A word that OCR got wrong by one character is read as the one
@@ -153,20 +156,13 @@ func joinsToKnown(a, b string) bool {
 	return lexicon()[x+y] && !(lexicon()[x] && lexicon()[y])
 }
 
-// codeWithO is a postcode or other number in which a zero was read as a letter.
-var codeWithO = regexp.MustCompile(`^\d*[Oo]\d*[,.]?$`)
-
-// zeroInCode reads one O among four digits or more as a zero.
+// zeroInCode reads one O among four digits or more as a zero, as in a postcode.
 func zeroInCode(w string) string {
-	if d, _ := Counts(w); d < 4 || !codeWithO.MatchString(w) {
+	rest := strings.Trim(strings.TrimRight(w, ",."), "0123456789")
+	if d, _ := Counts(w); d < 4 || rest != "O" && rest != "o" {
 		return w
 	}
-	return strings.Map(func(c rune) rune {
-		if c == 'O' || c == 'o' {
-			return '0'
-		}
-		return c
-	}, w)
+	return strings.Replace(w, rest, "0", 1)
 }
 
 // leastWord is of how many letters a word must be to be told by the others when one is wrong.
@@ -215,10 +211,6 @@ func repairWord(w string, clear bool) string {
 // legalSlips are ways in which OCR misreads short legal forms.
 var legalSlips = map[string]string{"5/B": "S/B", "S/D": "S/B", "S/8": "S/B", "5/8": "S/B", "SDW": "SDN", "SBN": "SDN", "SIN": "SDN", "SON": "SDN", "5DN": "SDN", "SDM": "SDN", "8HD": "BHD", "BHO": "BHD", "3HD": "BHD", "BH0": "BHD", "6MBH": "GMBH"}
 
-// shorts are short words of addresses in which OCR takes l, I, i and 1 for each
-// other, by what they look like.
-var shorts = map[string]string{"jln": "Jln", "blk": "Blk", "lvl": "Lvl", "lrg": "Lrg", "blvd": "Blvd", "pl": "Pl", "apt": "Apt", "bldg": "Bldg", "flr": "Flr", "lot": "Lot"}
-
 // alike writes the letters that look like an l as one.
 var alike = strings.NewReplacer("I", "l", "i", "l", "1", "l", "!", "l", "|", "l")
 
@@ -228,8 +220,9 @@ func shortWord(w string) string {
 	if len(core) < 2 || len(core) > 5 || w == strings.ToUpper(w) && !strings.ContainsAny(w, "1!|") {
 		return w
 	}
-	known, ok := shorts[strings.ToLower(alike.Replace(core))]
-	if !ok || strings.EqualFold(known, core) {
+	known := strings.ToLower(alike.Replace(core))
+	known = strings.ToUpper(known[:1]) + known[1:]
+	if !locale.Exactly("short spellings", known) || strings.EqualFold(known, core) {
 		return w
 	}
 	if core == strings.ToUpper(core) {
@@ -276,25 +269,14 @@ func digitsInWord(w string) string {
 	return string(rs)
 }
 
+// letterOf gives the letter that a digit looks like, in a word with small letters or without.
 func letterOf(r rune, lower bool) (rune, bool) {
-	switch r {
-	case '0':
-		if lower {
-			return 'o', true
-		}
-		return 'O', true
-	case '1':
-		if lower {
-			return 'l', true
-		}
-		return 'I', true
-	case '5':
-		if lower {
-			return 's', true
-		}
-		return 'S', true
-	case '8':
-		return 'B', !lower
+	letters := "OISB"
+	if lower {
+		letters = "ols"
+	}
+	if i := strings.IndexRune("0158", r); i >= 0 && i < len(letters) {
+		return rune(letters[i]), true
 	}
 	return r, false
 }

@@ -63,7 +63,7 @@ func (s Spelling) mayBe(other string) (digits int, ok bool) {
 	o := Spell(Fold(other), nil)
 	whole := o.letters
 	limit := len(whole) / slipShare
-	if len(whole) < leastSlipped || max(len(s.letters)-len(whole), len(whole)-len(s.letters)) > limit {
+	if len(whole) < leastSlipped || Abs(len(s.letters)-len(whole)) > limit {
 		return 0, false
 	}
 	path, ok := align(s.letters, whole, limit)

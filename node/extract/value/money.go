@@ -1,6 +1,7 @@
 package value
 
 import (
+	"cmp"
 	"fmt"
 	"math/big"
 	"regexp"
@@ -28,9 +29,7 @@ func ParseMoney(s string, h Hints) (Amount, bool) {
 		negative, rest = true, rest[1:len(rest)-1]
 		rest, cur = orCurrency(rest, cur, h)
 	}
-	if dashCents.MatchString(rest) {
-		rest = dashCents.ReplaceAllString(rest, ".00")
-	}
+	rest = dashCents.ReplaceAllString(rest, ".00")
 	for {
 		t := strings.TrimSpace(rest)
 		switch {
@@ -59,10 +58,7 @@ func ParseMoney(s string, h Hints) (Amount, bool) {
 
 func orCurrency(s, cur string, h Hints) (string, string) {
 	rest, c := CutCurrency(s, h)
-	if cur == "" {
-		cur = c
-	}
-	return rest, cur
+	return rest, cmp.Or(cur, c)
 }
 
 // cents rounds a decimal string half away from zero to two digits.
@@ -94,10 +90,7 @@ func parseDecimal(s string, decimal byte) (v string, decimals int, ok bool) {
 	if cut < 0 || !groupsHold(marks, cut, len(digits)) {
 		return "", 0, false
 	}
-	whole, frac := digits[:cut], digits[cut:]
-	if whole == "" {
-		whole = "0"
-	}
+	whole, frac := cmp.Or(digits[:cut], "0"), digits[cut:]
 	if frac == "" {
 		return whole, 0, true
 	}
@@ -144,10 +137,7 @@ func splitDigits(s string) (digits string, marks []mark, ok bool) {
 			return "", nil, false // two marks side by side
 		}
 	}
-	if sep != 0 && sep != ' ' { // a mark at the end belongs to the sentence, not to the number
-		return b.String(), marks, true
-	}
-	return b.String(), marks, true
+	return b.String(), marks, true // a mark at the end belongs to the sentence, not to the number
 }
 
 // decimalCut says how many digits stand before the decimal mark: all of them

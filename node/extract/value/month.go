@@ -42,8 +42,8 @@ var months = sync.OnceValue(func() monthNames {
 // leastMonth is how many letters a name has at least of which one may be misread.
 const leastMonth = 6
 
-// MonthOf gives the month of a name, which may be cut short or have one wrong letter.
-func MonthOf(name string) (int, bool) {
+// monthOf gives the month of a name, which may be cut short or have one wrong letter.
+func monthOf(name string) (int, bool) {
 	s := strings.NewReplacer("0", "o", "1", "l").Replace(Squash(name))
 	if n := months().whole[s]; n > 0 {
 		return n, true

@@ -21,7 +21,7 @@ var (
 	numberForm = regexp.MustCompile(`[-–−+]?\d[\d.,'’]*(?:[ \x{a0}\x{202f}]\d{3}\b(?:[.,]\d+)?)*`)
 	unitForm   = regexp.MustCompile(`^[ \x{a0}\x{202f}]?((?:°|º) ?[CFK]\b|[\p{L}°%‰µ²³"/][\p{L}\d°%‰µ²³/.·^-]*)`)
 	// unitSaid is a unit in a caption or a head: "Gewicht (kg)", "Höhe in cm".
-	unitSaid = regexp.MustCompile(`[(\[]\s*(?:in |en )?((?:°|º) ?[CFK]|[\p{L}°%‰µ²³/][\p{L}\d°%‰µ²³/.·^-]*)\s*[)\]]|\s(?:in|en) ((?:°|º) ?[CFK]|[\p{L}%µ²³/]{1,6})\s*:?$`)
+	unitSaid = locale.NewPattern(`[(\[]\s*(?:{measured in} )?((?:°|º) ?[CFK]|[\p{L}°%‰µ²³/][\p{L}\d°%‰µ²³/.·^-]*)\s*[)\]]|\s{measured in} ((?:°|º) ?[CFK]|[\p{L}%µ²³/]{1,6})\s*:?$`)
 )
 
 // longestUnit is how many letters a unit has at most: "Umdrehungen/min" is none that is worth more.
@@ -118,14 +118,12 @@ func canonicalQuantity(s string, h Hints) (string, bool) {
 	return qs[0].Value, true
 }
 
-var yes, no = locale.NewPattern(`(?i)^{assents}$`), locale.NewPattern(`(?i)^{denials}$`)
-
 // canonicalYesNo reads a word for yes or no.
 func canonicalYesNo(s string) (string, bool) {
 	switch s = strings.TrimFunc(s, func(r rune) bool { return !unicode.IsLetter(r) }); {
-	case yes.MatchString(s):
+	case locale.Is("assents", s):
 		return "yes", true
-	case no.MatchString(s):
+	case locale.Is("denials", s):
 		return "no", true
 	}
 	return "", false

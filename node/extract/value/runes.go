@@ -11,7 +11,7 @@ import (
 func HasLetters(s string, n int) bool { _, l := Counts(s); return l >= n }
 
 // HasDigit says whether a digit is in s.
-func HasDigit(s string) bool { d, _ := Counts(s); return d > 0 }
+func HasDigit(s string) bool { return strings.ContainsFunc(s, IsDigit) }
 
 // IsAlnum says whether r is a letter or digit of any script.
 func IsAlnum(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
@@ -103,7 +103,7 @@ func Counts(s string) (digits, letters int) {
 // Distance is the Levenshtein distance of a and b, or limit+1 when it is more
 // than limit.
 func Distance(a, b string, limit int) int {
-	if d := len(a) - len(b); d > limit || -d > limit {
+	if Abs(len(a)-len(b)) > limit {
 		return limit + 1
 	}
 	var buf [2][64]int
@@ -166,9 +166,4 @@ func Shape(c byte) byte {
 }
 
 // Abs is n without its sign.
-func Abs(n int64) int64 {
-	if n < 0 {
-		return -n
-	}
-	return n
-}
+func Abs[N int | int64](n N) N { return max(n, -n) }

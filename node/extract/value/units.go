@@ -1,7 +1,6 @@
 package value
 
 import (
-	"regexp"
 	"strings"
 	"sync"
 	"unicode"
@@ -49,7 +48,7 @@ func UnitIn(s string) (string, bool) {
 	return "", false
 }
 
-var perUnit = regexp.MustCompile(`(?i)(?:\(|\b(?:pro|per|je|par|à|a|al|por)\s)\s?([\p{L}²³]{2,14})\b`)
+var perUnit = locale.NewPattern(`(?i)(?:\(|\b{per}\s)\s?([\p{L}²³]{2,14})\b`)
 
 // UnitNamed finds the unit that a description names: "Travel (hours)", "per litre".
 func UnitNamed(s string) (string, bool) {

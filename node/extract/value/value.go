@@ -93,7 +93,7 @@ func CompareForm(ft doc.FieldType, s string) string {
 	case doc.Text, doc.Name, doc.Address, doc.Choice, doc.Table:
 		return Fold(s)
 	case doc.Identifier, doc.IBAN, doc.VATID, doc.Phone:
-		return strings.ReplaceAll(Fold(s), " ", "")
+		return Compact(s)
 	}
 	if v, ok := Canonical(ft, s, Hints{}); ok {
 		return v

@@ -104,12 +104,13 @@ type VATName struct {
 // NationalVAT gives the countries whose numbers are printed without the letters of the country.
 var NationalVAT = sync.OnceValue(func() []VATName {
 	var out []VATName
+	between := `\W{0,3}(?:` + locale.Any("-numbers") + `|č\.?)?\W{0,3}`
 	for _, e := range locale.All() {
 		if len(e.VAT.Names) == 0 {
 			continue
 		}
 		name := `(?i)` + locale.OneOf(e.VAT.Names)
-		out = append(out, VATName{e.VATLetters(), regexp.MustCompile(name), regexp.MustCompile(name + numberMark + `(` + e.VAT.Printed + `)\b`),
+		out = append(out, VATName{e.VATLetters(), regexp.MustCompile(name), regexp.MustCompile(name + between + `(` + e.VAT.Printed + `)\b`),
 			regexp.MustCompile(`^(?:` + e.VAT.Printed + `)$`)})
 	}
 	return out
@@ -140,6 +141,3 @@ func TaxedIn(line string) []*locale.Entry {
 	}
 	return out
 }
-
-// numberMark is what stands between the name of a number and the number.
-const numberMark = `\W{0,3}(?:n[ro]\b|nummer\b|number\b|n\.? ?[º°o]|č\.?)?\W{0,3}`
