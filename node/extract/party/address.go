@@ -26,29 +26,15 @@ func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
 		if slices.ContainsFunc(lines[1:], func(l Line) bool { return value.Squash(l.Text) == value.Squash(lines[0].Text) }) {
 			lines = lines[1:] // the branch is named by its place, which follows
 		}
-		var parts, values []string
-		var c page.Scored
-		conf := 1.0
 		strength := 0
-		for k, l := range lines {
-			text := trimAddress(l.Text)
-			if text == "" {
-				continue
-			}
-			v := r.page.LineValue(doc.Address, l.Row, l.At, text, 0)
-			if k == 0 {
-				c = v
-			}
-			parts, values = append(parts, text), append(values, v.Value)
-			c.Box = c.Box.Union(v.Box)
-			conf = min(conf, v.Conf)
+		lines = slices.DeleteFunc(lines, func(l Line) bool { return trimAddress(l.Text) == "" })
+		for _, l := range lines {
 			strength += addressScore(l.Text)
 		}
-		c.Raw = strings.Join(parts, "\n")
-		c.Conf = conf
-		c.Value, c.Lines = JoinLines(values), values
-		c.Score = page.Clamp((0.45 + min(0.3, 0.05*float64(strength)) - 0.02*float64(i)) * (0.7 + 0.3*conf))
-		out = append(out, c)
+		if c, ok := r.HeadRun(doc.FieldSpec{Type: doc.Address}, lines); ok {
+			c.Score = page.Clamp((addressBase + min(signsMost, perSign*float64(strength)) - perRowAbove*float64(i)) * (0.7 + 0.3*c.Conf))
+			out = append(out, c)
+		}
 		i = last
 	}
 	return r.page.BestOfEach(out)
@@ -64,9 +50,7 @@ func (r *Reader) gather(head []Line, from int) (out []Line, last int) {
 		switch {
 		case l.kind == contactLine || l.kind == headingLine || l.kind == noiseLine || l.kind == stopLine:
 			return out, i
-		case coded && l.kind != addressLine && !stateTail.MatchString(l.Text) && !r.tail(l, head[i-1]):
-			return out, i
-		case coded && l.kind == companyLine:
+		case coded && l.kind != addressLine && !locale.Begins("areas", l.Text) && !isTail(l, head[i-1]), coded && l.kind == companyLine:
 			return out, i
 		case l.kind == companyLine: // the name stood under the first lines: begin again behind it
 			out = nil
@@ -77,9 +61,7 @@ func (r *Reader) gather(head []Line, from int) (out []Line, last int) {
 		}
 		out = append(out, l)
 		last = i
-		if coded = coded || hasPostcode(l.Text); i > from && bareCode.MatchString(head[i-1].Text) {
-			coded = true
-		}
+		coded = coded || hasPostcode(l.Text) || i > from && bareCode.MatchString(head[i-1].Text)
 		if coded && bareCode.MatchString(l.Text) && i+1 < len(head) && head[i+1].kind == plainLine {
 			coded = false // the place stands on the next line
 		}
@@ -90,16 +72,16 @@ func (r *Reader) gather(head []Line, from int) (out []Line, last int) {
 // branch is the number of a branch and where it is: "1245-Desa Sri".
 var branch = regexp.MustCompile(`^\d{3,4}\s?[-–]\s?\p{L}{3}[\p{L} ]*$`)
 
-// tail says whether a line under the postcode still belongs to the address: a
+// isTail says whether a line under the postcode still belongs to the address: a
 // branch, or the rest of a line that ended in a comma, which is short or ends in a state.
-func (r *Reader) tail(l, before Line) bool {
+func isTail(l, before Line) bool {
 	text := strings.TrimSpace(l.Text)
-	if d, _ := value.Counts(text); d > 0 {
+	if value.HasDigit(text) {
 		return branch.MatchString(text)
 	}
 	words := strings.Fields(text)
 	return strings.HasPrefix(text, "(") && strings.HasSuffix(text, ")") ||
-		strings.HasSuffix(strings.TrimSpace(before.Text), ",") && (len(words) <= 3 || stateTail.MatchString(strings.Join(words[len(words)-2:], " ")))
+		strings.HasSuffix(strings.TrimSpace(before.Text), ",") && (len(words) <= 3 || locale.Begins("areas", strings.Join(words[len(words)-2:], " ")))
 }
 
 // branchWord stands before the address of a branch.

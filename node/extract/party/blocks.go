@@ -40,7 +40,7 @@ func (r *Reader) aligned(rw *layout.Row, c layout.Span, step, most int, x func(l
 	at := x(last[0], last[2])
 	stands := func(rw *layout.Row, s layout.Span) bool {
 		b := rw.BoxOf(s)
-		return value.Abs(int64(x(b[0], b[2])-at)) <= int64(2*h)
+		return value.Abs(x(b[0], b[2])-at) <= 2*h
 	}
 	var out []layout.Piece
 	for i := rw.Index + step; i >= 0 && i < len(r.page.Layout.Rows) && len(out) < most; i += step {
@@ -84,7 +84,7 @@ func (r *Reader) oneLineParty(rw *layout.Row, c layout.Span) (party, bool) {
 			text, c = text[:m[3]], rw.SpanAt(rw.Starts[c.From], rw.Starts[c.From]+m[3])
 		}
 	}
-	if !ok || notName.MatchString(name) || wayTo.MatchString(name) {
+	if !ok || notName.MatchString(name) || locale.Begins("ways", name) {
 		text, c = afterLabel(rw, c)
 		name, street, pl, ok = parseOneLine(text)
 	}
@@ -119,20 +119,22 @@ func (r *Reader) oneLineParty(rw *layout.Row, c layout.Span) (party, bool) {
 var sentenceEnds = regexp.MustCompile(`^(.{12,130}?(?:\d[A-Z]{2}|\d{4,5} \p{Lu}[\p{L}\- ]+))\. +\p{Lu}`)
 
 // office is where a company says to be registered, within a sentence.
-var office = regexp.MustCompile(`(?i)(?:registered office|registered address|siège social|sede legale|domicilio social)\s*(?:is |at |: ?|– |- )*([^:]*?)(?:\.(?:\s|$)|$)`)
+var office = locale.NewPattern(`(?i){registered offices}\s*(?:: ?|– |- )*([^:]*?)(?:\.(?:\s|$)|$)`)
+
+// house is the number of a house, or of several: 12, 12 a, 12-14.
+const house = `\d{1,4}\s?[a-zA-Z]?(?:\s?[-–/&]\s?\d{1,4}\s?[a-zA-Z]?)*`
 
 var (
-	numberEnds   = regexp.MustCompile(`\p{L}{2,}.*\p{L}[.,]?\s\d{1,4}\s?[a-zA-Z]?([-–/]\s?\d{1,4}\s?[a-zA-Z]?)*$`)
-	numberBegins = regexp.MustCompile(`^\d{1,5}[a-zA-Z]?([-–/]\d{1,4})?,?\s+\p{L}{2,}`)
-	estate       = regexp.MustCompile(`(?i)^(z\.?\s?[aic]\.?[le]?\.?\s|zone |parc |pol\.?\s?ind|pol[ií]gono |b\.?p\.? \d|unit |suite |(\d\w\w |ground |first |top )?floor\b|industrie(gebiet|park)|gewerbe(gebiet|park))`)
-	postBox      = locale.NewPattern(`(?i)^{post boxes}`)
+	houseNumber = regexp.MustCompile(`^` + house + `$`)
+	houseFirst  = regexp.MustCompile(`^\W*` + house + `\s?,\s*\pL`)
+	houseAlone  = locale.NewPattern(`(?i)^\W*(?:no|{plots-})\W*[a-z]{0,2}-?` + house + `(?:\s*,\s*` + house + `)*\W*$`)
+	// housed is words with the number of a house behind or before them.
+	housed = regexp.MustCompile(`\pL{2}(?:.*\pL)?\.?,?\s` + house + `$|^\d?` + house + `,?\s+\pL{2}`)
 )
 
 // looksStreet says whether a line is a street with its number, or what stands in its place.
 func looksStreet(s string) bool {
 	s = strings.TrimSpace(s)
-	if value.LegalForm.MatchString(s) {
-		return false
-	}
-	return numberEnds.MatchString(s) || numberBegins.MatchString(s) || streetBegins.MatchString(s) && value.HasDigit(s) || estate.MatchString(s) || postBox.MatchString(s)
+	return !value.LegalForm.MatchString(s) &&
+		(housed.MatchString(s) || streetBegins.MatchString(s) && value.HasDigit(s) || locale.Begins("estates", s) || locale.Begins("post boxes", s))
 }

@@ -14,18 +14,15 @@ import (
 
 // aside is how a line begins that tells something beside the name: a branch in brackets, or
 // who runs the place.
-var aside = locale.NewPattern(`(?i)^(?:\(|(?:mme|mlle|mrs|frau|herr)\b|{owners})`)
+var aside = locale.NewPattern(`(?i)^(?:\(|{persons}|{owners})`)
 
 // HeadNames gives the lines at the top of the page that may name the company,
 // each with a score.
 func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 	head := r.head()
-	first := len(head) // index of the first line of the address
-	for i, l := range head {
-		if l.kind == addressLine {
-			first = i
-			break
-		}
+	first := slices.IndexFunc(head, isAddress)
+	if first < 0 {
+		first = len(head)
 	}
 	var out []page.Scored
 	seen, within := 0, 0
@@ -37,29 +34,29 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 		if d, n := value.Counts(text); n < 2 || d > n || n < 4 && l.kind == companyLine {
 			continue
 		}
-		s := 0.5 - 0.03*float64(seen)
+		s := headScore - perLineAbove*float64(seen)
 		seen++
 		switch {
 		case l.kind == companyLine:
-			s += 0.3
+			s += legalMore
 		case Trade.MatchString(text):
-			s += 0.15
+			s += tradeMore
 		}
 		if i > first {
-			s -= 0.2
+			s -= underLess
 		}
 		if i == first-1 {
-			s += 0.08
+			s += overMore
 		}
 		if i < within {
-			s -= 0.15 // it goes on with the line above
+			s -= partLess
 		}
 		if l.kind != companyLine && (aside.MatchString(text) || inAddress(head[i+1:], text)) {
-			s -= 0.25
+			s -= asideLess
 		}
 		box := l.Row.BoxOf(at)
-		if tall := float64(box.H()) / float64(r.page.Layout.Heights[0]); tall > 1.3 {
-			s += min(0.12, 0.1*(tall-1))
+		if tall := float64(box.H()) / float64(r.page.Layout.Heights[0]); tall > largeFrom {
+			s += min(tallMost, perTall*(tall-1))
 		}
 		whole, k := l, i+1
 		for ; k < len(head) && k <= first && whole.kind == plainLine; k++ {
@@ -69,20 +66,20 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 			}
 		}
 		if k > i+1 && whole.Text != l.Text && !inFull(head, whole.Text) && !inFull(head, text) {
-			out, within = append(out, r.joined(spec.Type, l, head[k-1], whole, at, page.Clamp(s+0.34))), max(within, k)
+			out, within = append(out, r.joined(spec.Type, l, head[k-1], whole, at, page.Clamp(s+joinedMore))), max(within, k)
 		}
 		if last, name := r.stack(head, i); last > i && i <= first && !inFull(head, name) && !inFull(head, text) {
-			more := 0.12
+			more := stackedMore
 			if end, _ := TrimName(head[last]); Trade.MatchString(end) && onlyTrade(end) {
-				more = 0.34 // as a name that the next line ends
+				more = joinedMore
 			}
 			out = append(out, r.joined(spec.Type, l, head[last], Line{Row: l.Row, At: l.At, Text: name}, at, page.Clamp(s+more)))
 		}
 		out = append(out, r.page.LineValue(spec.Type, l.Row, at, text, s))
 		for _, c := range l.Row.Cells {
-			if part := l.Row.TextOf(c); c.To-c.From < l.At.To-l.At.From && value.HasLetters(part, 4) {
-				name, at := TrimName(Line{Row: l.Row, At: c, Text: part})
-				out = append(out, r.page.LineValue(spec.Type, l.Row, at, name, max(s-0.25, anyCompany)))
+			if c.To-c.From < l.At.To-l.At.From && value.HasLetters(l.Row.TextOf(c), 4) {
+				name, at := TrimName(lineAt(l.Row, c))
+				out = append(out, r.page.LineValue(spec.Type, l.Row, at, name, max(s-asideLess, anyCompany)))
 			}
 		}
 	}
@@ -92,11 +89,8 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 	return r.page.BestOfEach(out)
 }
 
-// Bounds of a name that is set over several lines.
-const (
-	stackWords = 2 // in each of them, unless large letters had no room on one line
-	stackLines = 4
-)
+// largeFrom is of how many usual heights letters are that stand out: capitals alone make a line a little higher.
+const largeFrom = 1.3
 
 // inFull says whether a line of the head names a company by its legal name that begins with
 // a name: the sign over the shop is only a part of it then.
@@ -122,10 +116,10 @@ const leastPlace = 8
 func (r *Reader) stack(head []Line, i int) (last int, name string) {
 	last = i
 	var parts []string
-	for k := i; k < len(head) && k < i+stackLines; k++ {
+	for k := i; k < len(head) && k < i+signLines; k++ {
 		text, _ := TrimName(head[k])
 		large := 4*head[k].Row.Box.H() > 5*r.page.Layout.Heights[0] && head[k].Row.Box.W() <= head[i].Row.Box.W() // the rest of a line that was full
-		if d, l := value.Counts(text); head[k].kind != plainLine || len(head[k].Row.Cells) > 1 || l < 2 || d > 0 || len(strings.Fields(text)) > stackWords && !large || strings.ContainsAny(text, "!?") || aside.MatchString(text) {
+		if d, l := value.Counts(text); head[k].kind != plainLine || len(head[k].Row.Cells) > 1 || l < 2 || d > 0 || len(strings.Fields(text)) > signWords && !large || strings.ContainsAny(text, "!?") || aside.MatchString(text) {
 			break
 		}
 		if k > i {
@@ -147,8 +141,8 @@ func joinLine(a, b Line) (Line, bool) {
 	}
 	text, _ := TrimName(b)
 	above := strings.TrimSpace(a.Text)
-	linked := strings.HasSuffix(above, "&") || strings.HasPrefix(text, "&") || linkEnds.MatchString(strings.ToLower(above)) || strings.HasSuffix(above, "-") ||
-		b.kind == companyLine && linkBegins.MatchString(text)
+	linked := strings.HasSuffix(above, "&") || strings.HasSuffix(above, "-") || endsInLink(strings.ToLower(above)) ||
+		strings.HasPrefix(text, "&") || b.kind == companyLine && beginsWithLink(text)
 	business, _, _ := strings.Cut(text, "(")
 	opening := unclosed(text) && unclosed(b.Text) && nameless(business) == 0
 	ends := onlyTrade(text) && (b.kind == companyLine || len(strings.Fields(text)) <= 3 && Trade.MatchString(text))
@@ -190,14 +184,15 @@ func nameless(s string) int {
 	return n
 }
 
-// longNumber is a registration number behind a legal form.
-var longNumber = regexp.MustCompile(`\s[(\[]?[A-Z]{0,3}\d{4,}|\s\d[\d-]*$`)
-
-// endNumber is a registration number at the end of a name.
-var endNumber = regexp.MustCompile(`\s+[A-Z]{0,3}\d{5,}\s?[-–·.]?\s?[A-Za-z]?$`)
-
-// owner begins what stands behind the name of a business: who owns it, its number, its capital.
-var owner = regexp.MustCompile(`(?i)[,·|]?\s+(inh\.|inhaber(in)?\b|owner:|prop\.|uid\b|ust-?id|au capital\b|cap(itale)?\.? soc)`)
+var (
+	// bracketNo and endNumber are a registration number at the end of a name, in brackets and without.
+	bracketNo = regexp.MustCompile(`\s*[\[({][^\[({]*\d{3,}[^\[({]*$`)
+	endNumber = regexp.MustCompile(`\s+[A-Z]{0,3}\d{5,}\s?[-–·.]?\s?[A-Za-z]?$`)
+	// regNumber is one behind a legal form, where a short one is nothing else either.
+	regNumber = locale.NewPattern(`(?i:[\s\[({]*(?:{-register marks-}[\s.:]*)*[\s\[({]*[a-z]{0,3}\d[\d\s.]{3,}[-–]?\s?[a-z]{0,2}[\s\])}]*$)|\s[(\[]?[A-Z]{0,3}\d{4,}|\s\d[\d-]*$`)
+	// behindName begins what else stands behind the name of a business.
+	behindName = locale.NewPattern(`(?i)[,·|]?\s+(?:{behind names}|{capital})`)
+)
 
 // cutAddress cuts the address off a name that goes on with it on one line.
 func cutAddress(s string) string {
@@ -221,16 +216,11 @@ func TrimName(l Line) (string, layout.Span) {
 		if cut := regNumber.FindStringIndex(text[loc[1]:]); cut != nil {
 			text = text[:loc[1]+cut[0]]
 		}
-	}
-	if loc := value.LegalForm.FindStringIndex(text); loc != nil {
-		if cut := longNumber.FindStringIndex(text[loc[1]:]); cut != nil {
-			text = text[:loc[1]+cut[0]]
-		}
 		if cut := strings.IndexAny(text[:loc[0]], ":"); cut > 0 {
 			text = text[cut+1:] // "owned by: "
 		}
 	}
-	if cut := owner.FindStringIndex(text); cut != nil && cut[0] > 3 {
+	if cut := behindName.FindStringIndex(text); cut != nil && cut[0] > 3 {
 		text = text[:cut[0]]
 	}
 	text = bracketNo.ReplaceAllString(text, "")

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -11,12 +12,8 @@ import (
 // house number alone, a street in a language without a word for it, a branch in a name.
 
 var (
-	endsInNumber = regexp.MustCompile(`\p{L}{2,}\.?,?\s\d{1,4}\s?[a-zA-Z]?$`)
-	beginsNumber = regexp.MustCompile(`^\d{1,4}\s?[a-zA-Z]?(\s?[-/]\s?\d{1,4})?,?\s\p{L}{3,}`)
 	beginsInCode = regexp.MustCompile(`^\W*(?:[A-Z]{1,2}-)?(?:\d{4,5}|\d{3}\s\d{2}|\d{4}\s?[A-Z]{2})\s+\p{L}{3,}`)
 	bracketText  = regexp.MustCompile(`\([^()]*\)`)
-	houseFirst   = regexp.MustCompile(`^\W*\d{1,4}[a-zA-Z]?(?:\s?[-&/]\s?\d{1,4}[a-zA-Z]?)?\s?,\s*\pL`)
-	houseAlone   = regexp.MustCompile(`(?i)^\W*(?:no|lot|unit)\W*[a-z]{0,2}-?\d{1,4}[a-z]?(?:\s*[&,/-]\s*\d{1,4}[a-z]?)*\W*$`)
 )
 
 // settleKinds says again what the lines of a head are, by those around them.
@@ -28,7 +25,7 @@ func settleKinds(ls []Line) {
 			next = ls[i+1]
 		}
 		switch {
-		case l.kind == companyLine && i > 0 && otherName.MatchString(ls[i-1].Text) && (len(strings.Fields(ls[i-1].Text)) <= 3 || nameless(l.Text) == 0):
+		case l.kind == companyLine && i > 0 && locale.Begins("former names", ls[i-1].Text) && (len(strings.Fields(ls[i-1].Text)) <= 3 || nameless(l.Text) == 0):
 			l.kind = contactLine
 		case l.kind == addressLine && !named && namesPlace(l.Text):
 			l.kind = plainLine
@@ -49,7 +46,7 @@ func settleKinds(ls []Line) {
 // first, over a line that begins with a postal code.
 func overPostcode(text, next string) bool {
 	text = strings.TrimSpace(text)
-	return (endsInNumber.MatchString(text) || beginsNumber.MatchString(text)) && beginsInCode.MatchString(next) && !Trade.MatchString(text)
+	return beginsInCode.MatchString(next) && housed.MatchString(text) && !Trade.MatchString(text)
 }
 
 // namesPlace says whether a line of words for places, the first of the head to name anything,

@@ -17,23 +17,19 @@ import (
 // where the head shows a brand or a branch.
 
 var (
-	register  = locale.NewPattern(`(?i){registers}`)
-	operator  = regexp.MustCompile(`(?i)\b(betreiber(in)?|betrieben von|operated by|owned by|exploité par|exploitant)\b\s*:?\s*`)
-	partner   = regexp.MustCompile(`(?i)^(phG|pers\.? ?haft\pL*|persönlich haftende\pL*|Komplementär\pL*|general partner)\b`) // of a company, and a company itself
-	court     = regexp.MustCompile(`^AG [^\t]{3,30}? ?HR ?[AB]`)
-	entry     = regexp.MustCompile(`HR ?[AB] ?[\d ]+(, ?)?$`) // in the register, which a court keeps: "HRB 4711 AG Kiel"
-	bankName  = locale.NewPattern(`(?i){banks}`)
-	nameJoins = map[string]bool{"&": true, "+": true, "-": true, "–": true, "und": true, "and": true, "et": true, "e": true, "y": true, "de": true, "of": true, "für": true, "van": true}
+	operator = locale.NewPattern(`(?i){operators}\s*:?\s*`)
+	// A German register is kept by a court, an "AG" that is no company: "AG Kiel HRB 4711", "HRB 4711 AG Kiel".
+	court = regexp.MustCompile(`^AG [^\t]{3,30}? ?HR ?[AB]`)
+	entry = regexp.MustCompile(`HR ?[AB] ?[\d ]+(, ?)?$`)
 )
 
-const (
-	imprintRows  = 2    // rows from a name to the word of a register
-	imprintFrom  = 60   // where imprints begin, in hundredths of the page's height
-	imprintScore = 0.85 // above what a head's line of a company gets
-	imprintAside = 0.68 // above what an address gets that nothing says to be the seller's
-	senderScore  = 0.82
-	operatorMore = 0.05 // where the page says who runs the place
-)
+// imprintRows is how many rows lie between a name and the word of a register at most.
+const imprintRows = 2
+
+// joins says whether a word stands between the parts of a name in a sentence.
+func joins(word string) bool {
+	return isJoint(word) || locale.Exactly("conjunctions", word) || locale.Exactly("name joints", word)
+}
 
 // senders gives the names that begin a sender's address on one line, as over the window of
 // an envelope.
@@ -62,10 +58,10 @@ func (r *Reader) imprints(spec doc.FieldSpec, score float64) []page.Scored {
 			if m := operator.FindStringIndex(text); m != nil {
 				s += operatorMore
 				c = rw.SpanAt(rw.Starts[c.From]+m[1], rw.Starts[c.From]+len(text))
-			} else if !low || !r.registerNear(i) || partner.MatchString(text) {
+			} else if !low || !r.registerNear(i) || locale.Begins("partners", text) {
 				continue
 			}
-			if name, at := companyIn(rw, c); name != "" && !bankName.MatchString(name) {
+			if name, at := companyIn(rw, c); name != "" && !locale.Has("banks", name) {
 				out = append(out, r.page.LineValue(spec.Type, rw, at, name, s))
 			}
 		}
@@ -74,15 +70,12 @@ func (r *Reader) imprints(spec doc.FieldSpec, score float64) []page.Scored {
 }
 
 // isLow says whether a row reaches into the lower part of its page, as does what runs up the edge.
-func (r *Reader) isLow(rw *layout.Row) bool {
-	_, height := r.page.Extent(r.page.Layout.Pages[rw.Page])
-	return rw.Box[3] > imprintFrom*height/100
-}
+func (r *Reader) isLow(rw *layout.Row) bool { return rw.Box[3] > r.down(rw.Page, imprintFrom) }
 
 // registerNear says whether a word of a register stands on row i or within a few rows of it.
 func (r *Reader) registerNear(i int) bool {
 	for k := max(0, i-imprintRows); k <= min(len(r.page.Layout.Rows)-1, i+imprintRows); k++ {
-		if r.page.Layout.Rows[k].Page == r.page.Layout.Rows[i].Page && register.MatchString(r.page.Layout.Rows[k].Text) {
+		if r.page.Layout.Rows[k].Page == r.page.Layout.Rows[i].Page && locale.Has("registers", r.page.Layout.Rows[k].Text) {
 			return true
 		}
 	}
@@ -97,13 +90,11 @@ func companyIn(rw *layout.Row, c layout.Span) (string, layout.Span) {
 		return value.LegalForm.MatchString(t) && (strings.ContainsFunc(t, unicode.IsUpper) || strings.Contains(t, ".")) && value.Squash(t) != "tnv" &&
 			!court.MatchString(rw.TextOf(layout.Span{From: i, To: c.To})) && !entry.MatchString(rw.TextOf(layout.Span{From: c.From, To: i}))
 	}
-	end := -1
-	for i := c.From; i < c.To && end < 0; i++ {
-		if legal(i) && i > c.From {
-			end = i
-		}
+	end := c.From + 1
+	for end < c.To && !legal(end) {
+		end++
 	}
-	if end < 0 {
+	if end >= c.To {
 		return "", layout.Span{}
 	}
 	at := layout.Span{From: end, To: end + 1}
@@ -113,22 +104,19 @@ func companyIn(rw *layout.Row, c layout.Span) (string, layout.Span) {
 		if strings.HasSuffix(t, ":") || strings.HasSuffix(t, ";") || strings.HasSuffix(t, "|") || len(first) == 0 {
 			break
 		}
-		if !unicode.IsUpper(first[0]) && !unicode.IsDigit(first[0]) && !nameJoins[t] {
+		if !unicode.IsUpper(first[0]) && !unicode.IsDigit(first[0]) && !joins(t) {
 			break
 		}
 		at.From--
 	}
-	for at.From < end && nameJoins[rw.Tokens[at.From].Text] {
+	for at.From < end && joins(rw.Tokens[at.From].Text) {
 		at.From++
 	}
-	for at.To < c.To && at.To-end < 4 && (legal(at.To) || at.To+1 < c.To && nameJoins[rw.Tokens[at.To].Text] && legal(at.To+1)) {
+	for at.To < c.To && at.To-end < 4 && (legal(at.To) || at.To+1 < c.To && joins(rw.Tokens[at.To].Text) && legal(at.To+1)) {
 		at.To++ // "& Co. KG"
 	}
-	if at.From == end {
-		return "", layout.Span{}
-	}
 	name := strings.TrimRight(rw.TextOf(at), ",;:·•-– ")
-	if _, l := value.Counts(value.LegalForm.ReplaceAllString(name, "")); l < 3 {
+	if at.From == end || !value.HasLetters(value.LegalForm.ReplaceAllString(name, ""), 3) {
 		return "", layout.Span{}
 	}
 	return name, at

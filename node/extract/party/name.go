@@ -1,7 +1,7 @@
 package party
 
 import (
-	"regexp"
+	"slices"
 	"strings"
 	"sync"
 
@@ -10,28 +10,21 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// notName are lines over an address that name nobody: labels, numbers, and how one is greeted.
-var notName = regexp.MustCompile(`(?i)\((gln|gtin|duns|0088|iln)\)|^\W*(gln|nummer|number|globale nummer|id|abteilung|kennung)\b|:\s*$` +
-	`|^(firma|fa\.?|an( die| das)?|für|for|pour|voor|para|per|till|til|spett\.?( ?le)?( ditta)?|exm\S* s\S*|the directors)$` +
-	`|^(siège( social)?|registered office|sede( legale)?|domicilio social|sitz)$|^((bill|sold|invoice) to\s)?(client|customer|cliente|kunde|klant)\W*(#|n°|nº|nr|no|id|cod|code|number)(\W|$)|^((post|postal|mailing|business|office)\s?)?(address|adresse|anschrift|indirizzo|dirección)$`)
+var (
+	// notName are lines over an address that name nobody: labels, numbers, and how one is greeted.
+	notName = locale.NewPattern(`(?i)\((?:{trade numbers}|0088)\)|:\s*$|^\W*{no names}|^(?:{address heads}\.?|{registered offices}|(?:{kinds of addresses-}\s?)?{-addresses})$` +
+		`|^(?:{buyers}\s)?{buyers-}\W*(?:#|{-numbers}|{-codes})(?:\W|$)`)
+	// careOf begins a line between a name and its street that says who or what is meant there.
+	careOf = locale.NewPattern(`(?i)^(?:{attention}|{owners}[.:]|{post boxes}\W*(?:\pL?\d|$)|(?:[\pL&]+ ){0,3}{departments})`)
+	// capital is a line that has the legal form and the capital of a company under its name.
+	capital = locale.NewPattern(`(?i)^(?:\S+\s){0,3}{capital}`)
+)
 
-// wayTo are captions of ways to reach or to pay a company.
-var wayTo = locale.NewPattern(`(?i)^{ways}(?:\W|$)`)
-
-const attentionWords = `z\.?\s?hd|zu händen|c/o|c/-|att(n|ention)?\b|t\.?a\.?v\b|[àa] l['’]att|a la atenci[oó]n|alla c(\.|ortese)|accounts? payable|accts payable|(kreditoren|rechnungs|finanz)?buchhaltung|crediteuren`
-
-// attention begins a line that says who shall get a letter.
-var attention = regexp.MustCompile(`(?i)^(` + attentionWords + `)`)
-
-// careOf begins a line between a name and its street that says who or what is meant there.
-var careOf = regexp.MustCompile(`(?i)^(` + attentionWords + `|inh(aber(in)?)?[.:]|abt\b|abteilung|dept\b|department|box \d|po box|p\.o\. box|postfach|bp \d|([\pL&]+ ){1,3}(department|dept)\b)`)
-
-// besideName are labels of lines between a name and its street, in the form of squash: who is meant
-// there, a number for the tax or of a register.
-var besideName = regexp.MustCompile(`ansprech|kontakt|contact|sachbearbeiter|attention|attn|regist|^(cif|nif|nipc?|piva|partitaiva|cf|vat(no|id)?|ustid(nr)?|uid(nr)?|tva|btw|cvr|kvk|siret|abn)$`)
-
-// capital is a line that has the legal form and the capital of a company under its name.
-var capital = regexp.MustCompile(`(?i)^(\S+\s){0,3}(au capital|capital social)\b`)
+// besideName says whether a label is that of a line between a name and its street: who is meant there, a number for the
+// tax or of a register.
+func besideName(label string) bool {
+	return locale.Has("contact persons", label) || locale.Is("tax numbers", label) || locale.Is("company numbers", label)
+}
 
 // pickName takes the name from the lines above a place, nearest first: the line that names
 // somebody, and those above it that begin the name or below it that end it.
@@ -55,7 +48,7 @@ func nameLine(above []layout.Piece) (int, layout.Piece) {
 	at, best := -1, layout.Piece{}
 	for i := 1; i < len(above); i++ {
 		a := above[i]
-		if besideName.MatchString(labelLeft(a)) || careOf.MatchString(a.Text) || capital.MatchString(a.Text) {
+		if besideName(labelLeft(a)) || careOf.MatchString(a.Text) || capital.MatchString(a.Text) {
 			continue
 		}
 		if !names(a) {
@@ -96,15 +89,25 @@ func names(a layout.Piece) bool {
 	}
 	reaches := contact.MatchString(a.Text) && strings.ContainsAny(a.Text, "@:.0123456789") && !value.LegalForm.MatchString(a.Text)
 	d, l := value.Counts(a.Text)
-	return l >= 2 && d <= l && (d < 4 || len(value.FindDates(a.Text, value.Hints{})) == 0) && !notName.MatchString(a.Text) && !wayTo.MatchString(a.Text) && !reaches && !isRoleLabel(a.Text)
+	return l >= 2 && d <= l && (d < 4 || len(value.FindDates(a.Text, value.Hints{})) == 0) && !notName.MatchString(a.Text) && !locale.Begins("ways", a.Text) && !reaches && !isRoleLabel(a.Text)
 }
 
-const linkWords = `and|und|et|en|och|og|y|és|of|for|für|pour|de|du|des|di|del|della|do|da|dos|van|von|zu|zum|zur`
+// isJoint says whether a word is a mark between two parts of a name.
+func isJoint(word string) bool { return word == "&" || word == "+" || word == "-" || word == "–" }
 
-var (
-	linkEnds   = regexp.MustCompile(`(?:\s|^)(?:&|\+|[-–]|` + linkWords + `)$`)
-	linkBegins = regexp.MustCompile(`^(?:[&+]|` + linkWords + `)\s`)
-)
+func isLink(word string) bool {
+	return locale.Exactly("conjunctions", word) || locale.Exactly("name links", word)
+}
+
+func endsInLink(s string) bool {
+	last := s[strings.LastIndexAny(s, " \t")+1:]
+	return isJoint(last) || isLink(last)
+}
+
+func beginsWithLink(s string) bool {
+	words := strings.Fields(s)
+	return len(words) > 1 && (words[0] == "&" || words[0] == "+" || isLink(words[0]))
+}
 
 // goesOn says whether a name that fills one line goes on in the next: a joint stands between them,
 // or one of them has nothing that is a name by itself.
@@ -112,7 +115,7 @@ func goesOn(above, below string) bool {
 	if strings.ToUpper(above) == above && strings.ToUpper(below) == below { // else a capital begins a name: "De Vries"
 		above, below = strings.ToLower(above), strings.ToLower(below)
 	}
-	return linkEnds.MatchString(above) || linkBegins.MatchString(below) || unclosed(above) ||
+	return endsInLink(above) || beginsWithLink(below) || unclosed(above) ||
 		onlyKind(above) || value.LegalForm.MatchString(below) && onlyKind(below)
 }
 
@@ -122,10 +125,5 @@ var companyKinds = sync.OnceValue(func() map[string]bool { return value.WordSet(
 // onlyKind says whether nothing but a legal form and such words are in a line.
 func onlyKind(s string) bool {
 	words := strings.FieldsFunc(strings.ToLower(value.LegalForm.ReplaceAllString(s, " ")), func(r rune) bool { return !value.IsAlnum(r) })
-	for _, w := range words {
-		if !companyKinds()[value.Squash(w)] {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(words, func(w string) bool { return !companyKinds()[value.Squash(w)] })
 }

@@ -10,15 +10,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Scores of what the rules would not answer with: it is offered to a scorer that
-// has learned to tell better, and to a person as an alternative.
-const (
-	ownBlock   = 0.19 // another line of the party's own block
-	otherBlock = 0.14 // the same part of another party
-	anyCompany = 0.12 // any line of the document that names a company
-	maxAny     = 12   // of these
-)
-
 // Domestic is the method of a country that is not printed but the sender's own.
 const Domestic = "domestic"
 
@@ -70,6 +61,9 @@ func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, mine *party)
 	return out
 }
 
+// maxAny is how many cells with a legal form are offered.
+const maxAny = 12
+
 // companies gives the cells of the first and last page that hold a legal form.
 func (r *Reader) companies(spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
@@ -79,11 +73,11 @@ func (r *Reader) companies(spec doc.FieldSpec) []page.Scored {
 		}
 		for _, c := range rw.Cells {
 			text := rw.TextOf(c)
-			if len(text) > 80 || !value.LegalForm.MatchString(text) {
+			if len(text) > longestName || !value.LegalForm.MatchString(text) {
 				continue
 			}
-			name, at := TrimName(Line{Row: rw, At: c, Text: text})
-			if _, l := value.Counts(name); l > 3 && len(out) < maxAny {
+			name, at := TrimName(lineAt(rw, c))
+			if value.HasLetters(name, 4) && len(out) < maxAny {
 				out = append(out, r.page.LineValue(spec.Type, rw, at, name, anyCompany))
 			}
 		}
@@ -100,8 +94,8 @@ func (r *Reader) accountHolders(spec doc.FieldSpec) []page.Scored {
 		if m := accountHolder.FindStringSubmatchIndex(rw.Text); m != nil {
 			at := rw.SpanAt(m[2], m[3])
 			at.To = min(at.To, rw.Cells[rw.Tokens[at.From].Cell].To)
-			name, at := TrimName(Line{Row: rw, At: at, Text: rw.TextOf(at)})
-			out = append(out, r.page.LineValue(spec.Type, rw, at, name, 0.65))
+			name, at := TrimName(lineAt(rw, at))
+			out = append(out, r.page.LineValue(spec.Type, rw, at, name, holderScore))
 		}
 	}
 	return out
@@ -113,12 +107,9 @@ func (r *Reader) sameCountry(spec doc.FieldSpec, role string, ps *parties, ranke
 	if role != "buyer" || ps.Buyer == nil || ps.seller == nil || len(ranked) > 0 && ranked[0].Score >= page.MinScore {
 		return ranked
 	}
-	for i, f := range r.page.Fields {
-		if f.Hint != "seller country" {
-			continue
-		}
-		if cs := r.Part(i, f, "seller", "country"); len(cs) > 0 && cs[0].Score >= page.MinScore {
-			c := r.page.LineValue(spec.Type, ps.Buyer.city.Row, ps.Buyer.city.At, ps.Buyer.city.Text, 0.45)
+	if i := r.page.FieldHinted("seller country"); i >= 0 {
+		if cs := r.Part(i, r.page.Fields[i], "seller", "country"); len(cs) > 0 && cs[0].Score >= page.MinScore {
+			c := r.page.LineValue(spec.Type, ps.Buyer.city.Row, ps.Buyer.city.At, ps.Buyer.city.Text, sellersCountry)
 			c.Value, c.Method = cs[0].Value, Domestic
 			return append([]page.Scored{c}, ranked...)
 		}

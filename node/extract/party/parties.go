@@ -4,12 +4,12 @@
 // Two ways lead there. Invoices and letters print addresses: Parties finds them by their postal
 // places (place.go, blocks.go, name.go) and tells seller from buyer (roles.go). Receipts have a
 // head: HeadNames and HeadAddress read its lines (header.go, company.go, address.go). What is
-// printed at the foot of letters is read by imprint.go.
+// printed at the foot of letters is read by imprint.go. Whichever way a name was found, the page is
+// asked who else vouches for it (vouch.go), and what is missing of it or too much (mend.go). All
+// scores stand in scores.go.
 package party
 
 import (
-	"regexp"
-	"slices"
 	"strings"
 	"sync"
 	"unicode"
@@ -26,6 +26,7 @@ type Reader struct {
 	page *page.Page
 
 	parties *parties // see Parties
+	rows    []Line   // see rowLine
 	lines   []Line   // see HeadLines
 	forms   []string // of the rows, as they are compared
 	domains []string // see sites
@@ -53,8 +54,18 @@ type party struct {
 	registered         bool // where a company says to be registered
 }
 
-// footerFrom is where the foot of a page begins, in hundredths of its height.
-const footerFrom = 78
+// Parts of a page, in hundredths of its height.
+const (
+	headTo      = 30
+	imprintFrom = 60
+	footerFrom  = 78
+)
+
+// down gives how far down a page so many hundredths of its height are.
+func (r *Reader) down(page, hundredths int) int {
+	_, height := r.page.Extent(r.page.Layout.Pages[page])
+	return hundredths * height / 100
+}
 
 type parties struct {
 	list          []party
@@ -95,8 +106,7 @@ func (r *Reader) Parties() *parties {
 
 // partiesAt reads the address that ends in a cell, or stands in it whole.
 func (r *Reader) partiesAt(rw *layout.Row, c layout.Span) []party {
-	_, height := r.page.Extent(r.page.Layout.Pages[rw.Page])
-	footer := rw.Box[1] > footerFrom*height/100
+	footer := rw.Box[1] > r.down(rw.Page, footerFrom)
 	if p, ok := r.oneLineParty(rw, c); ok {
 		p.footer = footer
 		return []party{p}
@@ -112,7 +122,7 @@ func (r *Reader) partiesAt(rw *layout.Row, c layout.Span) []party {
 	if len(above) == 0 {
 		above = before(rw, c)
 	}
-	if alone && len(above) > 2 && county.MatchString(above[0].Text) {
+	if alone && len(above) > 2 && locale.Is("counties", above[0].Text) {
 		above = above[1:]
 	}
 	if alone && len(above) > 1 {
@@ -130,7 +140,7 @@ func (r *Reader) partiesAt(rw *layout.Row, c layout.Span) []party {
 	}
 	for _, a := range above {
 		p.box = p.box.Union(a.Row.BoxOf(a.At))
-		p.addressed = p.addressed || attention.MatchString(a.Row.TextOf(a.Row.Cells[a.Row.Tokens[a.At.From].Cell])) // with its label
+		p.addressed = p.addressed || locale.Begins("attention", withLabel(a))
 		if a.Row == p.Name.Row {
 			break
 		}
@@ -142,12 +152,15 @@ func (r *Reader) partiesAt(rw *layout.Row, c layout.Span) []party {
 				p.place.country = code
 			}
 		}
-		if reached.MatchString(b.Row.TextOf(b.Row.Cells[b.Row.Tokens[b.At.From].Cell])) || page.BareNumber.MatchString(b.Text) {
+		if reached.MatchString(withLabel(b)) || page.BareNumber.MatchString(b.Text) {
 			p.note = true
 		}
 	}
 	return []party{p}
 }
+
+// withLabel gives the whole cell of a piece.
+func withLabel(p layout.Piece) string { return p.Row.TextOf(p.Row.Cells[p.Row.Tokens[p.At.From].Cell]) }
 
 // before gives the cells before a place where a street is right before it: an address of which the
 // parts stand side by side, as at the foot of a page. What stands there is nearest first.
@@ -160,12 +173,7 @@ func before(rw *layout.Row, c layout.Span) []layout.Piece {
 }
 
 // reached is how one reaches or finds a sender; a number for the tax stands under buyers too.
-var reached = regexp.MustCompile(`(?i)(^|\W)(tel(e(ph(on|one)|fon|fax))?|t[e3]l|fon|ph(one)?|fax|hotline|mobile?|e-?mail|www|https?|t[li]f|siret|siren|hrb|kvk|cvr|rcs|abn|org\.?\s*nr|comp(any)?\.?\s*(reg\w*\.?\s*)?(no|number)|steuer-?\s?n\w*|iban|bic)\b|@|www\.`)
-
-var (
-	houseNumber = regexp.MustCompile(`^\d{1,4}\s?[a-zA-Z]?([/-]\d{1,3}\s?[a-zA-Z]?)?$`)
-	salutation  = locale.NewPattern(`(?i)^{salutations}\.?$`)
-)
+var reached = locale.NewPattern(`(?i){reached by}|{company numbers}|@|www\.`)
 
 // withHouseNumber adds the number that stands in a cell of its own behind a street.
 func withHouseNumber(street layout.Piece, h int) layout.Piece {
@@ -183,7 +191,7 @@ func withHouseNumber(street layout.Piece, h int) layout.Piece {
 // withSalutation joins "Herrn" and the name under it.
 func withSalutation(name layout.Piece, above []layout.Piece) layout.Piece {
 	for i, a := range above {
-		if i > 1 && a.Row == name.Row && salutation.MatchString(strings.TrimSpace(name.Text)) {
+		if i > 1 && a.Row == name.Row && locale.Is("salutations", name.Text) {
 			name.Text += " " + above[i-1].Text
 			break
 		}
@@ -215,19 +223,16 @@ func streetOf(above []layout.Piece) layout.Piece {
 	}
 	upper := above[1]
 	label := labelLeft(upper)
-	labelled := label != "" && !strings.Contains(label, "name") && !besideName.MatchString(label) && !careOf.MatchString(upper.Text) && (!looksStreet(street.Text) || looksStreet(upper.Text))
-	adds := street1.MatchString(upper.Text) && value.HasDigit(upper.Text) && !street1.MatchString(street.Text) && !value.LegalForm.MatchString(upper.Text)
-	if labelled || adds || extraLine.MatchString(street.Text) && (value.HasDigit(upper.Text) || street1.MatchString(upper.Text)) {
+	labelled := label != "" && !strings.Contains(label, "name") && !besideName(label) && !careOf.MatchString(upper.Text) && (!looksStreet(street.Text) || looksStreet(upper.Text))
+	adds := streetWord.MatchString(upper.Text) && value.HasDigit(upper.Text) && !streetWord.MatchString(street.Text) && !value.LegalForm.MatchString(upper.Text)
+	if labelled || adds || locale.Begins("parts of houses", street.Text) && (value.HasDigit(upper.Text) || streetWord.MatchString(upper.Text)) {
 		street.Text = upper.Text + ", " + street.Text
 		street.Row, street.At = upper.Row, upper.At
 	}
 	return street
 }
 
-var (
-	extraLine = regexp.MustCompile(`(?i)^(hof|suite|ste|floor|etage|stock|building|bldg|haus|unit|apt|apartment|room|zimmer|bât|gebäude|aufgang|line|adresszusatz|c/o)\b`)
-	street1   = locale.NewPattern(`(?i){streets before}|{streets behind}`)
-)
+var streetWord = locale.NewPattern(`(?i){streets before}|{streets behind}`)
 
 // labelLeft gives the squashed cell before a piece on its row, or the label in
 // front of it in its own cell, when there is one.
@@ -312,12 +317,4 @@ func ledByRole(s string) (role, name string) {
 		}
 	}
 	return "", s
-}
-
-var linked = regexp.MustCompile(`(?i)(?:@|\bwww\.|\bhttps?://)([\p{L}\d.\-]{4,60})`)
-
-// ownSite says whether the name of p stands in a web or mail address: what a letter's foot or head gives is the sender's.
-func (r *Reader) ownSite(p *party) bool {
-	name := value.Squash(value.LegalForm.ReplaceAllString(p.Name.Text, ""))
-	return len(name) > leastVouched && slices.ContainsFunc(r.sites(), func(domain string) bool { return strings.Contains(domain, name) })
 }

@@ -96,9 +96,6 @@ var province = sync.OnceValue(func() *regexp.Regexp {
 // town; OCR takes its zero for an O.
 var codeAlone = regexp.MustCompile(`^(?:[A-Z]{1,2}\d[A-Z0-9]?\s?[\dO][A-Z]{2}|[A-Z]\d[\dW]\s[A-Z0-9]{4})$`)
 
-// county stands between a British town and its postcode.
-var county = regexp.MustCompile(`(?i)^([\p{L} ]+shire|(co\.?|county) \p{L}+|devon|cornwall|kent|essex|surrey|(east |west )?sussex|norfolk|suffolk|cumbria|dorset|somerset|middlesex|merseyside|northumberland|tyne (and|&) wear|(beds|berks|bucks|cambs|glos|hants|herts|lancs|leics|lincs|northants|notts|oxon|salop|staffs|warks|wilts|worcs|yorks)\.?|west midlands|(greater|north|south|west) \p{L}+)$`)
-
 // parsePlace reads a line such as "80333 München", "DE 80333 München",
 // "75018 PARIS, FR", "M1 1AA Manchester" or "Fremont, CA 94538".
 func parsePlace(s string) (place, bool) {
@@ -123,8 +120,8 @@ func parsePlace(s string) (place, bool) {
 		if land == "" && streetEnd.MatchString(p.city) {
 			continue
 		}
-		if article.MatchString(s) {
-			p = place{p.postcode[:4], p.postcode[5:] + " " + p.city, ""}
+		if digits, letters, _ := strings.Cut(p.postcode, " "); land == "" && locale.Exactly("town articles", letters) && value.AllUpper(s) { // "2300 LA CHAUX-DE-FONDS"
+			p = place{digits, letters + " " + p.city, ""}
 		}
 		for _, name := range []string{land, part("tail")} {
 			if name == "" {
@@ -152,10 +149,6 @@ func countryOf(letters string) (string, bool) {
 	return value.CanonicalCountry(letters)
 }
 
-// article begins the name of a town in capitals, and is no part of a Dutch postcode: "2300 LA
-// CHAUX-DE-FONDS".
-var article = regexp.MustCompile(`^\d{4} (LA|LE|ST|DE) [^\p{Ll}]+$`)
-
 // streetEnd ends a street with its number in front: "4557 De Silva St".
 var streetEnd = locale.NewPattern(`(?i)\s(?:{streets behind}|{streets at an end})\.?$`)
 
@@ -177,13 +170,13 @@ func parseOneLine(s string) (name, way string, p place, ok bool) {
 		if !ok {
 			continue
 		}
-		if k := len(before) - 1; k > 0 && (p.country == "GB" || p.country == "IE") && county.MatchString(p.city) && !value.HasDigit(before[k]) && !streetEnd.MatchString(before[k]) {
+		if k := len(before) - 1; k > 0 && (p.country == "GB" || p.country == "IE") && locale.Is("counties", p.city) && !value.HasDigit(before[k]) && !streetEnd.MatchString(before[k]) {
 			p.city, before = strings.TrimSpace(before[k]), before[:k]
 		}
 		first := strings.TrimSpace(before[0])
 		numbered := len(before) > 1 && houseNumber.MatchString(strings.TrimSpace(before[1])) // "Avenida Baleares, 2"
 		switch {
-		case len(before) > 1 && looksStreet(before[1]) && !numbered && !Street.MatchString(first) && !estate.MatchString(first) && !houseNumber.MatchString(first):
+		case len(before) > 1 && looksStreet(before[1]) && !numbered && !Street.MatchString(first) && !locale.Begins("estates", first) && !houseNumber.MatchString(first):
 			return first, strings.TrimSpace(strings.Join(before[1:], ", ")), p, first != "" // "Studio 54 · Hauptstr. 1"
 		case looksStreet(first) || numbered || len(before) == 1 && (streetEnd.MatchString(first) || streetBegins.MatchString(first)):
 			return "", strings.TrimSpace(strings.Join(before, ", ")), p, true

@@ -1,12 +1,12 @@
 package party
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -21,7 +21,7 @@ const (
 // seller where another says who the buyer is.
 func (r *Reader) Proven(spec doc.FieldSpec, name string, confidence float64) bool {
 	legal := value.LegalForm.MatchString(name)
-	if claims.MatchString(name) || looksStreet(name) || webAddress.MatchString(name) || r.goesOnInBrackets(name) || r.goesOnBehind(name) || r.addressedTwice(name) {
+	if locale.Has("factors", name) || looksStreet(name) || webAddress.MatchString(name) || r.goesOnInBrackets(name) || r.goesOnBehind(name) || r.addressedTwice(name) {
 		return false
 	}
 	if !legal && (!r.whole(name) || r.namedInFull(name)) {
@@ -33,21 +33,23 @@ func (r *Reader) Proven(spec doc.FieldSpec, name string, confidence float64) boo
 		(legal || confidence >= sureName) && r.captioned(name)
 }
 
-// claims is said of a bank to which a seller's claims go, and which is paid in his place.
-var claims = regexp.MustCompile(`(?i)factor(ing|ors)|affacturage|forfait`)
-
 // hasWordMore says whether a text is a name and one word more, which may be a legal form that is not known: "Ash Hardware Enterprise".
 func hasWordMore(text, name string) bool {
 	long, short := strings.Fields(text), strings.Fields(name)
 	return len(long) == len(short)+1 && value.HasLetters(long[len(short)], 3) && !value.HasDigit(text) && value.Squash(strings.Join(long[:len(short)], " ")) == value.Squash(name)
 }
 
+// anyCell says whether a cell of the document is as asked for.
+func (r *Reader) anyCell(is func(*layout.Row, layout.Span) bool) bool {
+	return slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
+		return slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return is(rw, c) })
+	})
+}
+
 // goesOnInBrackets says whether the page has a name elsewhere with a word in brackets behind it: "Ash UG (haftungsbeschränkt)".
 func (r *Reader) goesOnInBrackets(name string) bool {
-	return slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
-		return slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
-			return strings.HasPrefix(rw.Tokens[c.To-1].Text, "(") && hasWordMore(rw.TextOf(c), name)
-		})
+	return r.anyCell(func(rw *layout.Row, c layout.Span) bool {
+		return strings.HasPrefix(rw.Tokens[c.To-1].Text, "(") && hasWordMore(rw.TextOf(c), name)
 	})
 }
 
@@ -79,11 +81,9 @@ func (r *Reader) addressedTwice(name string) bool {
 
 // namedInFull says whether the page has a name elsewhere with its legal form: this is the brand alone then.
 func (r *Reader) namedInFull(name string) bool {
-	return slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
-		return slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
-			full, _ := companyIn(rw, c)
-			return full != "" && strings.HasPrefix(value.Squash(full), value.Squash(name)) || hasWordMore(rw.TextOf(c), name)
-		})
+	return r.anyCell(func(rw *layout.Row, c layout.Span) bool {
+		full, _ := companyIn(rw, c)
+		return full != "" && strings.HasPrefix(value.Squash(full), value.Squash(name)) || hasWordMore(rw.TextOf(c), name)
 	})
 }
 
@@ -106,6 +106,6 @@ func (r *Reader) whole(name string) bool {
 	}
 	k := slices.IndexFunc(s.lines, func(l layout.Piece) bool { return l.Row == s.Name.Row })
 	return !slices.ContainsFunc(s.lines[min(1, max(k, 0)):max(k, 0)], func(l layout.Piece) bool {
-		return !besideName.MatchString(labelLeft(l)) && !careOf.MatchString(l.Text) && !looksStreet(l.Text) && !strings.Contains(s.street.Text, l.Text)
+		return !besideName(labelLeft(l)) && !careOf.MatchString(l.Text) && !looksStreet(l.Text) && !strings.Contains(s.street.Text, l.Text)
 	})
 }

@@ -1,7 +1,6 @@
 package party
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -120,8 +119,10 @@ func (r *Reader) marks() (ms []site.Mark, at []layout.Piece) {
 		if rw.Page > 1 && rw.Page < len(r.page.Layout.Pages)-1 {
 			continue
 		}
-		for _, m := range webForm.FindAllStringSubmatchIndex(rw.Text, -1) {
-			add(site.ByDomain, rw.Text[m[2]:m[3]], rw, rw.SpanAt(m[2], m[3]), false)
+		for _, m := range linked.FindAllStringSubmatchIndex(rw.Text, -1) {
+			if domain := rw.Text[m[2]:m[3]]; rw.Text[m[0]] != '@' && strings.Contains(domain, ".") { // mail is among the candidates
+				add(site.ByDomain, domain, rw, rw.SpanAt(m[2], m[3]), false)
+			}
 		}
 		for _, n := range numbersOn(rw) {
 			add(site.ByNumber, rw.TextOf(n), rw, n, taxed.MatchString(rw.Text))
@@ -131,7 +132,7 @@ func (r *Reader) marks() (ms []site.Mark, at []layout.Piece) {
 			if len(text) > longestName || !value.HasLetters(text, 3) {
 				continue
 			}
-			name, span := TrimName(Line{Row: rw, At: c, Text: text})
+			name, span := TrimName(lineAt(rw, c))
 			add(site.ByName, name, rw, span, false)
 			if company, span := companyIn(rw, c); company != "" && company != name {
 				add(site.ByName, company, rw, span, false)
@@ -150,11 +151,8 @@ func (r *Reader) marks() (ms []site.Mark, at []layout.Piece) {
 	return ms, at
 }
 
-var (
-	webForm = regexp.MustCompile(`(?i)(?:\bwww\.|https?://(?:www\.)?)([\p{L}\d\-]+(?:\.[\p{L}\d\-]+)+)`)
-	// taxed are words beside numbers of registers and tax offices.
-	taxed = locale.NewPattern(`(?i){registers}|\b(steuer-?\s?n\w*|st\.?-?\s?nr|tax|vat|siren|siret|rcs|kvk|cvr|nip|regon|krs|nif|cif|c\.?f\.?|p\.?\s?iva|abn|ein|org\.?\s?n\w*|comp\w*\.?\s?(reg\w*\.?\s?)?no|gst|sst|brn)\b`)
-)
+// taxed are words beside numbers of registers and tax offices.
+var taxed = locale.NewPattern(`(?i){registers}|{company numbers}|{tax numbers}`)
 
 // leastDigits is how many digits a number has by which a company is known.
 const leastDigits = 6
@@ -207,8 +205,7 @@ func (r *Reader) writer() *site.Company {
 		case site.ByPhone, site.ByDomain:
 			reached = reached || own != nil
 		case site.ByVAT, site.ByAccount:
-			_, height := r.page.Extent(r.page.Layout.Pages[c.Page])
-			if c.Box[1] < footerFrom*height/100 {
+			if c.Box[1] < r.down(c.Page, footerFrom) {
 				continue
 			}
 			if own == nil {

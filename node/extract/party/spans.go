@@ -1,10 +1,11 @@
 package party
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/trees"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -22,11 +23,11 @@ const (
 )
 
 // SpanColumns are the columns of a view that only runs of lines have.
-var SpanColumns = append([]string{"lines", "first line", "gap before", "gap after", "gap inside", "height first", "height last",
+var SpanColumns = slices.Concat([]string{"lines", "first line", "gap before", "gap after", "gap inside", "height first", "height last",
 	"address score", "address inside", "address after", "address before", "postcode last", "postcode inside", "postcode after", "state last", "state after",
 	"comma end", "comma before", "number first", "number after", "legal last", "legal inside", "trade last", "upper", "digits share", "least conf", "bracket",
 	"company above", "names above", "only tail"},
-	append(kindColumns("before "), append(kindColumns("first "), append(kindColumns("last "), append(kindColumns("after "), kindColumns("inside ")...)...)...)...)...)
+	kindColumns("before "), kindColumns("first "), kindColumns("last "), kindColumns("after "), kindColumns("inside "))
 
 func kindColumns(at string) []string {
 	out := []string{}
@@ -46,8 +47,7 @@ func (r *Reader) HeadLines() []Line {
 		if rw.Page > 0 || len(r.lines) >= headRows {
 			break
 		}
-		ln := Line{Row: rw, At: layout.Span{From: 0, To: len(rw.Tokens)}, Text: rw.TextOf(layout.Span{From: 0, To: len(rw.Tokens)})}
-		ln.kind = r.kindOf(ln)
+		ln := r.rowLine(rw)
 		ln.lineFacts = factsOf(ln.Text)
 		r.lines = append(r.lines, ln)
 	}
@@ -62,7 +62,7 @@ type lineFacts struct {
 }
 
 func factsOf(text string) lineFacts {
-	return lineFacts{addressScore(text), hasPostcode(text), stateTail.MatchString(text), startsNo.MatchString(text),
+	return lineFacts{addressScore(text), hasPostcode(text), locale.Begins("areas", text), startsNo.MatchString(text),
 		value.LegalForm.MatchString(text), Trade.MatchString(text), strings.HasSuffix(strings.TrimSpace(text), ",")}
 }
 
@@ -119,10 +119,7 @@ func (r *Reader) HeadRun(spec doc.FieldSpec, ls []Line) (page.Scored, bool) {
 		} else if text, _ = TrimName(l); len(ls) > 1 && k < len(ls)-1 {
 			text = strings.TrimSpace(l.Text)
 		}
-		if text == "" {
-			return page.Scored{}, false
-		}
-		if _, n := value.Counts(text); n < 2 && spec.Type != doc.Address {
+		if text == "" || spec.Type != doc.Address && !value.HasLetters(text, 2) {
 			return page.Scored{}, false
 		}
 		v := r.page.LineValue(spec.Type, l.Row, l.At, text, 0)
@@ -140,7 +137,7 @@ func (r *Reader) HeadRun(spec doc.FieldSpec, ls []Line) (page.Scored, bool) {
 		out.Value = strings.Join(values, " ")
 	}
 	out.Score, out.WordConf = 0, out.Conf
-	return out, true
+	return out, len(ls) > 0
 }
 
 // LinesOf finds the lines of the head that a candidate covers.
@@ -160,16 +157,13 @@ func LinesOf(ls []Line, c *page.Scored) (from, to int, ok bool) {
 
 // SpanView gives the columns of SpanColumns.
 func (r *Reader) SpanView(c *page.Scored) []float32 {
-	x := make([]float32, 0, len(SpanColumns))
-	put := func(vs ...float32) { x = append(x, vs...) }
 	ls := r.HeadLines()
 	from, to, ok := LinesOf(ls, c)
 	if !ok || c.Page > 0 {
-		for range SpanColumns {
-			put(trees.Missing)
-		}
-		return x
+		return slices.Repeat([]float32{trees.Missing}, len(SpanColumns))
 	}
+	x := make([]float32, 0, len(SpanColumns))
+	put := func(vs ...float32) { x = append(x, vs...) }
 	at := func(i int) (Line, bool) {
 		if i < 0 || i >= len(ls) {
 			return Line{kind: -1}, false
@@ -219,7 +213,7 @@ func (r *Reader) SpanView(c *page.Scored) []float32 {
 	put(trees.Flag(last.legal), trees.Flag(legalInside), trees.Flag(last.trade))
 	d, l := value.Counts(c.Value)
 	put(upperShare(c.Value), float32(d)/float32(max(1, d+l)), float32(c.Conf), trees.Flag(strings.Count(c.Value, "(") != strings.Count(c.Value, ")")))
-	put(trees.Flag(companyAbove), float32(names), trees.Flag(spanTail(last)))
+	put(trees.Flag(companyAbove), float32(names), trees.Flag(last.state && !value.HasDigit(last.Text)))
 	for _, s := range []Line{before, first, last, after} {
 		for k := range 7 {
 			put(trees.Flag(int(s.kind) == k))
@@ -228,8 +222,6 @@ func (r *Reader) SpanView(c *page.Scored) []float32 {
 	put(kinds[:]...)
 	return x
 }
-
-func spanTail(l Line) bool { d, _ := value.Counts(l.Text); return d == 0 && l.state }
 
 func upperShare(s string) float32 {
 	upper, letters := 0, 0
