@@ -59,11 +59,11 @@ func (r *Reader) bareHead(spec doc.FieldSpec) (head, bool) {
 // under says whether figures begin or end, and a text begins, where those of the columns do.
 func (h *head) under(boxes [4]doc.Box, height int) bool {
 	for i, b := range boxes {
-		left, right := value.Abs(int64(b[0]-h.columns[i].x0)), value.Abs(int64(b[2]-h.columns[i].x1))
+		left, right := value.Abs(b[0]-h.columns[i].x0), value.Abs(b[2]-h.columns[i].x1)
 		if i == 3 {
 			right = left
 		}
-		if min(left, right) > int64(2*height) {
+		if min(left, right) > 2*height {
 			return false
 		}
 	}

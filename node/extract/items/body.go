@@ -21,17 +21,21 @@ type tableLine struct {
 }
 
 var (
-	// carriedOver is the sum that a page takes over from the one before, or hands on.
-	carriedOver = locale.NewPattern(`(?i){carried over}`)
 	sectionHead = regexp.MustCompile(`^[-–—=*\s]{2,}.*[-–—=*\s]{2,}$`) // "--- Drinks ---"
 	// noteHead names the paper with which the items under it were delivered.
-	noteHead = locale.NewPattern(`(?i)^\W*(?:rif\.?\s|vs\.?\s|ns\.?\s|unser\s|notre\s|our\s)?{delivery notes}[^\t]*\d`)
+	noteHead = locale.NewPattern(`(?i)^\W*(?:{ours}\.?\s)?{delivery notes}[^\t]*\d`)
 	// taxStart begins a line of taxes.
-	taxStart = locale.NewPattern(`(?i)^\W*(?:zzgl|zuzüglich|plus|incl|inkl|davon|add)?\W*(?:\d{1,2}(?:[.,]\d+)?\s?%)?\W*(?:value added |sales |umsatz|mehrwert|versicherungs)?{taxes}(?:betrag|satz)?\.?(?:[\s:(\d]|$)`)
+	taxStart = locale.NewPattern(`(?i)^\W*{before taxes-}?\W*(?:` + rateForm + `)?\W*(?:{kinds of taxes} ?)?{taxes}{behind taxes}?\.?(?:[\s:(\d]|$)`)
 	// taxWork begins a line of work on taxes, which is an item like others.
-	taxWork    = regexp.MustCompile(`(?i)^\W*(tax|vat|gst|sales tax|btw|moms)[- ]?(returns?|advice|advis\w+|consult\w*|registration|preparation|filing|planning|compliance|research|audit|workshop|software|aangifte|advies|deklaration)\b`)
+	taxWork    = locale.NewPattern(`(?i)^\W*(?:{kinds of taxes} ?)?{taxes-}[- ]?{-tax work}`)
 	figureForm = regexp.MustCompile(`^[\p{Sc}(+=±–−-]*\d[\d.,'’]*[)%\p{Sc}–−-]*$`)
 )
+
+// piece gives the words of a row from one to another.
+func piece(rw *layout.Row, from, to int) layout.Piece {
+	at := layout.Span{From: from, To: to}
+	return layout.Piece{Row: rw, At: at, Text: rw.TextOf(at)}
+}
 
 // isFigure says whether a word is a number, with what may hang on it.
 func isFigure(s string) bool { return figureForm.MatchString(s) }
@@ -73,7 +77,7 @@ func (r *Reader) bodyRows(h head) (rows []*layout.Row, next int) {
 		}
 		prev = rw
 		heading := sectionHead.MatchString(rw.Text) || r.page.AmountsOn(rw) == 0 && noteHead.MatchString(rw.Text) || r.headsNumbers(rw)
-		if !ends && !heading && !(carriedOver.MatchString(rw.Text) && figuresOn(rw) < 3) && len(rw.Tokens) <= 3*mostHeadWords {
+		if !ends && !heading && !(locale.Has("carried over", rw.Text) && figuresOn(rw) < 3) && len(rw.Tokens) <= 3*mostHeadWords {
 			rows = append(rows, rw)
 		}
 	}
@@ -146,8 +150,7 @@ func (r *Reader) headsTotals(rw *layout.Row) bool {
 // otherHead says whether a row looks like the head of another table: several
 // short texts over the width of this one, and no digit.
 func otherHead(rw *layout.Row, h head) bool {
-	d, _ := value.Counts(rw.Text)
-	if d > 0 || len(rw.Cells) < 3 || len(rw.Tokens) > min(len(rw.Cells), 5)*len(rw.Cells)*9/10 || strings.HasSuffix(rw.Tokens[0].Text, ":") {
+	if value.HasDigit(rw.Text) || len(rw.Cells) < 3 || len(rw.Tokens) > min(len(rw.Cells), 5)*len(rw.Cells)*9/10 || strings.HasSuffix(rw.Tokens[0].Text, ":") {
 		return false
 	}
 	left, right := h.columns[0].x0, h.columns[len(h.columns)-1].x1
@@ -257,6 +260,9 @@ func (e *edge) best() int {
 // maxBandRows bounds the rows from which the edges of columns are learned.
 const maxBandRows = 400
 
+// unsureRow is what a row counts that may be none of an item: it only decides where the others leave a choice.
+const unsureRow = 0.02
+
 // body cuts the rows into the columns' cells. Those for which sure holds say where
 // the columns are.
 func (r *Reader) body(h *head, rows []*layout.Row, sure func(i int) bool) []tableLine {
@@ -265,7 +271,7 @@ func (r *Reader) body(h *head, rows []*layout.Row, sure func(i int) bool) []tabl
 		if sure(i) {
 			return 1
 		}
-		return 0.02
+		return unsureRow
 	})
 	if h.headsLeft(shown, sure, r.page.Layout.Heights[h.page]/2) {
 		h.bandsByHeads()
@@ -295,7 +301,7 @@ func (r *Reader) cutCell(h *head, rw *layout.Row, c layout.Span, line *tableLine
 			before := col[len(col)-1]
 			words := strings.ContainsFunc(t.Text, unicode.IsLetter) && !(page.Unitish.MatchString(t.Text) && isFigure(rw.Tokens[k-1].Text))
 			unit := h.isUnit(rw, k-1, before) || k+1 == c.To && h.isUnit(rw, k, n)
-			if n > before && !unit && hasText(rw, c.From, k, col, before) && (running || words && rw.Tokens[k].Box[0]-rw.Tokens[k-1].Box[2] < t.Box.H()) && !r.figureColumnStarts(h, rw, k, n) {
+			if n > before && !unit && hasText(rw, c.From, k, col, before) && (running || words && rw.Tokens[k].Box[0]-rw.Tokens[k-1].Box[2] < t.Box.H()) && !h.figureStarts(rw, k, n) {
 				n = before
 			}
 			if h.columns[before].counts && k == c.From+1 && before+1 < len(h.columns) && isPosition(rw.Tokens[c.From].Text) && value.HasLetters(t.Text, 2) {
@@ -310,8 +316,7 @@ func (r *Reader) cutCell(h *head, rw *layout.Row, c layout.Span, line *tableLine
 		for to < len(col) && col[to] == col[from] {
 			to++
 		}
-		s := layout.Span{From: c.From + from, To: c.From + to}
-		line.cells[col[from]] = append(line.cells[col[from]], layout.Piece{Row: rw, At: s, Text: rw.TextOf(s)})
+		line.cells[col[from]] = append(line.cells[col[from]], piece(rw, c.From+from, c.From+to))
 		from = to
 	}
 }
@@ -338,8 +343,8 @@ func hasText(rw *layout.Row, from, k int, col []int, n int) bool {
 	return false
 }
 
-// figureColumnStarts says whether token k is a figure that lies wholly in column n.
-func (r *Reader) figureColumnStarts(h *head, rw *layout.Row, k, n int) bool {
+// figureStarts says whether token k is a figure that lies wholly in column n.
+func (h *head) figureStarts(rw *layout.Row, k, n int) bool {
 	t := rw.Tokens[k]
 	return isFigure(t.Text) && t.Box[0] >= h.columns[n].lo && t.Box[2] <= h.columns[n].hi
 }
@@ -347,12 +352,7 @@ func (r *Reader) figureColumnStarts(h *head, rw *layout.Row, k, n int) bool {
 // anyFigureEnds says whether a cell ends in a figure, as a row of figures that
 // were read as one piece does.
 func anyFigureEnds(rw *layout.Row, c layout.Span) bool {
-	for k := max(c.From, c.To-2); k < c.To; k++ {
-		if isFigure(rw.Tokens[k].Text) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(rw.Tokens[max(c.From, c.To-2):c.To], func(t layout.Token) bool { return isFigure(t.Text) })
 }
 
 // at gives the column in whose band x lies.

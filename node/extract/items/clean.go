@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -18,7 +19,7 @@ var (
 	dayBefore  = regexp.MustCompile(`^(?:\d{1,2}[./]\d{1,2}[./]?(?:\d{2,4})?|\d{4}-\d{2}-\d{2})\s+`)
 	countedOff = regexp.MustCompile(`^(\d{1,3})[.)]?\s+(\p{L}.*)$`)
 	ownCode    = regexp.MustCompile(`^[A-Z0-9][A-Z0-9./\-]*\d[A-Z0-9./\-]*$`)
-	keyedCode  = regexp.MustCompile(`(?i)^\(?(?:art(?:ikel|icle|icolo)?\.?[- ]?(?:nr|no|n°|nummer|number)|item (?:no|number|#)|sku|réf(?:érence)?|ref|product code|part no|cod(?:ice)?)\b\.?\s?[:.#]?\s*([\p{L}\d][\p{L}\d./\-]*\d[\p{L}\d./\-]*)\)?$`)
+	keyedCode  = locale.NewPattern(`(?i)^\(?(?:{goods-}\.?[- ]?(?:{-numbers}|#)|{item codes})\.?\s?[:.#]?\s*([\p{L}\d][\p{L}\d./\-]*\d[\p{L}\d./\-]*)\)?$`)
 )
 
 // clean takes off the descriptions what stood in a narrow column before them: the day of each
@@ -44,7 +45,7 @@ func (r *Reader) clean(spec doc.FieldSpec, rows [][]doc.Field) {
 			return
 		}
 	}
-	col, ok := (doc.Type{Fields: spec.Columns}).Field("pos")
+	col, ok := columnOf(spec, "pos")
 	for i, f := range texts {
 		m := countedOff.FindStringSubmatch(f.Value)
 		f.Value = m[2]
@@ -73,20 +74,18 @@ func (r *Reader) third(spec doc.FieldSpec, rows [][]doc.Field) {
 		if has(row, lost) || !has(row, other, "line_total") {
 			continue
 		}
-		total, ok := new(big.Rat).SetString(check.Cell(row, "line_total").Value)
-		by, okBy := new(big.Rat).SetString(check.Cell(row, other).Value)
-		if !ok || !okBy || by.Sign() == 0 {
+		total, by := exact(check.Cell(row, "line_total")), exact(check.Cell(row, other))
+		if total == nil || by == nil || by.Sign() == 0 {
 			continue
 		}
 		v := total.Quo(total, by)
 		if lost == "quantity" && !v.IsInt() || v.Sign() <= 0 {
 			continue
 		}
-		col, _ := (doc.Type{Fields: spec.Columns}).Field(lost)
+		col, _ := columnOf(spec, lost)
 		f := *check.Cell(row, "line_total")
 		f.Name, f.Type, f.Value, f.Confidence, f.Method, f.Checks, f.Currency = col.Name, col.Type, decimalOf(v), cellDerived, page.Derived, nil, ""
-		rows[i] = append(slices.Clone(row), f)
-		slices.SortStableFunc(rows[i], func(a, b doc.Field) int { return columnIndex(spec, a.Name) - columnIndex(spec, b.Name) })
+		rows[i] = inOrder(spec, append(slices.Clone(row), f))
 	}
 }
 
@@ -99,18 +98,17 @@ func (m *rowMaker) withoutPack(qs []layout.Piece, price, total *number) []layout
 	if len(qs) == 0 || price == nil || total == nil || qs[0].At.To-qs[0].At.From < 2 {
 		return qs
 	}
-	p := qs[0]
-	count, size := layout.Span{From: p.At.From, To: p.At.From + 1}, layout.Span{From: p.At.From + 1, To: p.At.To}
-	q, ok := new(big.Rat).SetString(p.Row.TextOf(count))
-	s := packSize.FindStringSubmatch(p.Row.TextOf(size))
+	count, size := cutAt(qs[0], 1)
+	q, ok := new(big.Rat).SetString(count.Text)
+	s := packSize.FindStringSubmatch(size.Text)
 	if !ok || s == nil || !isProduct(q, price.v, total.v) && !m.heldWithPercent(q, price.v, total.v) {
 		return qs
 	}
 	if s[2] == "1" {
 		s[2] = "l"
 	}
-	m.pack = layout.Piece{Row: p.Row, At: size, Text: s[1] + " " + s[2]}
-	return append([]layout.Piece{{Row: p.Row, At: count, Text: p.Row.TextOf(count)}}, qs[1:]...)
+	m.pack = layout.Piece{Row: size.Row, At: size.At, Text: s[1] + " " + s[2]}
+	return append([]layout.Piece{count}, qs[1:]...)
 }
 
 // codeLine takes the article's number from a line of its own in the description: above the text, or

@@ -18,7 +18,7 @@ func (r *Reader) cut(h *head, lines []tableLine, g columnRoles) []item {
 	}
 	height := r.page.Layout.Heights[h.page]
 	starts := []int{0}
-	if r.eachOnOne(lines, anchors, g) {
+	if eachOnOne(lines, anchors, g) {
 		starts[0] = anchors[0] // what stands above speaks of all items
 	}
 	above := r.textAbove(lines[starts[0]:anchors[0]], lines[anchors[0]], g)
@@ -27,7 +27,7 @@ func (r *Reader) cut(h *head, lines []tableLine, g columnRoles) []item {
 	}
 	var out []item
 	for k, a := range anchors {
-		end := r.lastLine(lines, a, height) + 1
+		end := lastLine(lines, a, height) + 1
 		if k+1 < len(anchors) {
 			end = starts[k+1]
 		}
@@ -46,13 +46,13 @@ func (r *Reader) anchors(lines []tableLine, g columnRoles) []int {
 		}
 	}
 	var lost []int
-	numbered := r.numbered(lines, out, g)
+	counted := numbered(lines, out, g)
 	for i, l := range lines {
 		if r.hasAmount(l, g.total) {
 			continue
 		}
 		k, _ := slices.BinarySearch(out, i)
-		if numbered && positioned(l, g.pos) && len(l.cells[g.text]) > 0 {
+		if counted && positioned(l, g.pos) && len(l.cells[g.text]) > 0 {
 			lost = append(lost, i)
 			continue
 		}
@@ -72,7 +72,7 @@ func (r *Reader) anchors(lines []tableLine, g columnRoles) []int {
 
 // numbered says whether the position stands on the line of the amount and of the
 // text, as far as lines with an amount are known: then each position begins an item.
-func (r *Reader) numbered(lines []tableLine, anchors []int, g columnRoles) bool {
+func numbered(lines []tableLine, anchors []int, g columnRoles) bool {
 	if g.pos < 0 || g.text < 0 || len(anchors) == 0 {
 		return false
 	}
@@ -124,7 +124,7 @@ func lineGap(lines []tableLine, i, height int) int {
 
 // eachOnOne says whether the items, of which there are several, have each their text beside their
 // amount and nothing between them.
-func (r *Reader) eachOnOne(lines []tableLine, anchors []int, g columnRoles) bool {
+func eachOnOne(lines []tableLine, anchors []int, g columnRoles) bool {
 	for k, a := range anchors {
 		if a != anchors[0]+k || g.text < 0 || len(lines[a].cells[g.text]) == 0 {
 			return false
@@ -134,7 +134,7 @@ func (r *Reader) eachOnOne(lines []tableLine, anchors []int, g columnRoles) bool
 }
 
 // lastLine gives the last line of the last item.
-func (r *Reader) lastLine(lines []tableLine, anchor, height int) int {
+func lastLine(lines []tableLine, anchor, height int) int {
 	i := anchor
 	for i+1 < len(lines) && lineGap(lines, i+1, height) < 4*height && lines[i+1].row.Page == lines[anchor].row.Page {
 		i++
@@ -153,13 +153,16 @@ func (r *Reader) textAbove(above []tableLine, anchor tableLine, g columnRoles) b
 			return false
 		}
 		for _, p := range l.cells[g.text] {
-			if _, letters := value.Counts(p.Text); letters > 2 && p.Row.BoxOf(p.At)[3] < anchor.row.Box[1]+height/3 {
+			if value.HasLetters(p.Text, 3) && p.Row.BoxOf(p.At)[3] < anchor.row.Box[1]+height/3 {
 				return true
 			}
 		}
 	}
 	return false
 }
+
+// besideLine is by which share of their height two lines overlap that stand beside each other.
+const besideLine = 0.3
 
 // maxItemLines bounds how far from its amount an item begins, in lines.
 const maxItemLines = 40
@@ -178,7 +181,7 @@ func (r *Reader) divide(lines []tableLine, start, a, b int, g columnRoles, above
 		}
 	}
 	if !above {
-		for limit-1 > a && layout.Overlap(lines[limit-1].row.Box, lines[limit].row.Box) > 0.3 && lines[limit-1].row.Box[1] > lines[a].row.Box[3] {
+		for limit-1 > a && layout.Overlap(lines[limit-1].row.Box, lines[limit].row.Box) > besideLine && lines[limit-1].row.Box[1] > lines[a].row.Box[3] {
 			limit-- // a line that stands beside it, but a little higher
 		}
 		return limit

@@ -28,7 +28,6 @@ func (r *Reader) countPositions(spec doc.FieldSpec, rows [][]doc.Field) {
 			}
 		}
 	}
-	known := slices.Clone(at)
 	for i := range at {
 		if at[i] < 0 && i > 0 && at[i-1] >= 0 {
 			at[i] = at[i-1] + 1
@@ -40,18 +39,12 @@ func (r *Reader) countPositions(spec doc.FieldSpec, rows [][]doc.Field) {
 		}
 	}
 	for i := range rows {
-		if check.Cell(rows[i], "pos") != nil || known[i] >= 0 {
-			continue
-		}
 		n := at[i]
-		if n < 0 {
-			if read > 0 {
-				continue
-			}
-			n = i + 1
-		}
 		if read == 0 {
 			n = i + 1
+		}
+		if n < 0 || check.Cell(rows[i], "pos") != nil {
+			continue
 		}
 		f := doc.Field{Name: "pos", Value: strconv.Itoa(n), Type: spec.Columns[k].Type, Confidence: cellDerived, Method: "derived",
 			Page: rows[i][0].Page, Source: rows[i][0].Source, Box: rows[i][0].Box}
@@ -74,27 +67,12 @@ const priceDigits = 4
 // unroundPrices gives prices the decimals that were not printed: 5,000 at 0.05 for 260.00
 // are 0.052 each. The amounts must be known to be right: they make a sum of the document.
 func (r *Reader) unroundPrices(rows [][]doc.Field) {
-	var sum int64
-	for _, row := range rows {
-		t := check.Cell(row, "line_total")
-		if t == nil {
-			return
-		}
-		n, ok := value.Minor(t.Value)
-		if !ok {
-			return
-		}
-		sum += n
-	}
-	if !r.page.LabelledAmounts()[sum] {
+	if sum := amountOf(rows); sum == 0 || !r.page.LabelledAmounts()[sum] {
 		return
 	}
 	for _, row := range rows {
 		q, p, t := check.Cell(row, "quantity"), check.Cell(row, "unit_price"), check.Cell(row, "line_total")
-		if q == nil || p == nil {
-			continue
-		}
-		if v, ok := unrounded(p.Value, p.Raw, q.Value, t.Value); ok {
+		if v, ok := unrounded(p, q, t); ok {
 			p.Alternatives = append(p.Alternatives, doc.Alternative{Value: p.Value, Confidence: p.Confidence})
 			p.Value, p.Confidence, p.Method = v, cellDerived, "derived"
 		}
@@ -103,19 +81,26 @@ func (r *Reader) unroundPrices(rows [][]doc.Field) {
 
 // unrounded gives the price that makes amount of quantity, where the one printed is that
 // price with fewer decimals, and does not.
-func unrounded(price, printed, quantity, amount string) (string, bool) {
-	decimals, ok := value.DecimalsOf(printed)
-	p, okP := new(big.Rat).SetString(price)
-	q, okQ := new(big.Rat).SetString(quantity)
-	t, okT := new(big.Rat).SetString(amount)
-	if !ok || !okP || !okQ || !okT || decimals >= priceDigits || q.Sign() == 0 || isProduct(q, p, t) {
+func unrounded(price, quantity, amount *doc.Field) (string, bool) {
+	p, q, t := exact(price), exact(quantity), exact(amount)
+	if p == nil || q == nil || t == nil || q.Sign() == 0 || isProduct(q, p, t) {
 		return "", false
 	}
-	exact, _ := new(big.Rat).SetString(new(big.Rat).Quo(t, q).FloatString(priceDigits))
-	if !isProduct(q, exact, t) || exact.FloatString(decimals) != p.FloatString(decimals) {
+	decimals, ok := value.DecimalsOf(price.Raw)
+	full, _ := new(big.Rat).SetString(new(big.Rat).Quo(t, q).FloatString(priceDigits))
+	if !ok || decimals >= priceDigits || !isProduct(q, full, t) || full.FloatString(decimals) != p.FloatString(decimals) {
 		return "", false
 	}
-	return decimalOf(exact), true
+	return decimalOf(full), true
+}
+
+// exact gives the number in a cell; nil where there is none.
+func exact(f *doc.Field) *big.Rat {
+	if f == nil {
+		return nil
+	}
+	v, _ := new(big.Rat).SetString(f.Value)
+	return v
 }
 
 // oneRate gives all rows the tax rate of the document, where it has only one and the table
@@ -123,7 +108,7 @@ func unrounded(price, printed, quantity, amount string) (string, bool) {
 func (r *Reader) oneRate(spec doc.FieldSpec, rows [][]doc.Field) {
 	k := columnIndex(spec, "tax_rate")
 	taxes := r.taxes.Find()
-	if k < 0 || len(taxes) == 0 {
+	if k < 0 || len(taxes) == 0 || slices.ContainsFunc(rows, func(row []doc.Field) bool { return check.HasField(row, "tax_rate") }) {
 		return
 	}
 	for _, t := range taxes {
@@ -131,17 +116,7 @@ func (r *Reader) oneRate(spec doc.FieldSpec, rows [][]doc.Field) {
 			return
 		}
 	}
-	for _, row := range rows {
-		if check.Cell(row, "tax_rate") != nil {
-			return
-		}
-	}
-	for i := range rows {
-		at := 0
-		for at < len(rows[i]) && columnIndex(spec, rows[i][at].Name) < k {
-			at++
-		}
-		cell := r.page.NewCell(spec.Columns[k], taxes[0].Rate, cellDerived, "derived")
-		rows[i] = append(rows[i][:at:at], append([]doc.Field{cell}, rows[i][at:]...)...)
+	for i, row := range rows {
+		rows[i] = inOrder(spec, append(slices.Clone(row), r.page.NewCell(spec.Columns[k], taxes[0].Rate, cellDerived, "derived")))
 	}
 }

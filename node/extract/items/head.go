@@ -1,6 +1,7 @@
 package items
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -33,6 +34,10 @@ type head struct {
 const (
 	mostHeadRows  = 6  // most rows that the head of a table has
 	mostHeadWords = 40 // a row with more words is running text
+
+	sameColumn  = 0.3 // of the narrower one: two pieces of a head that overlap more are of one column
+	sameRow     = 0.5 // of the lower one: two lines of a head that overlap more are one
+	furtherLine = 0.9 // what a label counts on a further line of a head, so that the first one wins
 )
 
 // findHead finds the next rows from index on that name the columns of a table.
@@ -137,7 +142,7 @@ func headUnits(rw *layout.Row, ms []page.LabelMatch) []headUnit {
 
 // add puts a piece into the column it stands in, or makes a column of it.
 func (h *head) add(u headUnit, mayOpen bool) {
-	best, most := -1, 0.3
+	best, most := -1, sameColumn
 	for i, c := range h.columns {
 		common := min(u.box[2], c.x1) - max(u.box[0], c.x0)
 		if o := float64(common) / float64(max(1, min(u.box.W(), c.x1-c.x0))); o > most {
@@ -147,9 +152,7 @@ func (h *head) add(u headUnit, mayOpen bool) {
 	if best < 0 {
 		if mayOpen {
 			c := column{x0: u.box[0], x1: u.box[2], named: map[int]float64{}, spec: -1, words: u.words}
-			for k, w := range u.named {
-				c.named[k] = w
-			}
+			maps.Copy(c.named, u.named)
 			h.columns = append(h.columns, c)
 		}
 		return
@@ -157,7 +160,7 @@ func (h *head) add(u headUnit, mayOpen bool) {
 	c := &h.columns[best]
 	c.x0, c.x1, c.words = min(c.x0, u.box[0]), max(c.x1, u.box[2]), c.words+" "+u.words
 	for k, w := range u.named {
-		c.named[k] = max(c.named[k], w*0.9)
+		c.named[k] = max(c.named[k], w*furtherLine)
 	}
 }
 
@@ -166,11 +169,10 @@ func (h *head) add(u headUnit, mayOpen bool) {
 func (r *Reader) extendUp(h *head, x *page.LabelIndex) {
 	for n := 0; n < 2 && h.first > 0; n++ {
 		rw, under := r.page.Layout.Rows[h.first-1], r.page.Layout.Rows[h.first]
-		d, _ := value.Counts(rw.Text)
-		if rw.Page != h.page || d > 0 || under.Box[1]-rw.Box[3] > r.page.Layout.Heights[h.page]/2 || len(rw.Cells) > len(h.columns) || len(rw.Tokens) > 8 || strings.Contains(rw.Text, ":") {
+		if rw.Page != h.page || value.HasDigit(rw.Text) || under.Box[1]-rw.Box[3] > r.page.Layout.Heights[h.page]/2 || len(rw.Cells) > len(h.columns) || len(rw.Tokens) > 8 || strings.Contains(rw.Text, ":") {
 			return
 		}
-		if layout.Overlap(rw.Box, under.Box) > 0.5 {
+		if layout.Overlap(rw.Box, under.Box) > sameRow {
 			for _, u := range headUnits(rw, certain(x.InCells(rw))) {
 				h.add(u, len(u.named) > 0)
 			}
@@ -258,13 +260,10 @@ func (h *head) settle(spec doc.FieldSpec) bool {
 	return len(named) >= 3 && (priced || text && amount) || text && amount && (len(h.columns) <= 3 || h.payments() != nil)
 }
 
-// paidHead heads a column of what was paid, beside that of what is charged: a folio has them.
-var paidHead = locale.NewPattern(`(?i)^\W*{payments}`)
-
 // payments gives the column of payments; nil where there is none.
 func (h *head) payments() *column {
 	for i, c := range h.columns {
-		if len(c.named) == 0 && paidHead.MatchString(c.words) {
+		if len(c.named) == 0 && locale.Begins("payments", c.words) {
 			return &h.columns[i]
 		}
 	}
@@ -296,6 +295,17 @@ func (h *head) ofTaxes() bool {
 		}
 	}
 	return n > 1
+}
+
+// columnOf gives a column of a table by its name.
+func columnOf(spec doc.FieldSpec, name string) (doc.FieldSpec, bool) {
+	return doc.Type{Fields: spec.Columns}.Field(name)
+}
+
+// inOrder sorts the cells of a row as the type has its columns.
+func inOrder(spec doc.FieldSpec, cells []doc.Field) []doc.Field {
+	slices.SortStableFunc(cells, func(a, b doc.Field) int { return columnIndex(spec, a.Name) - columnIndex(spec, b.Name) })
+	return cells
 }
 
 func columnIndex(spec doc.FieldSpec, name string) int {

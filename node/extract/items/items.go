@@ -49,7 +49,7 @@ func (r *Reader) Table(spec doc.FieldSpec, changes map[int]bool) (doc.Field, boo
 		return r.taxes.Table(spec)
 	}
 	x := page.IndexLabels(page.LabelsOf(spec.Columns))
-	f := doc.Field{Name: spec.Name, Type: doc.Table, Method: "table", Confidence: 0.6}
+	f := doc.Field{Name: spec.Name, Type: doc.Table, Method: "table", Confidence: cellSure}
 	var its []item
 	var tables []int // the row with which each begins
 	bare := false

@@ -9,10 +9,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-var (
-	zeroRate   = regexp.MustCompile(`^[Oo]\s?%`) // a nought read as a letter
-	rateBegins = regexp.MustCompile(`^\d{1,2}(?:[.,]\d{1,2})?\s?%`)
-)
+// rateForm is a rate with its sign.
+const rateForm = `\d{1,2}(?:[.,]\d+)?\s?%`
+
+var rateBegins = regexp.MustCompile(`^` + rateForm)
 
 // splitRate takes tax rates from among quantities, where the two columns stand so close
 // that their words run together: "10 pcs 19 %".
@@ -30,11 +30,9 @@ func splitRate(ps []layout.Piece) (quantities, rates []layout.Piece) {
 			continue
 		}
 		if cut > p.At.From {
-			at := layout.Span{From: p.At.From, To: cut}
-			quantities = append(quantities, layout.Piece{Row: p.Row, At: at, Text: p.Row.TextOf(at)})
+			quantities = append(quantities, piece(p.Row, p.At.From, cut))
 		}
-		at := layout.Span{From: cut, To: p.At.To}
-		rates = append(rates, layout.Piece{Row: p.Row, At: at, Text: p.Row.TextOf(at)})
+		rates = append(rates, piece(p.Row, cut, p.At.To))
 	}
 	if len(quantities) == 0 {
 		return ps, nil // a discount, or a quantity in per cent
@@ -42,22 +40,22 @@ func splitRate(ps []layout.Piece) (quantities, rates []layout.Piece) {
 	return quantities, rates
 }
 
-// rate puts the tax rate that one of the pieces holds.
-func (m *rowMaker) rate(ps []layout.Piece) {
-	for _, p := range ps {
-		if zeroRate.MatchString(p.Text) {
-			m.put("tax_rate", "0", p, cellSure, "table")
-			return
-		}
-		if v, ok := value.CanonicalPercent(strings.Trim(p.Text, "()[]"), m.r.page.Hints); ok && value.Hundredths(v) >= 0 && value.Hundredths(v) <= taxes.MaxRate*100 {
-			m.put("tax_rate", v, p, cellSure, "table")
-			return
-		}
-		if f := value.PercentForm.FindStringSubmatch(p.Text); f != nil {
-			if v, ok := value.CanonicalPercent(f[1], m.r.page.Hints); ok {
-				m.put("tax_rate", v, p, cellSure, "table")
-				return
-			}
-		}
+// rateOf reads the text of a cell as a tax rate.
+func (r *Reader) rateOf(s string) (string, bool) {
+	if strings.HasPrefix(strings.ToUpper(strings.Replace(s, " ", "", 1)), "O%") { // a nought read as a letter
+		return "0", true
 	}
+	if v, ok := value.CanonicalPercent(strings.Trim(s, "()[]"), r.page.Hints); ok && value.Hundredths(v) >= 0 && value.Hundredths(v) <= taxes.MaxRate*100 {
+		return v, true
+	}
+	if f := value.PercentForm.FindStringSubmatch(s); f != nil {
+		return value.CanonicalPercent(f[1], r.page.Hints)
+	}
+	return "", false
+}
+
+// isRate says whether the text of a cell may be a tax rate.
+func (r *Reader) isRate(s string) bool {
+	_, ok := r.rateOf(s)
+	return ok || strings.Contains(s, "%")
 }

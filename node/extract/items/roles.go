@@ -10,7 +10,6 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -76,20 +75,23 @@ func (r *Reader) rolesByHead(spec doc.FieldSpec, h *head, lines []tableLine) col
 	return g
 }
 
-// isRate says whether the text of a cell may be a tax rate.
-func (r *Reader) isRate(s string) bool {
-	if strings.Contains(s, "%") || zeroRate.MatchString(s) {
-		return true
-	}
-	v, ok := value.CanonicalPercent(strings.Trim(s, "()[]"), r.page.Hints)
-	return ok && value.Hundredths(v) >= 0 && value.Hundredths(v) <= taxes.MaxRate*100
-}
-
 // Bounds of the search for roles: columns, and items on which they are tried.
 const (
 	maxFigureColumns = 8
 	maxTried         = 40
 )
+
+// What speaks for a choice of columns. A head that names its column counts up to 1.
+const (
+	productsHold = 2.5  // in all rows: more than two heads
+	amountLast   = 0.1  // the amount stands right of the others
+	usualOrder   = 0.05 // the quantity stands before the price; as much speaks for the choice of the head
+	emptyFit     = 0.3  // how well a column fits in which nothing stands
+	leastFit     = 0.1  // and one in which nothing is of its kind: its head still counts
+)
+
+// halfCent is how far a product may be from its rounded amount, and a little for the error of floats.
+const halfCent = 0.00501
 
 // rolesByValues tries which columns are quantity, price and amount, and takes
 // those under which most products hold, unless the head says otherwise.
@@ -99,7 +101,7 @@ func (r *Reader) rolesByValues(spec doc.FieldSpec, h *head, its []item, g column
 	values := make([][][]float64, len(h.columns))
 	for c := range h.columns {
 		values[c] = r.figuresOf(its, c)
-		if n := countFilled(values[c]); n*3 >= len(its) && n > 0 && c != g.pos && c != g.text && !r.percents(its, c) && len(columns) < maxFigureColumns {
+		if n := countFilled(values[c]); n*3 >= len(its) && n > 0 && c != g.pos && c != g.text && !percents(its, c) && len(columns) < maxFigureColumns {
 			columns = append(columns, c)
 		}
 	}
@@ -107,19 +109,16 @@ func (r *Reader) rolesByValues(spec doc.FieldSpec, h *head, its []item, g column
 	if q < 0 || p < 0 || t < 0 {
 		return g
 	}
-	best, most := g, r.fit(h, values, g, q, p, t)+0.05
+	best, most := g, h.fit(values, g, q, p, t)+usualOrder
 	for _, a := range columns {
 		for _, b := range columns {
 			for _, c := range columns {
-				if a == b || b == c || a == c {
+				if a == b || b == c || a == c || g.rate == a || g.rate == b || g.rate == c {
 					continue
 				}
 				try := g
 				try.quantity, try.price, try.total = a, b, c
-				if try.rate == a || try.rate == b || try.rate == c {
-					continue
-				}
-				if f := r.fit(h, values, try, q, p, t); f > most {
+				if f := h.fit(values, try, q, p, t); f > most {
 					best, most = try, f
 				}
 			}
@@ -129,7 +128,7 @@ func (r *Reader) rolesByValues(spec doc.FieldSpec, h *head, its []item, g column
 }
 
 // fit says how well head and arithmetic agree with a choice of columns.
-func (r *Reader) fit(h *head, values [][][]float64, g columnRoles, q, p, t int) float64 {
+func (h *head) fit(values [][][]float64, g columnRoles, q, p, t int) float64 {
 	score := 0.0
 	for _, x := range []struct{ column, spec int }{{g.quantity, q}, {g.price, p}, {g.total, t}} {
 		if x.column < 0 {
@@ -161,22 +160,22 @@ func (r *Reader) fit(h *head, values [][][]float64, g columnRoles, q, p, t int) 
 		}
 	}
 	if g.total > g.price && g.total > g.quantity {
-		score += 0.1
+		score += amountLast
 	}
 	if g.quantity < g.price {
-		score += 0.05
+		score += usualOrder
 	}
 	if all == 0 {
 		return score
 	}
-	return score + 2.5*float64(held)/float64(all)
+	return score + productsHold*float64(held)/float64(all)
 }
 
 func anyProduct(qs, ps, ts []float64) bool {
 	for _, q := range qs {
 		for _, p := range ps {
 			for _, t := range ts {
-				if math.Abs(q*p-t) < 0.00501 {
+				if math.Abs(q*p-t) < halfCent {
 					return true
 				}
 			}
@@ -215,7 +214,7 @@ func countFilled(vs [][]float64) int {
 }
 
 // percents says whether a column holds percentages.
-func (r *Reader) percents(its []item, c int) bool {
+func percents(its []item, c int) bool {
 	n := 0
 	for _, it := range its {
 		if slices.ContainsFunc(it.lines[it.anchor].cells[c], func(p layout.Piece) bool { return strings.Contains(p.Text, "%") }) {
@@ -230,7 +229,7 @@ func (r *Reader) percents(its []item, c int) bool {
 func (r *Reader) giveRoles(spec doc.FieldSpec, h *head, its []item, g columnRoles) {
 	if g.rate < 0 {
 		for c := range h.columns {
-			if c != g.quantity && c != g.price && c != g.total && len(h.columns[c].named) == 0 && r.percents(its, c) && !offKey.MatchString(h.columns[c].words) {
+			if c != g.quantity && c != g.price && c != g.total && len(h.columns[c].named) == 0 && percents(its, c) && !offKey.MatchString(h.columns[c].words) {
 				g.rate = c
 			}
 		}
@@ -298,7 +297,7 @@ func (r *Reader) holds(col doc.FieldSpec, its []item, c int) float64 {
 		}
 	}
 	if all == 0 {
-		return 0.3
+		return emptyFit
 	}
-	return 0.1 + 0.9*float64(fit)/float64(all)
+	return leastFit + (1-leastFit)*float64(fit)/float64(all)
 }

@@ -1,7 +1,6 @@
 package items
 
 import (
-	"cmp"
 	"math/big"
 	"regexp"
 	"slices"
@@ -10,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -24,11 +24,8 @@ const (
 var (
 	position     = regexp.MustCompile(`^#?\d{1,4}([.)]|([.\-]\d{1,3}){1,3})?$`)
 	quantityUnit = regexp.MustCompile(`^([-–−]?\s?[\d.,' ]*\d)\s*(?:x\b)?\s*([\p{L}²³.]{1,14}(?:\(\p{L}{1,3}\))?|[cdk]?m[23])?$`)
-	bracketCode  = regexp.MustCompile(`^\[([\p{L}\d][\p{L}\d_./\-]{1,24})\]\s*(.+)$`)
-	codeThenText = regexp.MustCompile(`^([A-Z0-9][A-Z0-9_./\-]*\d[A-Z0-9_./\-]*)\s+[-–]\s+(.+)$`)
+	codeThenText = regexp.MustCompile(`^(?:([A-Z0-9][A-Z0-9_./\-]*\d[A-Z0-9_./\-]*)\s+[-–]\s+|\[([\p{L}\d][\p{L}\d_./\-]{1,24})\]\s*)(.+)$`)
 	keyThenValue = regexp.MustCompile(`^([\p{L}#][\p{L}\d ._/\-]{0,30}?)\s?[:：;]\s*(.*)$`)
-	sellersKey   = regexp.MustCompile(`(?i)lief|supplier|seller|vendor|fourn|unser|\bour\b|hersteller|fornitore|proveedor|c_fo`)
-	tradeNumber  = regexp.MustCompile(`(?i)\(?\b(gtin|gln|ean|isbn|upc)\b`)
 )
 
 func isPosition(s string) bool { return position.MatchString(strings.TrimSpace(s)) }
@@ -57,9 +54,9 @@ func (r *Reader) columnValue(col doc.FieldSpec, s string) (string, bool) {
 
 var (
 	// apiece stands before the price of one: "3 Std. à 46,00 €".
-	apiece = regexp.MustCompile(`^\s*(?:[àáa@]|je)\s+`)
+	apiece = locale.NewPattern(`^\s*(?:@|{apiece})\s+`)
 	// percentOff follows a price, where the column of discounts is close: "18,90 5%".
-	percentOff = regexp.MustCompile(`^(\S*\d[.,]\d{2,4}(?:\s?\p{Sc})?)\s+[-–−]?\d{1,2}(?:[.,]\d{1,2})?\s?%$`)
+	percentOff = regexp.MustCompile(`^(\S*\d[.,]\d{2,4}(?:\s?\p{Sc})?)\s+[-–−]?` + rateForm + `$`)
 )
 
 // rowMaker collects the cells of one row.
@@ -71,11 +68,10 @@ type rowMaker struct {
 
 	units string       // printed behind the quantity
 	pack  layout.Piece // what each of them holds, where that is printed for a unit
-	basis *big.Rat     // the quantity that the price is for, when it is not one
 }
 
 func (m *rowMaker) put(name, value string, p layout.Piece, confidence float64, method string) {
-	col, ok := (doc.Type{Fields: m.spec.Columns}).Field(name)
+	col, ok := columnOf(m.spec, name)
 	if !ok || value == "" || check.HasField(m.out, name) {
 		return
 	}
@@ -110,11 +106,13 @@ func (r *Reader) itemRow(spec doc.FieldSpec, h head, it item) []doc.Field {
 	if len(m.out) == 0 {
 		return nil
 	}
-	m.rate(of["tax_rate"])
-	for _, p := range of["pos"] {
-		if isPosition(p.Text) {
-			m.put("pos", strings.TrimRight(strings.TrimPrefix(p.Text, "#"), ".)"), p, cellSure, "table")
+	for _, p := range of["tax_rate"] {
+		if v, ok := r.rateOf(p.Text); ok {
+			m.put("tax_rate", v, p, cellSure, "table")
 		}
+	}
+	for _, p := range of["pos"] {
+		m.position(p, cellSure)
 	}
 	m.leading(h)
 	m.textUnderArticle(of, h)
@@ -132,8 +130,7 @@ func (r *Reader) itemRow(spec doc.FieldSpec, h head, it item) []doc.Field {
 			}
 		}
 	}
-	slices.SortStableFunc(m.out, func(a, b doc.Field) int { return cmp.Compare(columnIndex(spec, a.Name), columnIndex(spec, b.Name)) })
-	return m.out
+	return inOrder(spec, m.out)
 }
 
 // otherText gives the text of an item that stands in a column of something else, as of the days on
@@ -239,18 +236,16 @@ func (m *rowMaker) numbers(ps []layout.Piece) []number {
 	return out
 }
 
-var priceKey = regexp.MustCompile(`(?i)preis|price|prix|prezzo|precio|prijs`)
-
 // priceNamed finds a price that the item's own lines name ("Einzelpreis: 10,00").
 func (m *rowMaker) priceNamed() []number {
 	for _, l := range m.it.lines {
 		for _, c := range l.row.Cells {
 			k := keyThenValue.FindStringSubmatch(l.row.TextOf(c))
-			if k == nil || !priceKey.MatchString(k[1]) {
+			if k == nil || !locale.Has("prices", k[1]) {
 				continue
 			}
 			if v, ok := m.r.figure(k[2]); ok {
-				return []number{{v: v, p: layout.Piece{Row: l.row, At: c, Text: l.row.TextOf(c)}}}
+				return []number{{v: v, p: piece(l.row, c.From, c.To)}}
 			}
 		}
 	}
@@ -259,8 +254,7 @@ func (m *rowMaker) priceNamed() []number {
 
 var (
 	keyedPrice = regexp.MustCompile(`^\(?\s?(\p{L}[\p{L}. ]*?)\s?\)?\s?[:：]\s?(.*?)\)?$`)
-	netKey     = regexp.MustCompile(`(?i)^(net|unit|einzel)`)
-	offKey     = regexp.MustCompile(`(?i)rab|remise|nachlass|abschlag|discount|allowance|sconto|descuento|korting|\b(dto|disc|desc|rem|sc)\b`)
+	offKey     = locale.NewPattern(`(?i){-discounts-}|{short discounts}`)
 )
 
 // netFirst takes the keys off prices that are printed as several ("Gross: 65.00, Discount:
@@ -276,7 +270,7 @@ func netFirst(ps []layout.Piece) []layout.Piece {
 		case k == nil:
 			rest = append(rest, p)
 		case offKey.MatchString(k[1]):
-		case netKey.MatchString(k[1]):
+		case locale.Begins("net prices", k[1]):
 			p.Text = k[2]
 			net = append(net, p)
 		default:
@@ -352,15 +346,20 @@ func (m *rowMaker) leading(h head) {
 	k := columnIndex(m.spec, "pos")
 	named := slices.ContainsFunc(h.columns, func(c column) bool { return c.named[k] > 0 })
 	rw := m.it.lines[m.it.anchor].row
-	if !named || len(rw.Cells) < 2 || !isPosition(rw.TextOf(rw.Cells[0])) {
+	if !named || len(rw.Cells) < 2 {
 		return
 	}
 	box := rw.BoxOf(rw.Cells[0])
 	if slices.ContainsFunc(m.out, func(f doc.Field) bool { return f.Box != nil && f.Box.Union(box) == *f.Box }) {
 		return // it is another column's
 	}
-	p := layout.Piece{Row: rw, At: rw.Cells[0], Text: rw.TextOf(rw.Cells[0])}
-	m.put("pos", strings.TrimRight(strings.TrimPrefix(p.Text, "#"), ".)"), p, cellDerived, "table")
+	m.position(piece(rw, 0, rw.Cells[0].To), cellDerived)
+}
+
+func (m *rowMaker) position(p layout.Piece, confidence float64) {
+	if isPosition(p.Text) {
+		m.put("pos", strings.TrimRight(strings.TrimPrefix(p.Text, "#"), ".)"), p, confidence, "table")
+	}
 }
 
 // decimalOf writes a number without zeros that add nothing.

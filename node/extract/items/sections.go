@@ -40,7 +40,7 @@ func (r *Reader) withoutSections(rows []*layout.Row, anchored map[*layout.Row]bo
 func (r *Reader) headsSection(rw, next *layout.Row) bool {
 	return len(rw.Cells) == 1 && len(rw.Tokens) <= mostSectionWords && !value.HasDigit(rw.Text) && value.HasLetters(rw.Text, 3) && rw.Page == next.Page &&
 		slices.ContainsFunc(next.Cells, func(c layout.Span) bool {
-			return value.HasLetters(next.TextOf(c), 3) && value.Abs(int64(next.BoxOf(c)[0]-rw.Box[0])) < int64(r.page.Layout.Heights[rw.Page])/2
+			return value.HasLetters(next.TextOf(c), 3) && value.Abs(next.BoxOf(c)[0]-rw.Box[0]) < r.page.Layout.Heights[rw.Page]/2
 		})
 }
 
@@ -67,8 +67,7 @@ func (r *Reader) subtotal(sum *layout.Row) bool {
 			return false
 		}
 		bottom = rw.Box[3]
-		_, letters := value.Counts(rw.Text)
-		if d := rw.Box[2] - sum.Box[2]; letters > 3 && figuresOn(rw) >= 3 && r.page.AmountsOn(rw) >= 2 && d < height && d > -height {
+		if value.HasLetters(rw.Text, 4) && figuresOn(rw) >= 3 && r.page.AmountsOn(rw) >= 2 && value.Abs(rw.Box[2]-sum.Box[2]) < height {
 			return true
 		}
 	}

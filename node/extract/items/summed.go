@@ -1,6 +1,7 @@
 package items
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -21,7 +22,9 @@ const mostSummed = 40
 // column that come to the amount under them. Of several such sums it takes that of the most lines,
 // and of those the first on the page, which is the net one.
 func (r *Reader) summed(spec doc.FieldSpec) ([][]doc.Field, int) {
-	if columnIndex(spec, "description") < 0 || columnIndex(spec, "line_total") < 0 {
+	text, hasText := columnOf(spec, "description")
+	total, hasTotal := columnOf(spec, "line_total")
+	if !hasText || !hasTotal {
 		return nil, 0
 	}
 	var best []page.Candidate
@@ -33,18 +36,11 @@ func (r *Reader) summed(spec doc.FieldSpec) ([][]doc.Field, int) {
 			best = parts
 		}
 	}
-	column := func(name string) doc.FieldSpec {
-		col, _ := (doc.Type{Fields: spec.Columns}).Field(name)
-		return col
-	}
 	var rows [][]doc.Field
-	for k := len(best) - 1; k >= 0; k-- {
-		c := best[k]
-		rw := r.page.Layout.Rows[c.Row]
-		if taxes.Adjusts(rw.Text) {
-			continue
+	for _, c := range slices.Backward(best) {
+		if !taxes.Adjusts(r.page.Layout.Rows[c.Row].Text) {
+			rows = append(rows, []doc.Field{r.page.NewCell(text, r.textBefore(c), cellSure, "sum"), r.page.NewCell(total, c, cellProven, "sum")})
 		}
-		rows = append(rows, []doc.Field{r.page.NewCell(column("description"), r.textBefore(c), cellSure, "sum"), r.page.NewCell(column("line_total"), c, cellProven, "sum")})
 	}
 	if len(rows) == 0 {
 		return nil, 0
@@ -91,7 +87,7 @@ func (r *Reader) partsAbove(i int) []page.Candidate {
 			break
 		}
 		rw := r.page.Layout.Rows[c.Row]
-		column := min(value.Abs(int64(c.Box[0]-sum.Box[0])), value.Abs(int64(c.Box[2]-sum.Box[2]))) <= int64(h)
+		column := min(value.Abs(c.Box[0]-sum.Box[0]), value.Abs(c.Box[2]-sum.Box[2])) <= h
 		if c.Type != doc.Money || c.Decimals != 2 || c.Row == last.Row || !column && !endsLine(rw, c) {
 			continue
 		}
@@ -141,7 +137,7 @@ func (r *Reader) textBefore(c page.Candidate) page.Candidate {
 		if b.Box[2] < left {
 			continue // it stands beside the lines
 		}
-		if len(b.Cells) > 1 || r.page.AmountsOn(b) > 0 && value.HasLetters(b.Text, 4) || b.Box[2] > c.Box[0] || b.Box[1]-out.Box[3] > r.page.Layout.Heights[c.Page]*4/5 || value.Abs(int64(b.Box[0]-left)) > int64(r.page.Layout.Heights[c.Page]) {
+		if len(b.Cells) > 1 || r.page.AmountsOn(b) > 0 && value.HasLetters(b.Text, 4) || b.Box[2] > c.Box[0] || b.Box[1]-out.Box[3] > r.page.Layout.Heights[c.Page]*4/5 || value.Abs(b.Box[0]-left) > r.page.Layout.Heights[c.Page] {
 			break
 		}
 		lines, out.Box = append(lines, b.Text), out.Box.Union(b.Box)

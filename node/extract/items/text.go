@@ -7,10 +7,12 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -32,16 +34,19 @@ func (m *rowMaker) splitArticle(of map[string][]layout.Piece) {
 	for i, p := range of["article_no"] {
 		t := p.Row.Tokens[p.At.From]
 		beside := slices.ContainsFunc(of["description"], func(d layout.Piece) bool { return d.Row == p.Row })
-		if p.At.To-p.At.From < 3 || !value.HasDigit(t.Text) && (beside || !letterCode.MatchString(t.Text)) || keyThenValue.MatchString(p.Text) || tradeNumber.MatchString(p.Text) {
+		if p.At.To-p.At.From < 3 || !value.HasDigit(t.Text) && (beside || !letterCode.MatchString(t.Text)) || keyThenValue.MatchString(p.Text) || locale.Has("trade numbers", p.Text) {
 			continue
 		}
-		first, rest := layout.Span{From: p.At.From, To: p.At.From + 1}, layout.Span{From: p.At.From + 1, To: p.At.To}
-		if _, letters := value.Counts(p.Row.TextOf(rest)); letters < 6 {
-			continue
+		first, rest := cutAt(p, 1)
+		if value.HasLetters(rest.Text, 6) {
+			of["article_no"][i], of["description"] = first, append([]layout.Piece{rest}, of["description"]...)
 		}
-		of["article_no"][i] = layout.Piece{Row: p.Row, At: first, Text: p.Row.TextOf(first)}
-		of["description"] = append([]layout.Piece{{Row: p.Row, At: rest, Text: p.Row.TextOf(rest)}}, of["description"]...)
 	}
+}
+
+// cutAt parts a piece behind its first n words.
+func cutAt(p layout.Piece, n int) (first, rest layout.Piece) {
+	return piece(p.Row, p.At.From, p.At.From+n), piece(p.Row, p.At.From+n, p.At.To)
 }
 
 // letterCode is an article number without digits: "FREIGHT".
@@ -57,7 +62,7 @@ func (m *rowMaker) article(ps []layout.Piece) {
 		p, text, rank := ps[i], strings.TrimSpace(ps[i].Text), 3
 		if k := keyThenValue.FindStringSubmatch(text); k != nil {
 			rank = 1
-			if sellersKey.MatchString(k[1]) {
+			if locale.Has("own codes", k[1]) {
 				rank = 4
 			}
 			text = strings.TrimSpace(k[2])
@@ -66,7 +71,7 @@ func (m *rowMaker) article(ps []layout.Piece) {
 				p, text = ps[i], ps[i].Text
 			}
 		}
-		if tradeNumber.MatchString(ps[i].Text) || i+1 < len(ps) && tradeNumber.MatchString(ps[i+1].Text) && strings.HasPrefix(ps[i+1].Text, "(") {
+		if locale.Has("trade numbers", ps[i].Text) || i+1 < len(ps) && locale.Has("trade numbers", ps[i+1].Text) && strings.HasPrefix(ps[i+1].Text, "(") {
 			rank = 0
 		}
 		if !value.HasDigit(text) && (!letterCode.MatchString(text) || p.Row != m.it.lines[m.it.anchor].row) || strings.IndexFunc(text, value.IsAlnum) != 0 || isPosition(text) && len(text) < 2 {
@@ -94,7 +99,7 @@ func (m *rowMaker) description(ps []layout.Piece) {
 	})
 	var kept []layout.Piece
 	for _, p := range ps {
-		if !strings.ContainsFunc(p.Text, func(c rune) bool { return unicode.IsLetter(c) || unicode.IsDigit(c) }) {
+		if !value.HasAlnum(p.Text) {
 			continue
 		}
 		if amount := m.it.lines[m.it.anchor].row; len(kept) > 0 && !m.r.continues(kept, p, amount) {
@@ -110,15 +115,9 @@ func (m *rowMaker) description(ps []layout.Piece) {
 	}
 	kept = m.codeLine(kept)
 	whole := layout.Piece{Text: joinCell(kept)}
-	c := codeThenText.FindStringSubmatch(whole.Text)
-	if c == nil {
-		c = bracketCode.FindStringSubmatch(whole.Text)
-	}
-	if c != nil && !check.HasField(m.out, "article_no") {
-		if _, ok := (doc.Type{Fields: m.spec.Columns}).Field("article_no"); ok {
-			m.put("article_no", c[1], kept[0], cellSure, "table")
-			whole.Text = c[2]
-		}
+	if c := codeThenText.FindStringSubmatch(whole.Text); c != nil && !check.HasField(m.out, "article_no") && columnIndex(m.spec, "article_no") >= 0 {
+		m.put("article_no", c[1]+c[2], kept[0], cellSure, "table")
+		whole.Text = c[3]
 	}
 	whole.Text = m.withoutBasis(whole.Text)
 	n := len(m.out)
@@ -134,12 +133,12 @@ func (m *rowMaker) description(ps []layout.Piece) {
 	}
 }
 
-// wordEnd may be the end of a word that was too long for its line.
-var wordEnd = regexp.MustCompile(`^\p{Ll}{2,4}$`)
-
-// shortWords stand alone at the end of a text; what is as short and none of these
-// was cut from the word before it.
-var shortWords = value.WordSet(`und oder mit von für zur zum der die das des dem den ein eine in im an am auf aus bei bis je pro per inkl exkl zzgl ca neu alt rot blau grün grau weiß the and or of for to on at by with incl new old red blue grey de du la le les et en par pour sur au aux un une noir bleu vert di da il lo con nero y el los las del por cm mm kg ml stk std lang breit hoch rund plus lfm qm paar set klar matt fein grob`)
+// endsWord says whether a text may be the end of a word that was too long for its line: a few small letters that are no word.
+func endsWord(s string) bool {
+	n := utf8.RuneCountInString(s)
+	return n >= 2 && n <= 4 && strings.TrimFunc(s, unicode.IsLower) == "" &&
+		!slices.ContainsFunc([]locale.Kind{"short words", "articles", "conjunctions", "name links"}, func(k locale.Kind) bool { return locale.Is(k, s) })
+}
 
 // atEdge says whether the line i of a text ends as far right as any of its lines,
 // in a long word: there it had no room left.
@@ -168,15 +167,11 @@ func (m *rowMaker) withoutBasis(s string) string {
 	if !ok || n.Sign() <= 0 {
 		return s
 	}
-	if qv, ok := new(big.Rat).SetString(q.Value); ok && n.Cmp(big.NewRat(1, 1)) != 0 {
-		if p == nil || t == nil {
+	if n.Cmp(big.NewRat(1, 1)) != 0 {
+		each := exact(p)
+		if each == nil || t == nil || !isProduct(exact(q), each.Quo(each, n), exact(t)) {
 			return s
 		}
-		pv, _ := new(big.Rat).SetString(p.Value)
-		if pv.Mul(pv, qv).Quo(pv, n).FloatString(2) != t.Value {
-			return s
-		}
-		m.basis = n
 		t.Checks = append(t.Checks, "product")
 	}
 	return b[1]
@@ -223,7 +218,7 @@ func joinCell(ps []layout.Piece) string {
 			s = t
 		case cut && t != "" && unicode.IsLower([]rune(t)[0]) && p.Row != ps[i-1].Row:
 			s = rest + t
-		case i == len(ps)-1 && wordEnd.MatchString(t) && !shortWords[t] && p.Row != ps[i-1].Row && atEdge(ps, i-1):
+		case i == len(ps)-1 && endsWord(t) && p.Row != ps[i-1].Row && atEdge(ps, i-1):
 			s += t
 		default:
 			s += " " + t

@@ -19,7 +19,7 @@ import (
 func (r *Reader) NameAt(spec doc.FieldSpec, a announced) []page.Scored {
 	p := r.prose()
 	if !a.defined {
-		start := a.end + len(p.text[a.end:]) - len(strings.TrimLeft(p.text[a.end:], ":,"+blanks))
+		start := p.behind(a)
 		end, ok := nameEnd(p.text, start)
 		if two := twoNames.FindString(p.text[min(start, len(p.text)):]); two != "" {
 			end, ok = start+len(two), true
@@ -59,15 +59,20 @@ func (r *Reader) NameAt(spec doc.FieldSpec, a announced) []page.Scored {
 	return best
 }
 
+// behind gives where the first word behind an announcement begins.
+func (p *runningText) behind(a announced) int {
+	return len(p.text) - len(strings.TrimLeft(p.text[a.end:], ":,"+blanks))
+}
+
 // twoNames are places whose one name has an "and".
-var twoNames = regexp.MustCompile(`^(?i:England and Wales|Trinidad and Tobago|Antigua and Barbuda|Bosnia and Herzegovina|Newfoundland and Labrador)\b`)
+var twoNames = locale.NewPattern(`(?i)^{double names}`)
 
 // otherTerm ends the description of another name, or begins an enumerated one.
 var otherTerm = regexp.MustCompile(`["”“»]\)|^\(\d+\)$`)
 
 // describing is the word before a name that only describes another: "a Delaware corporation", "1100 Drive", "Miami, Florida",
 // "doing business as".
-var describing = regexp.MustCompile(`(?i)^(an?|at|in|under|à|en|te|\S*\d\S*|[^ ]+[\pL],|eine?|une?|par|durch|[dfn]/[bk]/a|formerly|as)$`)
+var describing = locale.NewPattern(`(?i)^(?:{describing}|\S*\d\S*|[^ ]+\pL,)$`)
 
 // describedBy is over how many bytes a name may be described before it is given a term.
 const describedBy = 420
@@ -75,19 +80,10 @@ const describedBy = 420
 // describes says whether a text behind a name still speaks of it: no sentence ends in it, and no
 // other begins.
 func describes(s string) bool {
-	depth := 0
-	for i := 0; i < len(s); i++ {
-		switch s[i] {
-		case '(':
-			depth++
-		case ')':
-			depth--
-		}
-	}
-	return depth == 0 && !sentenceEnd.MatchString(s) && !strings.ContainsAny(s, columnMark+paragraphMark)
+	return strings.Count(s, "(") == strings.Count(s, ")") && !sentenceEnd.MatchString(s) && !strings.ContainsAny(s, columnMark+paragraphMark)
 }
 
-var sentenceEnd = regexp.MustCompile(`(?:\p{Ll}{3,}|[)”])[.;]\s+["“(]?\p{Lu}|(?i:\bwhereas\b|\brecitals\b|witnesseth|background)`)
+var sentenceEnd = locale.NewPattern(`(?:\p{Ll}{3,}|[)”])[.;]\s+["“(]?\p{Lu}|(?i:{recitals})`)
 
 func (r *Reader) namedBetween(spec doc.FieldSpec, a announced, start, end, gap int) []page.Scored {
 	p := r.prose()
@@ -103,8 +99,7 @@ func (r *Reader) namedBetween(spec doc.FieldSpec, a announced, start, end, gap i
 }
 
 // noName is what begins with a capital in contracts and names nobody.
-var noName = regexp.MustCompile(`(?i)^(?:(?:this|the|that|such|each|any|all|its|their|other|les|die|den)?\s*(?:the|amendment|parties|party|company|corporation|employee|executive|recipient|discloser|participant|director|bank|disclosing party|receiving party|exhibit.*|section.*|article.*|whereas|now|witnesseth|undersigned|soussignés?|unterzeichne\w+|parteien|i|you|we|it|usa|each)[’']?s?[.”]?` +
-	`|.*\b(?:agreement|contract|information|materials?|release|warrant|act|plan|date|vertrag|vereinbarung|contrat)s?)[.”]?$`)
+var noName = locale.NewPattern(`(?i)^(?:{pointers-}?\s*(?:{-terms-}|{-clauses-}.*)[’']?|.*{subjects-})s?[.”]?$`)
 
 // listed gives the names that an announcement lists: "between A, a Delaware corporation (“A”), and
 // B GmbH". A further one stands behind a word for "and", or behind a comma or semicolon after another
@@ -112,7 +107,7 @@ var noName = regexp.MustCompile(`(?i)^(?:(?:this|the|that|such|each|any|all|its|
 func (r *Reader) listed(spec doc.FieldSpec, a announced) []page.Scored {
 	p := r.prose()
 	var out []page.Scored
-	at := a.end + len(p.text[a.end:]) - len(strings.TrimLeft(p.text[a.end:], ":,"+blanks))
+	at := p.behind(a)
 	for n := 0; n < mostListed; n++ {
 		at = skipLead(p.text, at)
 		if end, ok := nameEnd(p.text, at); ok {
@@ -139,12 +134,12 @@ const (
 	listReach  = 900 // bytes that may describe one of them
 )
 
-// skipLead skips what stands before a name in a list: numbers of an enumeration, articles and titles.
-var leadForm = regexp.MustCompile(`^(?:\(?(?:[0-9]{1,2}|[a-z]|i{1,3}|iv|v)[.)]\s+|(?:der|die|den|dem|the|la|le|les|el|il|de)\s+|(?i:(?:mr|mrs|ms|dr|prof|herrn?|frau|monsieur|madame|firma|the company|société|sociedad)\.?\s+))*`)
+// leadForm is what stands before a name in a list: numbers of an enumeration, articles and titles.
+var leadForm = locale.NewPattern(`^(?:\(?(?:[0-9]{1,2}|[a-z]|i{1,3}|iv|v)[.)]\s+|{articles}\s+|(?i:{titles})\.?\s+)*`)
 
 func skipLead(s string, at int) int { return at + len(leadForm.FindString(s[at:min(len(s), at+60)])) }
 
-var listJoin = regexp.MustCompile(`^(?:and|und|et|y|e|en|sowie)(?:,)?\s+`)
+var listJoin = locale.NewPattern(`^{conjunctions},?\s+`)
 
 // nextListed finds where the next name of a list begins: in the sentence, outside of brackets.
 func nextListed(s string, at, limit int) (int, bool) {
@@ -204,29 +199,35 @@ func standsAsName(s string, at int) bool {
 }
 
 var (
-	nameLink   = regexp.MustCompile(`^(of|the|de|del|della|di|da|do|dos|du|des|la|le|van|von|der|den|zu|für|for|&|\+)$`)
-	companyEnd = locale.NewPattern(`(?i)^[,.]?(?:{legal forms}|incorporated|corporation|co|company|lp|l\.p|l\.l\.[cp]|n\.a|jr|sr|ii|iii|iv|esq|ph\.d|m\.d)[.,;]*$`)
-	formEnd    = regexp.MustCompile(`(?i)(^|[\s,])(inc|incorporated|llc|l\.l\.c|llp|lp|l\.p|ltd|n\.v|b\.v|ag|gmbh|plc|s\.p\.a|jr|sr)\.?,?$`)
+	companyEnd = locale.NewPattern(`(?i)^[,.]?(?:{legal forms}|{name endings}|{last forms})[.,;]*$`)
+	formEnd    = locale.NewPattern(`(?i)(?:^|[\s,]){last forms}\.?,?$`)
 	initial    = regexp.MustCompile(`^\p{Lu}\.(\p{Lu}\.)*$`)
-	partners   = regexp.MustCompile(`^ (?:& ?Co\.? ?KGa?A?|et Cie|y C[ií]a\.?)`)
-	abbreviate = regexp.MustCompile(`(?i)^(inc|corp|co|ltd|l\.p|n\.v|b\.v|s\.a|jr|sr|st|dr|mr|mrs|ms|no|n\.a|bros|llc)\.$`)
+	partners   = locale.NewPattern(`^ {associates-}\.?`)
 )
 
 // isForm says whether a word is a company's legal form, or a person's: "limited" and "incorporated" in
 // small letters only describe one, and CO without a stop is Colorado.
 func isForm(word string) bool {
-	return companyEnd.MatchString(word) && !describesForm.MatchString(word)
+	return companyEnd.MatchString(word) && !locale.Exactly("no forms", strings.TrimRight(word, ".,;")) && strings.TrimRight(word, ",;") != "CO"
+}
+
+// isLink says whether a small word may stand between the parts of a name.
+func isLink(word string) bool {
+	return word == "&" || word == "+" || locale.Exactly("name links", word) || locale.Exactly("name articles", word)
+}
+
+// isSmall says whether a word is no part of a name, though it may be written in capitals.
+func isSmall(word string) bool {
+	return locale.Exactly("no parts of names", strings.ToLower(strings.TrimRight(word, ",.;:")))
 }
 
 func endsInForm(name string) bool { return isForm(name[strings.LastIndexAny(name, blanks)+1:]) }
-
-var describesForm = regexp.MustCompile(`^(incorporated|limited|company|corporation|se|sa|as|ab)\b|^CO[,;]?$`)
 
 // beginsName says whether a word that may begin a name stands at a place: one with a capital or, as in
 // "3M" and "uDate.com", a capital further on.
 func beginsName(s string, at int) bool {
 	word := wordAt(s, at)
-	return word != "" && capitalised(word) && strings.IndexAny(word, openers) != 0 && !small.MatchString(word)
+	return word != "" && capitalised(word) && strings.IndexAny(word, openers) != 0 && !isSmall(word)
 }
 
 func wordAt(s string, at int) string {
@@ -277,14 +278,14 @@ func nameEnd(s string, start int) (int, bool) {
 	for n := 0; n < mostNameWords && at < len(s); n++ {
 		word := wordAt(s, at)
 		sentence := n > 0 && word == "The" && end == at-1 // and not "of The"
-		if word == "" || sentence || strings.IndexAny(word, openers) == 0 || small.MatchString(word) {
+		if word == "" || sentence || strings.IndexAny(word, openers) == 0 || isSmall(word) {
 			return end, end > start
 		}
 		bare := strings.TrimRight(word, ",;:")
 		form := isForm(word)
 		switch {
 		case n > 0 && form, capitalised(bare):
-		case n > 0 && nameLink.MatchString(bare) && bare == word && linksName(s, at+len(word)+1, s[start:end], bare):
+		case n > 0 && isLink(bare) && bare == word && linksName(s, at+len(word)+1, s[start:end], bare):
 			at += len(word) + 1
 			continue
 		default:
@@ -303,11 +304,8 @@ func nameEnd(s string, start int) (int, bool) {
 		}
 		next := wordAt(s, at)
 		switch last := word[len(word)-1]; {
-		case last == ';', last == ':':
-			return end, true
-		case last == ',' && !isForm(next):
-			return end, true
-		case last == '.' && !initial.MatchString(bare) && !isForm(next) && !abbreviate.MatchString(bare):
+		case last == ';', last == ':', last == ',' && !isForm(next),
+			last == '.' && !initial.MatchString(bare) && !isForm(next) && !locale.Exactly("abbreviations", strings.ToLower(bare)):
 			return end, true
 		case formEnd.MatchString(s[start:end]) && !isForm(next):
 			return end + len(partners.FindString(s[end:])), true
@@ -316,11 +314,8 @@ func nameEnd(s string, start int) (int, bool) {
 	return end, end > start
 }
 
-// openers begin what is no name any more, and small are words that end one also where all letters are
-// capitals.
+// openers begin what is no name any more.
 const openers = "([“\"‘„«_*"
-
-var small = regexp.MustCompile(`^(?i:whereas|without|with|applicable|shall|excluding|regardless|except|this|is|to|in|by|as|hereby|hereinafter|and|or|between|among|other|than|that|which|into|dated|made|effective|whose|having|organized|located|on|if|you|your)[,.;:]?$`)
 
 // mostNameWords bounds the words of a name.
 const mostNameWords = 12
@@ -329,7 +324,7 @@ const mostNameWords = 12
 // "the" stands behind "of". Behind a legal form a name is whole.
 func linksName(s string, next int, before, link string) bool {
 	word := wordAt(s, next)
-	if nameLink.MatchString(word) {
+	if isLink(word) {
 		word = wordAt(s, next+len(word)+1)
 	}
 	if !capitalised(word) || link == "the" && !strings.HasSuffix(s[:next-1], "of the") {

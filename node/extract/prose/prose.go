@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -108,7 +109,7 @@ func (r *Reader) linePitch(page int) int {
 	return ds[len(ds)*3/10]
 }
 
-var pageNumber = regexp.MustCompile(`(?i)^\W*(page|seite|p\.)?\W*\d{1,3}\W*((of|von|/)\W*\d{1,3}\W*)?$`)
+var pageNumber = locale.NewPattern(`(?i)^\W*(?:{pages-}|p\.)?\W*\d{1,3}\W*(?:(?:{-page of-}|/)\W*\d{1,3}\W*)?$`)
 
 // numbersPage says whether row i is the number of its page, which stands in the middle of a sentence
 // that goes on.
@@ -180,8 +181,8 @@ func (r *Reader) Announcements(i int, spec doc.FieldSpec) []announced {
 		}
 		form := `(?i)(?:^|[^\p{L}\d])(` + strings.Join(words, `\s+`) + `)(?:[^\p{L}\d]|$)`
 		if a.defined {
-			term := strings.Join(words, `\s+`)
-			form = `(?i)\([^()]{0,120}[“"'‘„«]\s?(?:(?:the|der|die|das|le|la|les|el|il|lo|de|het) |l[’'])?(` + term + `)\s?,?["”'’“»](?:\)|[,\s])|\((?:the )?(` + term + `)\)`
+			term, article := strings.Join(words, `\s+`), locale.Any("articles")+" "
+			form = `(?i)\([^()]{0,120}[“"'‘„«]\s?(?:` + article + `|l[’'])?(` + term + `)\s?,?["”'’“»](?:\)|[,\s])|\((?:` + article + `)?(` + term + `)\)`
 		}
 		for _, m := range regexp.MustCompile(form).FindAllStringSubmatchIndex(p.text, -1) {
 			if a.start, a.end = m[2], m[3]; a.defined {
@@ -272,12 +273,18 @@ func (r *Reader) letterDate(spec doc.FieldSpec) []page.Scored {
 	return nil
 }
 
-// letterScore is the score of a letter's date where no sentence says another one.
-const letterScore = 0.4
-
-// elsewhere is what is taken off names that a document lists after those of its own parties, or
-// gives a term: they are of other documents.
-const elsewhere = 0.3
+// What speaks for a value in a sentence, as a score between 0 and 1.
+const (
+	announcedScore = 0.45
+	bestLabelMore  = 0.3   // under the first label of its field
+	termStrength   = 0.8   // how much of that a defined term has: one says as much as another
+	perByteAway    = 0.004 // less for each byte from the announcement
+	atEndLess      = 0.1   // at the end of the text: what it is about stands in its first sentences
+	saidAgain      = 0.04  // more for each further mention, up to three
+	elsewhere      = 0.3   // less for names that are listed or given a term after the parties: they are of other documents
+	letterScore    = 0.4   // of a letter's date, where no sentence says another one
+	signingScore   = 0.52  // of who only signs
+)
 
 func namedElsewhere(list []page.Scored) []page.Scored {
 	for k := range list {
@@ -291,20 +298,17 @@ func (r *Reader) spoken(spec doc.FieldSpec, a announced, c page.Candidate, gap i
 	f := r.page.FeaturesOf(c)
 	f.Relation, f.Label, f.LabelLen, f.Edge, f.Gap = page.RightOf, 1, len(a.Form), gap == 0, float64(gap)/2
 	f.Strength = 1 - float64(a.Rank)/float64(max(a.Of, 1))
-	if a.defined { // one term says as much as another
-		f.Strength = 0.8
+	if a.defined {
+		f.Strength = termStrength
 	}
 	s := r.page.Score(spec, c, f)
 	if s.Unfit {
 		return s
 	}
-	far := float64(a.start) / float64(max(len(r.prose().text), 1)) // what it is about stands in its first sentences
-	s.Score = page.Clamp((0.45 + 0.3*f.Strength - 0.004*float64(gap) - 0.1*far) * (0.7 + 0.3*c.Conf))
+	far := float64(a.start) / float64(max(len(r.prose().text), 1))
+	s.Score = page.Clamp((announcedScore + bestLabelMore*f.Strength - perByteAway*float64(gap) - atEndLess*far) * (0.7 + 0.3*c.Conf))
 	return s
 }
-
-// saidAgain is what each further mention of a value adds, up to three.
-const saidAgain = 0.04
 
 // oftenSaid raises the values that are announced more than once.
 func (r *Reader) oftenSaid(list []page.Scored) {

@@ -1,11 +1,11 @@
 package prose
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 )
 
@@ -13,18 +13,14 @@ import (
 // who signed for it, and a person beside "Name:" or a conformed "/s/" where no company stands over it.
 
 var (
-	signsFor    = regexp.MustCompile(`^By\s*:?(\s|_|$)`)
-	signedBy    = regexp.MustCompile(`^(?:/s/|(?i:(?:printed |print )?name\s*:))\s*`)
-	officer     = regexp.MustCompile(`(?i)^(title|its|position)\s*:|\b(president|officer|chairman|director|secretary|treasurer|counsel|manager)\b`)
-	overSigning = regexp.MustCompile(`(?i)^(by|name|title|its|date|signature|signed|accepted|agreed|witness|attest|in witness|/s/|_)|:$`)
+	signsFor    = locale.NewPattern(`^{signed for-}\s*:?(?:\s|_|$)`)
+	overSigning = locale.NewPattern(`(?i)^(?:{signing}|/s/|_)|:$`)
+	signedBy    = locale.NewPattern(`(?i)^(?:/s/|{signers}\s*:)\s*`)
 )
 
 // signingRows is how many rows over "By:" the company's name may stand, and how many under a name its
 // office.
 const signingRows = 4
-
-// signingScore is the score of who only signs.
-const signingScore = 0.52
 
 // signers gives the names of who signs, for a repeated name of which no list tells more.
 func (r *Reader) signers(spec doc.FieldSpec) []page.Scored {
@@ -85,7 +81,7 @@ func (r *Reader) forOther(rw *layout.Row, b doc.Box) bool {
 				continue
 			}
 			text := near.TextOf(c)
-			if i < rw.Index && signsFor.MatchString(text) || i == rw.Index && strings.HasPrefix(text, "By") || i > rw.Index && officer.MatchString(text) {
+			if i <= rw.Index && signsFor.MatchString(text) || i > rw.Index && locale.Has("officers", text) {
 				return true
 			}
 		}

@@ -179,6 +179,11 @@ func drawn(words []doc.Word, ticks []doc.Tick) []doc.Word {
 	return words
 }
 
+const (
+	gapBehind = 0.3 // of its width lies between a box and its caption
+	almostOne = 0.9 // letters that a word has more than there is room for, where the box was read as one
+)
+
 // beside gives what of a word is not the box: nothing where most of it lies within. A reader may have taken
 // the box for a letter, or seen only the words beside it: letter is how wide one is on the page.
 func beside(w doc.Word, box doc.Box, letter float64) doc.Word {
@@ -201,7 +206,7 @@ func beside(w doc.Word, box doc.Box, letter float64) doc.Word {
 	if behind {
 		first = letters[len(letters)-1]
 	}
-	if strings.ContainsRune(likeBoxes, first) && float64(len(letters)) > (float64(rest)-0.3*float64(box.W()))/letter+0.9 {
+	if strings.ContainsRune(likeBoxes, first) && float64(len(letters)) > (float64(rest)-gapBehind*float64(box.W()))/letter+almostOne {
 		extra = 1
 	}
 	if behind {
