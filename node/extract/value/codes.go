@@ -200,8 +200,11 @@ func canonicalPhone(s string) (string, bool) {
 var countries = sync.OnceValue(func() map[string]string {
 	out := map[string]string{}
 	for _, e := range locale.All() {
+		if e.Code == "" {
+			continue // a language
+		}
 		for _, name := range append([]string{e.Name}, e.Names...) {
-			out[Squash(name)] = e.Code // none for a language
+			out[Squash(name)] = e.Code
 		}
 	}
 	return out
