@@ -58,6 +58,10 @@ func TestPapers(t *testing.T) {
 					if d := cmp.Diff(want, rowsOf(f, want[0])); d != "" {
 						t.Errorf("%s (-right +read):\n%s", name, d)
 					}
+				} else if spec.Repeated {
+					if read := doc.JoinValues((&doc.Result{Fields: fs}).Values(name)); read != doc.JoinValues(want) {
+						t.Errorf("%s is read as %q, right is %q", name, read, want)
+					}
 				} else if value.CompareForm(spec.Type, f.Value) != value.CompareForm(spec.Type, want[0]) {
 					t.Errorf("%s is read as %q, right is %q", name, f.Value, want[0])
 				}
@@ -84,7 +88,7 @@ func onPage(t *testing.T, r doc.Reading, f doc.Field) {
 // they look. Two blanks or more part columns, and what stands under three points stands at the page's foot.
 type paper struct {
 	typ   doc.Type
-	right map[string][]string // a value; of a table its columns, then its rows
+	right map[string][]string // a value, or those of a repeated field; of a table its columns, then its rows
 	pages []string
 }
 
@@ -111,7 +115,7 @@ func paperOf(t *testing.T, text string) paper {
 			if says = strings.TrimSpace(says); strings.HasPrefix(says, "|") {
 				says = cells(says)
 			}
-			p.right[name] = []string{says}
+			p.right[name] = append(p.right[name], says)
 		default:
 			t.Fatalf("%q: want a name, a colon and what is right", line)
 		}

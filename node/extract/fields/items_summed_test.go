@@ -1,31 +1,10 @@
 package fields_test
 
 import (
-	"slices"
-	"strings"
 	"testing"
 
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/fields"
 )
-
-// itemsOf gives the line items as "column=value" by row, in the order of the columns.
-func itemsOf(fs []doc.Field, columns ...string) []string {
-	var out []string
-	for _, row := range get(fs, "line_items").Rows {
-		var cells []string
-		for _, c := range columns {
-			i := slices.IndexFunc(row, func(f doc.Field) bool { return f.Name == c })
-			if i < 0 {
-				cells = append(cells, "-")
-				continue
-			}
-			cells = append(cells, row[i].Value)
-		}
-		out = append(out, strings.Join(cells, " | "))
-	}
-	return out
-}
 
 // TestBankCode: the bank's code has no word before it.
 func TestBankCode(t *testing.T) {

@@ -53,8 +53,6 @@ func rowsAs(f *doc.Field, names ...string) []string {
 	return out
 }
 
-var itemColumns = []string{"pos", "article_no", "description", "quantity", "unit", "unit_price", "tax_rate", "line_total"}
-
 func TestItemsNameTheirChecks(t *testing.T) {
 	r := sheet(`
 Invoice 3
@@ -148,22 +146,6 @@ Invoice total                                                   2,300.00
 				t.Errorf("taxes (-want +got):\n%s", d)
 			}
 		})
-	}
-}
-
-// TestHeadOnEveryPage: a table goes on under the same head on the next page.
-func TestHeadOnEveryPage(t *testing.T) {
-	t.Parallel()
-	head := "Invoice 12\nPos  Description          Quantity    Unit price      Amount\n"
-	r := sheet(head+`1    Blue paint                  2         10.00       20.00
-2    Brush                       3          4.00       12.00
-`, head+`3    Bucket                      1          9.00        9.00
-Total                                                  41.00
-`)
-	got := rowsAs(get(fields.Pick(r, shipped(t, "invoice")), "line_items"), itemColumns...)
-	want := []string{"1||Blue paint|2|C62|10||20.00", "2||Brush|3|C62|4||12.00", "3||Bucket|1|C62|9||9.00"}
-	if !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

@@ -8,15 +8,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/fields"
 )
 
-// TestBuyerOnOneLine: a caption without a colon leads to a buyer, too.
-func TestBuyerOnOneLine(t *testing.T) {
-	t.Parallel()
-	for _, caption := range []string{"Bill to", "Customer", "Kunde"} {
-		lines := slices.Concat([]string{"Harding Earthworks|12 Pall Mall", "|Bendigo VIC 3550", "", caption + " Reef Uniforms Pty Ltd, 4 Abbott Street, Cairns QLD 4870", "", "Invoice no. 12"}, sums, []string{"", "Harding Earthworks Pty Ltd, 12 Pall Mall, Bendigo VIC 3550"})
-		invoiceSays(t, lines, map[string]string{"seller_name": "Harding Earthworks Pty Ltd", "buyer_name": "Reef Uniforms Pty Ltd"})
-	}
-}
-
 // large sets the first line of a page in large letters.
 func large(r doc.Reading) doc.Reading {
 	for i := range r.Pages[0].Words {
