@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"io/fs"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -258,6 +260,49 @@ func TestReached(t *testing.T) {
 		}
 		if got != want {
 			t.Errorf("%q is reached in %q, want %q", line, got, want)
+		}
+	}
+}
+
+func TestWaysToAsk(t *testing.T) {
+	for text, want := range map[string][4]bool{ // Has, Begins, Is, Exactly
+		"Ltd":      {true, true, true, true},
+		"(LTD.)":   {true, true, true, false},
+		"Ltd, Ash": {true, true, false, false},
+		"Ash Ltd":  {true, false, false, false},
+		"Ashltd":   {},
+	} {
+		const k = "legal forms"
+		if got := [4]bool{Has(k, text), Begins(k, text), Is(k, text), Exactly(k, text)}; got != want {
+			t.Errorf("%q: %v, want %v", text, got, want)
+		}
+	}
+	if !NewPattern(`{-legal forms}`).MatchString("AshLtd") || !NewPattern(`{legal forms-}`).MatchString("LtdAsh") || NewPattern(`{legal forms-}`).MatchString("AshLtd") {
+		t.Error("a hyphen at a kind must open that edge of its words, and only that")
+	}
+}
+
+// TestKindsAskedFor: a rule that misspells a kind would only fail on the first paper that comes to it.
+func TestKindsAskedFor(t *testing.T) {
+	asked := regexp.MustCompile(`locale\.(?:Has|Begins|Is|Exactly|Any|Words)\("-?([a-z ]+)-?"|\{-?([a-z]{3,}(?: [a-z]+)*)-?\}`)
+	names, err := filepath.Glob("../*/*.go")
+	if err != nil || len(names) == 0 {
+		t.Fatalf("%d files: %v", len(names), err)
+	}
+	for _, name := range names {
+		b, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for line := range strings.Lines(string(b)) {
+			if !strings.Contains(line, "locale.") || strings.HasSuffix(name, "_test.go") {
+				continue
+			}
+			for _, m := range asked.FindAllStringSubmatch(line, -1) {
+				if k := Kind(m[1] + m[2]); len(Words(k)) == 0 && !strings.HasPrefix(string(k), "money ") {
+					t.Errorf("%s asks for %q, of which there are no words", name, k)
+				}
+			}
 		}
 	}
 }
