@@ -16,9 +16,8 @@ const fewestBare = 3
 // of the type hold.
 func (r Reader) bare(spec doc.FieldSpec) (doc.Field, bool) {
 	f := doc.Field{Name: spec.Name, Type: doc.Table, Method: "table", Confidence: bareSure}
-	var best []*layout.Row
-	var run []*layout.Row
-	for i, row := range r.Page.Layout.Rows {
+	var best, run []*layout.Row
+	for _, row := range r.Page.Layout.Rows {
 		if len(run) > 0 && sumOnly.MatchString(row.TextOf(row.Cells[0])) {
 			continue
 		}
@@ -26,7 +25,7 @@ func (r Reader) bare(spec doc.FieldSpec) (doc.Field, bool) {
 			run = nil
 			continue
 		}
-		if i == 0 || len(run) > 0 && (run[len(run)-1].Page != row.Page || float64(row.Box[1]-run[len(run)-1].Box[3]) > rowApart*float64(r.Page.Layout.Heights[row.Page])) {
+		if len(run) > 0 && (run[len(run)-1].Page != row.Page || float64(row.Box[1]-run[len(run)-1].Box[3]) > rowApart*float64(r.Page.Layout.Heights[row.Page])) {
 			run = nil
 		}
 		if run = append(run, row); len(run) > len(best) {
@@ -41,21 +40,20 @@ func (r Reader) bare(spec doc.FieldSpec) (doc.Field, bool) {
 		columns, _ := r.inOrder(spec, row)
 		var cells []doc.Field
 		for c, k := range columns {
+			parts := []layout.Span{row.Cells[c]}
 			if count, rest, ok := r.counted(spec, row, k, row.Cells[c], columns); ok {
-				for i, at := range []layout.Span{count, rest} {
-					if cell, ok := r.cell(spec.Columns[k-1+i], []line{{row, at}}, ""); ok {
-						cell.Confidence = bareSure
-						cells = append(cells, cell)
-					}
-				}
-				continue
+				parts, k = []layout.Span{count, rest}, k-1
 			}
-			if cell, ok := r.cell(spec.Columns[k], []line{{row, row.Cells[c]}}, ""); ok {
-				cell.Confidence = bareSure
-				cells = append(cells, cell)
+			for i, at := range parts {
+				if cell, ok := r.cell(spec.Columns[k+i], []line{{row, at}}, ""); ok {
+					cells = append(cells, cell)
+				}
 			}
 		}
 		cells = append(cells, r.captioned(spec, row, cells)...)
+		for i := range cells {
+			cells[i].Confidence = bareSure
+		}
 		f.Rows, box = append(f.Rows, cells), box.Union(row.Box)
 	}
 	f.Page, f.Box, f.Source = r.Page.PageNumber(best[0].Page), &box, layout.SourceOf(r.Page.Layout.Pages[best[0].Page])
@@ -75,13 +73,11 @@ func (r Reader) captioned(spec doc.FieldSpec, row *layout.Row, cells []doc.Field
 		if !ok {
 			continue
 		}
-		f.Confidence = bareSure
 		out = append(out, f)
 		for i := range cells {
 			k := columnIndex(spec, cells[i].Name)
 			if rest := (layout.Span{From: m.At.To + 1, To: cell.To}); rest.From < rest.To && ofWords(spec.Columns[k].Type) && cells[i].Box != nil && *cells[i].Box == row.BoxOf(cell) {
 				if text, ok := r.cell(spec.Columns[k], []line{{row, rest}}, ""); ok {
-					text.Confidence = bareSure
 					cells[i] = text
 				}
 			}

@@ -16,10 +16,7 @@ const far = 25
 // right gives what follows a caption on its row, up to the end of the cell or the next caption.
 func (r Reader) right(m page.LabelMatch) (line, bool) {
 	row := m.Row
-	from := pastBrackets(row, m.At.To)
-	for from < len(row.Tokens) && !value.HasAlnum(row.Tokens[from].Text) && !isTick(row, from) {
-		from++
-	}
+	from := pastMarks(row, pastBrackets(row, m.At.To))
 	if from >= len(row.Tokens) {
 		return line{}, false
 	}
@@ -111,7 +108,7 @@ func (r Reader) under(m page.LabelMatch) (line, bool) {
 		}
 		for _, c := range b.Cells {
 			box := b.BoxOf(c)
-			if box[0] >= caption[2] || box[2] <= caption[0] || box[0] < caption[0]-4*h || box[1] < caption[1]+h/2 || explains(b.TextOf(c)) {
+			if !across(box, caption) || box[0] < caption[0]-4*h || box[1] < caption[1]+h/2 || explains(b.TextOf(c)) {
 				continue
 			}
 			to := r.beforeCaption(b, c.From, c.To)
@@ -135,7 +132,7 @@ func (r Reader) unitOf(m page.LabelMatch) string {
 	caption := m.Row.BoxOf(m.At)
 	for _, b := range r.Page.Layout.Below(m.Row, 1) {
 		for _, c := range b.Cells {
-			if box := b.BoxOf(c); box[0] < caption[2] && box[2] > caption[0] && explains(b.TextOf(c)) {
+			if across(b.BoxOf(c), caption) && explains(b.TextOf(c)) {
 				return value.UnitSaid(b.TextOf(c))
 			}
 		}

@@ -61,13 +61,10 @@ func (r Reader) yesNo(m page.LabelMatch, spec doc.FieldSpec) []found {
 	}
 	var said []option
 	for _, o := range options {
-		if _, ok := value.Canonical(doc.YesNo, o.text(), r.Page.Hints); ok {
-			said = append(said, o)
-		}
-	}
-	for _, o := range said {
-		if v, _ := value.Canonical(doc.YesNo, o.text(), r.Page.Hints); o.on {
+		if v, ok := value.Canonical(doc.YesNo, o.text(), r.Page.Hints); ok && o.on {
 			return answer(o.line, v, relation)
+		} else if ok {
+			said = append(said, o)
 		}
 	}
 	if len(said) == 1 { // "[ ] yes"
@@ -145,9 +142,7 @@ func (r Reader) options(m page.LabelMatch) ([]option, page.Relation) {
 
 // optionsFrom gives the part of a row with boxes and their words, from a word on.
 func (r Reader) optionsFrom(row *layout.Row, from int) (line, bool) {
-	for from < len(row.Tokens) && !value.HasAlnum(row.Tokens[from].Text) && !isTick(row, from) {
-		from++
-	}
+	from = pastMarks(row, from)
 	h, to, boxes := r.Page.Layout.Heights[row.Page], from, 0
 	for to < len(row.Tokens) {
 		if begins := to > from && row.Tokens[to].Cell != row.Tokens[to-1].Cell; begins {
@@ -166,7 +161,7 @@ func (r Reader) optionsFrom(row *layout.Row, from int) (line, bool) {
 	}
 	to = r.beforeCaption(row, from, to)
 	l := line{row, layout.Span{From: from, To: to}}
-	return l, to > from && slices.ContainsFunc(row.Tokens[from:to], func(t layout.Token) bool { _, ok := ticks.Is(t.Text); return ok })
+	return l, hasTick(row, l.at)
 }
 
 // tickFollows says whether the cell that begins at a word ends with a box, or one stands behind it.
@@ -202,7 +197,7 @@ func optionsOn(l line) []option {
 // room is between them; false when it has none.
 func (r Reader) Answer(row *layout.Row, v layout.Span) (ticked string, at layout.Span, ok bool) {
 	l, ok := r.optionsFrom(row, v.From)
-	if !ok || !slices.ContainsFunc(row.Tokens[v.From:v.To], func(t layout.Token) bool { _, is := ticks.Is(t.Text); return is }) {
+	if !ok || !hasTick(row, v) {
 		return "", v, false
 	}
 	chosen, _ := Chosen(row, l.at)
@@ -211,7 +206,7 @@ func (r Reader) Answer(row *layout.Row, v layout.Span) (ticked string, at layout
 
 // Chosen gives the words of what is ticked in a text that has boxes; false when it has none.
 func Chosen(row *layout.Row, at layout.Span) (chosen []string, ok bool) {
-	if at.From >= at.To || !slices.ContainsFunc(row.Tokens[at.From:at.To], func(t layout.Token) bool { _, is := ticks.Is(t.Text); return is }) {
+	if !hasTick(row, at) {
 		return nil, false
 	}
 	for _, o := range optionsOn(line{row, at}) {

@@ -266,13 +266,10 @@ func (r Reader) numberOn(m page.LabelMatch, spec doc.FieldSpec, l line, relation
 	return found{Candidate: c, relation: relation}, true
 }
 
-// shares are words for what is said in hundredths.
-var shares = []string{"percent", "percentage", "rate", "share", "prozent", "prozentsatz", "satz", "anteil", "pourcentage", "taux", "porcentaje", "tasa", "tipo", "percentuale", "aliquota", "tasso", "tarief"}
-
 // behindRate gives the last amount behind a percentage where a field wants none: of "VAT 21 % of 66.90   14.05" the tax.
 func (r Reader) behindRate(spec doc.FieldSpec, rate found, l line) found {
 	said := spec.Title + " " + spec.Description + " " + strings.Join(spec.Labels, " ")
-	if !strings.HasSuffix(rate.Raw, "%") || strings.Contains(said, "%") || slices.ContainsFunc(plainWords(said), func(w string) bool { return slices.Contains(shares, w) }) {
+	if !strings.HasSuffix(rate.Raw, "%") || strings.Contains(said, "%") || locale.Has("shares", said) {
 		return rate
 	}
 	for ok := true; ok; l, ok = r.next(l) {
@@ -291,6 +288,19 @@ func isCurrency(r rune) bool { return unicode.Is(unicode.Sc, r) }
 func isTick(row *layout.Row, i int) bool {
 	_, ok := ticks.Is(row.Tokens[i].Text)
 	return ok
+}
+
+// hasTick says whether a box stands in a part of a row.
+func hasTick(row *layout.Row, at layout.Span) bool {
+	return at.From < at.To && slices.ContainsFunc(row.Tokens[at.From:at.To], func(t layout.Token) bool { _, ok := ticks.Is(t.Text); return ok })
+}
+
+// pastMarks steps over what is neither a word nor a box.
+func pastMarks(row *layout.Row, from int) int {
+	for from < len(row.Tokens) && !value.HasAlnum(row.Tokens[from].Text) && !isTick(row, from) {
+		from++
+	}
+	return from
 }
 
 // ticked says whether a box stands right before a caption.

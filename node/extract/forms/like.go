@@ -8,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -152,24 +153,22 @@ func undated(f doc.FieldSpec) doc.FieldSpec {
 	return doc.FieldSpec{Title: strings.Join(words, " ")}
 }
 
-// numbering are words that say of a field only that it has a number.
-var numbering = []string{"number", "num", "nummer", "numero", "numéro", "número", "nr", "no"}
+// isNumberWord says of a word whether it only tells that a field has a number.
+func isNumberWord(w string) bool { return locale.Is("numbers", w) }
 
-func countsNumber(text string) bool {
-	return slices.ContainsFunc(plainWords(text), func(w string) bool { return slices.Contains(numbering, w) })
-}
+func countsNumber(text string) bool { return slices.ContainsFunc(plainWords(text), isNumberWord) }
 
 // isNumbering says whether a text is the caption of a number, and not one: "Invoice no.".
 func isNumbering(text string) bool {
 	words := plainWords(text)
-	return len(words) > 1 && slices.Contains(numbering, words[len(words)-1]) && !value.HasDigit(text)
+	return len(words) > 1 && isNumberWord(words[len(words)-1]) && !value.HasDigit(text)
 }
 
 func wordsIn(text string) []string {
 	var out, numbers []string
-	for _, w := range strings.FieldsFunc(text, func(r rune) bool { return !value.IsAlnum(r) }) {
-		switch w = value.Squash(w); {
-		case slices.Contains(numbering, w):
+	for _, w := range plainWords(text) {
+		switch {
+		case isNumberWord(w):
 			numbers = append(numbers, "number")
 		case utf8.RuneCountInString(w) >= leastStem:
 			out = append(out, w)

@@ -51,9 +51,7 @@ func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 			r.nameRest(spec, columns)
 		}
 		pair, both := r.pairAt(x, i)
-		if both > n {
-			n = both
-		}
+		n = max(n, both)
 		if n < min(2, len(spec.Columns)) || n < head {
 			i++
 			continue
@@ -115,20 +113,11 @@ func (r Reader) rowsUnder(spec doc.FieldSpec, columns []column, i int) (out [][]
 		if row.Page != head.Page || gap > rowApart*h || r.ends(spec, columns, row, most) {
 			break
 		}
-		filled := 0
-		for _, p := range parts {
-			if len(p) > 0 {
-				filled++
-			}
-		}
-		if filled == 0 {
-			continue
-		}
 		if len(columns) > 1 && gap >= wrapApart*h && leads(row) {
 			break
 		}
 		switch {
-		case cells == nil && len(out) == 0 && gap < wrapApart*h/3 && !value.HasDigit(row.Text) && next-i <= headLines && filled < len(columns):
+		case cells == nil && len(out) == 0 && gap < wrapApart*h/3 && !value.HasDigit(row.Text) && next-i <= headLines && filledCells(parts) < len(columns):
 			r.widen(columns, parts) // the head goes on
 		case cells != nil && gap < wrapApart*h && gap < closer*over && r.begins(spec, columns, cells, parts, next),
 			cells != nil && (gap < wrapApart*h && r.continues(spec, columns, cells, parts) || gap < -beside*h && apart(cells, parts, spec, columns)):
@@ -287,8 +276,8 @@ func split(row *layout.Row, columns []column) [][]line {
 func columnOf(b doc.Box, columns []column) int {
 	best, least := 0, 1<<30
 	for i, c := range columns {
-		off := min(distance(b[0], c.box[0]), distance(b[2], c.box[2]), distance((b[0]+b[2])/2, (c.box[0]+c.box[2])/2))
-		if b[0] >= c.box[2] || b[2] <= c.box[0] { // not under it
+		off := min(value.Abs(b[0]-c.box[0]), value.Abs(b[2]-c.box[2]), value.Abs((b[0]+b[2])/2-(c.box[0]+c.box[2])/2))
+		if !across(b, c.box) {
 			off = 2*off + 1
 		}
 		if off < least {
@@ -297,8 +286,6 @@ func columnOf(b doc.Box, columns []column) int {
 	}
 	return best
 }
-
-func distance(a, b int) int { return max(a-b, b-a) }
 
 // cellsOf makes the cells of a row.
 func (r Reader) cellsOf(spec doc.FieldSpec, columns []column, parts [][]line) []doc.Field {

@@ -108,6 +108,7 @@ var Kinds = map[Kind]string{
 	"boxes":           "words before the number of a box on a form",
 	"examples":        "words before an example",
 	"addresses":       "what an address is called",
+	"shares":          "words for what is said in hundredths",
 	"names":           "what a name is called",
 
 	// Names and addresses.
