@@ -107,8 +107,17 @@ func (r *Reader) goesOn(h head, top *layout.Row) bool {
 // maxTablePages bounds how far one table goes without its head being found anew.
 const maxTablePages = 50
 
-// tableEnds says whether the totals or the table of taxes begin at a row.
+// tableEnds says whether the totals or the table of taxes begin at a row. Each amount under a row may ask, so the answer is kept.
 func (r *Reader) tableEnds(rw *layout.Row) bool {
+	ends, known := r.ends[rw]
+	if !known {
+		ends = r.beginsSums(rw)
+		r.ends[rw] = ends
+	}
+	return ends
+}
+
+func (r *Reader) beginsSums(rw *layout.Row) bool {
 	amounts := r.page.AmountsOn(rw)
 	if amounts == 0 && r.headsTotals(rw) {
 		return true

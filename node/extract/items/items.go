@@ -22,11 +22,14 @@ type Reader struct {
 	page *page.Page
 
 	taxes   *taxes.Reader
-	entries *[][]doc.Field // see Entries
+	entries *[][]doc.Field       // see Entries
+	ends    map[*layout.Row]bool // see tableEnds
 }
 
 // New makes the reader of a page.
-func New(p *page.Page, t *taxes.Reader) *Reader { return &Reader{page: p, taxes: t} }
+func New(p *page.Page, t *taxes.Reader) *Reader {
+	return &Reader{page: p, taxes: t, ends: map[*layout.Row]bool{}}
+}
 
 // Entries gives the rows of the line items, discounts and charges that look like them included.
 func (r *Reader) Entries() [][]doc.Field {
