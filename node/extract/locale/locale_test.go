@@ -284,7 +284,7 @@ func TestWaysToAsk(t *testing.T) {
 
 // TestKindsAskedFor: a rule that misspells a kind would only fail on the first paper that comes to it.
 func TestKindsAskedFor(t *testing.T) {
-	asked := regexp.MustCompile(`locale\.(?:Has|Begins|Is|Exactly|Any|Words)\("-?([a-z ]+)-?"|\{-?([a-z]{3,}(?: [a-z]+)*)-?\}`)
+	asked := regexp.MustCompile(`locale\.(?:Has|Begins|Is|Exactly|Any|Words)\("-?([a-z ]+)-?"|\{-?([a-z][a-z ]{2,})-?\}`)
 	names, err := filepath.Glob("../*/*.go")
 	if err != nil || len(names) == 0 {
 		t.Fatalf("%d files: %v", len(names), err)

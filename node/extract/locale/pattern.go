@@ -15,7 +15,7 @@ import (
 type Pattern struct{ get func() *regexp.Regexp }
 
 // placeholder stands in a pattern for all words of a kind. RE2 gives braces around small letters no meaning.
-var placeholder = regexp.MustCompile(`\{-?[a-z]{3,}(?: [a-z]+)*-?\}`)
+var placeholder = regexp.MustCompile(`\{-?[a-z][a-z ]{2,}-?\}`)
 
 // NewPattern prepares a regular expression in which "{taxes}" stands for the words of that kind in
 // all countries and languages. A hyphen means what it does in a word: "{-taxes}" may end a longer one.

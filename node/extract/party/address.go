@@ -32,6 +32,7 @@ func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
 			strength += addressScore(l.Text)
 		}
 		if c, ok := r.HeadRun(doc.FieldSpec{Type: doc.Address}, lines); ok {
+			c.WordConf = lines[0].Row.ConfOf(lines[0].At) // as the shipped models have learned it
 			c.Score = page.Clamp((addressBase + min(signsMost, perSign*float64(strength)) - perRowAbove*float64(i)) * (0.7 + 0.3*c.Conf))
 			out = append(out, c)
 		}

@@ -121,15 +121,19 @@ var sentenceEnds = regexp.MustCompile(`^(.{12,130}?(?:\d[A-Z]{2}|\d{4,5} \p{Lu}[
 // office is where a company says to be registered, within a sentence.
 var office = locale.NewPattern(`(?i){registered offices}\s*(?:: ?|– |- )*([^:]*?)(?:\.(?:\s|$)|$)`)
 
-// house is the number of a house, or of several: 12, 12 a, 12-14.
-const house = `\d{1,4}\s?[a-zA-Z]?(?:\s?[-–/&]\s?\d{1,4}\s?[a-zA-Z]?)*`
+// house is the number of a house, or of two: 12, 12 a, 12-14. With a third one it would be a date, unless a street stands before it.
+const (
+	oneHouse  = `\d{1,4}\s?[a-zA-Z]?`
+	nextHouse = `(?:\s?[-–/&]\s?` + oneHouse + `)`
+	house     = oneHouse + nextHouse + `?`
+)
 
 var (
 	houseNumber = regexp.MustCompile(`^` + house + `$`)
 	houseFirst  = regexp.MustCompile(`^\W*` + house + `\s?,\s*\pL`)
-	houseAlone  = locale.NewPattern(`(?i)^\W*(?:no|{plots-})\W*[a-z]{0,2}-?` + house + `(?:\s*,\s*` + house + `)*\W*$`)
+	houseAlone  = locale.NewPattern(`(?i)^\W*(?:no|{plots-})\W*[a-z]{0,2}-?` + oneHouse + `(?:\s*[&,/-]\s*` + oneHouse + `)*\W*$`)
 	// housed is words with the number of a house behind or before them.
-	housed = regexp.MustCompile(`\pL{2}(?:.*\pL)?\.?,?\s` + house + `$|^\d?` + house + `,?\s+\pL{2}`)
+	housed = regexp.MustCompile(`\pL{2}(?:.*\pL)?\.?,?\s` + oneHouse + nextHouse + `*$|^\d?` + house + `,?\s+\pL{2}`)
 )
 
 // looksStreet says whether a line is a street with its number, or what stands in its place.

@@ -48,7 +48,8 @@ func nameLine(above []layout.Piece) (int, layout.Piece) {
 	at, best := -1, layout.Piece{}
 	for i := 1; i < len(above); i++ {
 		a := above[i]
-		if besideName(labelLeft(a)) || careOf.MatchString(a.Text) || capital.MatchString(a.Text) {
+		headsStreet := i == 1 && len(above) > 2 && locale.Is("addresses", a.Text) && gapAbove(a, above[2]) < a.Row.Box.H()*3/2
+		if headsStreet || besideName(labelLeft(a)) || careOf.MatchString(a.Text) || capital.MatchString(a.Text) {
 			continue
 		}
 		if !names(a) {
