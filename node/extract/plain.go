@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/taxes"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 const typeReceipt = "receipt"
@@ -82,10 +83,10 @@ func plainly(v kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
 		return fs["date"].Value != "" && fs["total"].Value != "" && (fs["payment_method"].Value != "" || fs["paid"].Value != "" || said(taxes.Served) || again(fs["total"].Raw))
 	}
 	proven := func(fs map[string]doc.Field) bool {
-		return slices.Contains(fs["total"].Checks, page.Proven) && (slices.Contains(fs["date"].Checks, page.Proven) || fs["date"].Value != "" && said(timeOfDay.MatchString))
+		return slices.Contains(fs["total"].Checks, page.Proven) && (slices.Contains(fs["date"].Checks, page.Proven) || fs["date"].Value != "" && said(value.TimeOfDay.MatchString))
 	}
 	headed := said(invoiceHead.MatchString)
-	if headed && as(typeInvoice, invoiced) || words <= receiptWords && (as(typeReceipt, paid) || (!headed || said(timeOfDay.MatchString)) && as(typeReceipt, proven)) {
+	if headed && as(typeInvoice, invoiced) || words <= receiptWords && (as(typeReceipt, paid) || (!headed || said(value.TimeOfDay.MatchString)) && as(typeReceipt, proven)) {
 		return v
 	}
 	captioned := func(fs map[string]doc.Field, total, day string) bool { // a total and a day that their captions lead to
@@ -100,9 +101,6 @@ func plainly(v kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
 	return v
 }
 
-// timeOfDay is printed beside the day by tills, and not on invoices.
-var timeOfDay = regexp.MustCompile(`\b[0-2]?\d:[0-5]\d(?:\D|$)`)
-
 // provesKind says whether a document of which all needed values are proven is of the type that it was read as: a receipt says how it
 // was paid, or at what time, and an invoice has its number. What heads another paper speaks against both.
 func provesKind(t doc.Type, fs []doc.Field, pages doc.Reading) bool {
@@ -114,7 +112,7 @@ func provesKind(t doc.Type, fs []doc.Field, pages doc.Reading) bool {
 	}
 	rows := layout.Of(pages).Rows
 	timed := slices.ContainsFunc(fs, func(f doc.Field) bool {
-		return f.Name == "date" && f.Raw != "" && slices.ContainsFunc(rows, func(r *layout.Row) bool { return strings.Contains(r.Text, f.Raw) && timeOfDay.MatchString(r.Text) })
+		return f.Name == "date" && f.Raw != "" && slices.ContainsFunc(rows, func(r *layout.Row) bool { return strings.Contains(r.Text, f.Raw) && value.TimeOfDay.MatchString(r.Text) })
 	})
 	switch t.Name {
 	case typeReceipt:

@@ -1,7 +1,6 @@
 package fields
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -157,9 +156,6 @@ func plainDay(raw string) bool {
 	}, strings.TrimRight(raw, "./- "))
 	return len(marks) == 2 && marks[0] == marks[1]
 }
-
-// clock is a time of day, as tills print it beside the day.
-var clock = regexp.MustCompile(`\b[0-2]?\d:[0-5]\d(?:\D|$)`)
 
 // currencyOfAll says whether a caption names this currency and no other one does, or the document's total has its sign,
 // which no other currency has, and nothing on the page has another's.

@@ -67,7 +67,7 @@ func (r *reader) standingOf(i int, c page.Candidate) standing {
 		return captioned
 	case others || otherDay.MatchString(said) || prize.MatchString(r.page.Layout.Rows[c.Row].Text):
 		return otherwise
-	case f.Clock && clock.MatchString(r.page.Layout.Rows[c.Row].Text):
+	case f.Clock && value.TimeOfDay.MatchString(r.page.Layout.Rows[c.Row].Text):
 		return clocked
 	case rw.Index != c.Row && letters > 2:
 		return otherwise // what stands over it says so

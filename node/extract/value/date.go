@@ -43,6 +43,9 @@ func isPrice(before, year, rest string) bool {
 	return len(year) == 2 && (cents || glued && IsDigit(rune(before[0])))
 }
 
+// TimeOfDay is hours and minutes, as tills print them beside the day and invoices do not.
+var TimeOfDay = regexp.MustCompile(`\b[0-2]?\d:[0-5]\d(?:\D|$)`)
+
 // DateSpan is a date found in a text.
 type DateSpan struct {
 	Value      string
