@@ -26,8 +26,10 @@ type Check struct {
 type Deed struct {
 	At           time.Time
 	Name, Action string
-	About        string // what it was done to, when that is no document
-	ID, Document string // id and name; empty: it was done to none
+	About        string   // what it was done to, when that is no document
+	Detail       string   // what was set; of a search: how many documents it found
+	Found        []string // the first of these
+	ID, Document string   // id and name; empty: it was done to none
 	Refused      bool
 	From         string
 }

@@ -48,7 +48,7 @@ func runAudit(ctx context.Context, s streams, args []string) error {
 			if d.Status >= 400 {
 				refused = "  refused: " + strconv.Itoa(d.Status)
 			}
-			fmt.Fprintf(s.out, "%s  %-16s %-20s %s%s\n", d.At.Local().Format("2006-01-02 15:04:05"), clip(d.Name, 40), d.Action, clip(cmp.Or(string(d.Document), d.About), 60), refused)
+			fmt.Fprintf(s.out, "%s  %-16s %-20s %s%s\n", d.At.Local().Format("2006-01-02 15:04:05"), clip(d.Name, 40), d.Action, strings.TrimSpace(clip(cmp.Or(string(d.Document), d.About), 60)+" "+clip(d.Detail, 80)), refused)
 		}
 		if more {
 			fmt.Fprintln(s.err, "there are older ones: use --limit, --from and --to")

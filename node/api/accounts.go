@@ -130,6 +130,7 @@ func (s *Server) setup(c *call) error {
 
 func (s *Server) login(c *call) error {
 	in := c.input.(*LoginRequest)
+	c.signingIn(in.Name)
 	sess, err := s.auth.Login(c.ctx, in.Name, in.Password, c.IP())
 	var half *auth.CodeNeeded
 	if errors.As(err, &half) && in.Code != "" {
@@ -255,6 +256,7 @@ func (s *Server) createKey(c *call) error {
 		return err
 	}
 	if in.Sees != nil { // nobody has the secret yet
+		c.detail = string(in.Role) + ": " + in.Sees.String()
 		err := c.known(*in.Sees)
 		if err == nil {
 			err = s.auth.LimitKey(c.ctx, key.ID, *in.Sees)

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
 )
 
 // unnoted are actions that are no deeds: claims come and go by themselves, and a delivery has its own record.
@@ -37,14 +39,14 @@ func (c *call) tell(at time.Time, status int) {
 	if c.s.cfg.Deed == nil || nobody {
 		return
 	}
-	if c.route.sees != "" && status < fiber.StatusBadRequest {
+	if c.route.sees != "" && c.looked(status) {
 		c.tellSeen(at, status)
 	}
 	if slices.Contains(unnoted, c.route.action) {
 		return
 	}
-	d := c.deed(at, c.route.action, status)
-	d.About = c.about
+	d := c.deed(at, cmp.Or(c.did, c.route.action), status)
+	d.About, d.Detail = c.about, cmp.Or(c.detail, c.role())
 	for _, name := range c.Route().Params {
 		if d.About == "" && name != "id" {
 			d.About, _ = c.param(name) // an address that is badly encoded was refused
@@ -58,7 +60,7 @@ func (c *call) tell(at time.Time, status int) {
 	var told sync.WaitGroup // deeds that come together are written together
 	for _, id := range c.documents() {
 		d := d
-		d.Document = id
+		d.Document, d.Status = id, cmp.Or(c.refused[id], status)
 		told.Go(func() {
 			if err := c.s.cfg.Deed(ctx, d); err != nil {
 				c.s.log.Error("who did this is in this log only", slog.String("request_id", c.id), slog.Any("error", err))
@@ -73,14 +75,68 @@ func (c *call) deed(at time.Time, action string, status int) doc.Deed {
 	return doc.Deed{At: at.UTC(), By: by, Name: c.s.auth.Named(by), Action: action, Status: status, From: c.IP()}
 }
 
-// named gives the name that the body has for what is made: a user, a key, a bucket.
-func (c *call) named() string {
+// sent gives a text of the JSON body.
+func (c *call) sent(field string) string {
 	if v := reflect.Indirect(reflect.ValueOf(c.input)); v.Kind() == reflect.Struct {
-		if name := v.FieldByName("Name"); name.IsValid() && name.Kind() == reflect.String {
-			return name.String()
+		if text := v.FieldByName(field); text.IsValid() && text.Kind() == reflect.String {
+			return text.String()
 		}
 	}
-	return cmp.Or(c.form.Get("name"), c.form.Get("title"))
+	return ""
+}
+
+// named gives the name that the body has for what is made: a user, a key, a bucket.
+func (c *call) named() string {
+	return cmp.Or(c.sent("Name"), c.form.Get("name"), c.form.Get("title"))
+}
+
+// role gives the role that the body has for a user or a key.
+func (c *call) role() string {
+	if role := cmp.Or(c.sent("Role"), c.form.Get("role")); auth.Role(role).Validate() == nil {
+		return role
+	}
+	return ""
+}
+
+// signingIn names the account of a sign-in, which the line of one that fails would not. What names no account is left
+// out: it may be a password that was typed into the wrong field.
+func (c *call) signingIn(name string) { c.about = c.s.auth.UserName(name) }
+
+// halfWay is the action of a right password that opens no session yet: the second factor is missing.
+const halfWay = "session.begin"
+
+// searching is what lists see. They leave a line only when somebody looks for words.
+const searching = "document.search"
+
+// mostFound is how many of the documents that a search found its line names.
+const mostFound = 10
+
+// searched notes what a search found. Its words are left out: they are what documents say, and the journal outlives these.
+func (c *call) searched(q doc.Query, list doc.List) {
+	if q.Text == "" && q.Vendor == "" {
+		return
+	}
+	c.detail = strconv.Itoa(list.Matched)
+	for i, d := range list.Documents[:min(len(list.Documents), mostFound)] {
+		if i == 0 {
+			c.detail += ":"
+		}
+		c.detail += " " + string(d.ID)
+	}
+}
+
+// looked says whether a read leaves a line: one that was answered, and one that somebody had no right to.
+func (c *call) looked(status int) bool {
+	switch {
+	case c.route.sees == searching:
+		return c.detail != ""
+	case status == fiber.StatusNotFound:
+		if id := c.document(); id.Valid() && sight.Of(c.ctx).Limited() && c.relative(id) == nil {
+			_, err := c.s.ports.Documents.Get(sight.Whole(c.ctx), id)
+			return err == nil
+		}
+	}
+	return status < fiber.StatusBadRequest || status == fiber.StatusForbidden
 }
 
 // documents gives those that a request is about: one, several that were ticked, or the empty ID.
@@ -89,16 +145,19 @@ func (c *call) documents() []doc.ID {
 		return []doc.ID{id}
 	}
 	var out []doc.ID
-	for _, s := range c.form["id"] {
+	for _, s := range slices.Concat(c.form["id"], c.form["document"]) {
 		if id := doc.ID(s); id.Valid() && !slices.Contains(out, id) {
 			out = append(out, id)
 		}
 	}
-	if len(out) == 0 {
+	if len(out) == 0 || len(out) > mostTicked {
 		out = []doc.ID{""}
 	}
 	return out
 }
+
+// mostTicked is how many documents a form may name: with more, nothing is done to any.
+const mostTicked = 500
 
 // tellTime is how long an answer waits at most until it is written down who did what.
 const tellTime = 5 * time.Second
@@ -132,13 +191,19 @@ func (s *seen) first(what string, now time.Time) bool {
 // also while nothing can be written.
 func (c *call) tellSeen(at time.Time, status int) {
 	d := c.deed(at, c.route.sees, status)
-	d.From, d.Document = strings.Clone(d.From), doc.ID(strings.Clone(string(c.document()))) // they outlive the request
-	if d.Document == "" {                                                                   // several as a file
-		d.About = c.chosen()
+	d.From, d.Detail = strings.Clone(d.From), c.detail // they outlive the request
+	for _, id := range c.documents() {
+		if d.Document = doc.ID(strings.Clone(string(id))); id == "" && d.Action != searching { // several as a file
+			d.About = c.chosen()
+		}
+		d.Status = cmp.Or(c.refused[id], status)
+		if c.s.seen.first(strings.Join([]string{d.By, d.Action, string(d.Document), d.About, d.Detail, strconv.FormatBool(d.Status < fiber.StatusBadRequest)}, "\n"), at) {
+			c.tellLater(d)
+		}
 	}
-	if !c.s.seen.first(strings.Join([]string{d.By, d.Action, string(d.Document), d.About}, "\n"), at) {
-		return
-	}
+}
+
+func (c *call) tellLater(d doc.Deed) {
 	log, id := c.s.log, c.id
 	c.s.streams.Add(1)
 	go func() { // ends after seenTime at the latest; Shutdown waits for it
@@ -157,14 +222,11 @@ const seenTime = 20 * time.Second
 // mostChosen bounds what a line says of the documents in a file.
 const mostChosen = 300
 
-// chosen says which documents a file holds: the filters, or the ids that were ticked; else what the path names.
+// chosen says which documents a file holds: the filters, or else what the path names.
 func (c *call) chosen() string {
 	out := string(c.Request().URI().QueryString())
 	if params := c.Route().Params; out == "" && len(params) > 0 {
 		out = c.Params(params[0])
-	}
-	if ids := c.form["id"]; len(ids) > 0 {
-		out = strings.Join(ids, " ")
 	}
 	return strings.Clone(out[:min(len(out), mostChosen)])
 }

@@ -34,6 +34,17 @@ func (r *Request) Known(s sight.Sight) error { return r.c.known(s) }
 // About says what the request's line in the audit log is about, where neither path nor form does.
 func (r *Request) About(text string) { r.c.about = text }
 
+// Detail says in that line what was set. It holds no secret and nothing of a document.
+func (r *Request) Detail(text string) { r.c.detail = text }
+
+// Refused says that what a request did to several documents was not done to one of them.
+func (r *Request) Refused(id doc.ID, why error) {
+	if r.c.refused == nil {
+		r.c.refused = map[doc.ID]int{}
+	}
+	r.c.refused[id] = fail(why, r.c.id).status
+}
+
 // SignOut has the browser forget its session.
 func (r *Request) SignOut() { r.c.signOut() }
 

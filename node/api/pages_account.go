@@ -48,6 +48,7 @@ func (s *Server) loginForm(c *call) error {
 		return err
 	}
 	view := ui.Login{Next: Local(v.Get("next")), Name: v.Get("name"), NeedsSetup: s.auth.NeedsSetup(), With: s.auth.Providers(), Passkeys: s.auth.AnyPasskey()}
+	c.signingIn(view.Name)
 	var sess auth.Session
 	if view.Half = v.Get("half"); view.Half != "" {
 		sess, err = s.auth.Confirm(c.ctx, view.Half, v.Get("code"), c.IP())
@@ -56,11 +57,12 @@ func (s *Server) loginForm(c *call) error {
 	}
 	var half *auth.CodeNeeded
 	if errors.As(err, &half) { // the password was right: the page asks for the code alone
-		view.Half, view.OnlyKey = half.Token, half.Passkey
+		c.did, view.Half, view.OnlyKey = halfWay, half.Token, half.Passkey
 		return c.render(ui.PageLogin, view)
 	}
 	var missing *auth.SecondMissing
 	if errors.As(err, &missing) {
+		c.did = halfWay
 		view.Enrol, view.Key, view.Picture = missing.Token, missing.Key, ui.PNG(missing.Picture)
 		return c.render(ui.PageLogin, view)
 	}

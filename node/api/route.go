@@ -47,13 +47,16 @@ type call struct {
 	ctx     context.Context // ends with the request or, for long routes, with the server
 	id      string          // names the request in answers and logs
 	who     auth.Principal
-	session *auth.Session // of a signed-in person, else nil
-	in      *body         // the only way to the request's body
-	behind  doc.Position  // what the sender has seen elsewhere and this member may lack
-	input   any           // the decoded JSON body: a pointer to the type of route.body
-	form    url.Values    // the body, once values has read it as a form
-	still   func() bool   // says whether the credentials still hold, for streams
-	about   string        // what the audit log says beside, see Request.About
+	session *auth.Session  // of a signed-in person, else nil
+	in      *body          // the only way to the request's body
+	behind  doc.Position   // what the sender has seen elsewhere and this member may lack
+	input   any            // the decoded JSON body: a pointer to the type of route.body
+	form    url.Values     // the body, once values has read it as a form
+	still   func() bool    // says whether the credentials still hold, for streams
+	about   string         // what the audit log says beside, see Request.About
+	detail  string         // and what was set, see Request.Detail
+	did     string         // what was done, when that is less than route.action
+	refused map[doc.ID]int // status of those among several documents to which it was not done
 }
 
 // param is one parameter of a route.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -19,30 +20,43 @@ const maxObject = 256 << 20
 
 // Read gives the deeds that q asks for, the latest first, and says whether there are more.
 func (j *Journal) Read(ctx context.Context, q doc.DeedQuery) (deeds []doc.Deed, more bool, err error) {
-	days, err := j.days(ctx)
-	if err != nil {
-		return nil, false, err
-	}
-	for _, day := range slices.Backward(days) {
-		at, err := time.Parse(time.DateOnly, day)
-		if err != nil || at.Add(24*time.Hour).Before(q.From) || !q.To.IsZero() && !at.Before(q.To) {
-			continue
-		}
-		all, err := j.day(ctx, at)
+	for d, err := range j.All(ctx, q) {
 		if err != nil {
 			return nil, false, err
 		}
-		for _, d := range slices.Backward(all) {
-			if !q.Matches(d) {
-				continue
-			}
-			if len(deeds) == q.Limit {
-				return deeds, true, nil
-			}
-			deeds = append(deeds, d)
+		if len(deeds) == q.Limit {
+			return deeds, true, nil
 		}
+		deeds = append(deeds, d)
 	}
 	return deeds, false, nil
+}
+
+// All is Read without a limit: it holds one day at a time. An error ends it.
+func (j *Journal) All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, error] {
+	return func(yield func(doc.Deed, error) bool) {
+		days, err := j.days(ctx)
+		if err != nil {
+			yield(doc.Deed{}, err)
+			return
+		}
+		for _, day := range slices.Backward(days) {
+			at, err := time.Parse(time.DateOnly, day)
+			if err != nil || at.Add(24*time.Hour).Before(q.From) || !q.To.IsZero() && !at.Before(q.To) {
+				continue
+			}
+			all, err := j.day(ctx, at)
+			if err != nil {
+				yield(doc.Deed{}, err)
+				return
+			}
+			for _, d := range slices.Backward(all) {
+				if q.Matches(d) && !yield(d, nil) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // days names the days of which there are deeds, oldest first.

@@ -66,6 +66,15 @@ func (a *Auth) ListUsers() ([]User, error) {
 	return out, nil
 }
 
+// UserName gives the name of the user that somebody means by what they typed; "" when there is none.
+func (a *Auth) UserName(typed string) string {
+	acc, _, err := a.account(typed)
+	if err != nil {
+		return ""
+	}
+	return acc.Name
+}
+
 // CreateUser adds a user. Errors: Invalid, Conflict when the name is taken.
 func (a *Auth) CreateUser(ctx context.Context, name, password string, role Role) (User, error) {
 	name = cleanName(name)

@@ -16,7 +16,10 @@ func (c *Client) Deeds(ctx context.Context, filters url.Values) (deeds []doc.Dee
 		Deeds []doc.Deed `json:"deeds"`
 		More  bool       `json:"more"`
 	}
-	err = c.get(ctx, prefix+"/audit", filters, &out)
+	err = c.get(ctx, prefix+"/audit/entries", filters, &out)
+	if doc.CodeOf(err) == doc.NotFound { // a node of an earlier version, which tells admins alone
+		err = c.get(ctx, prefix+"/audit", filters, &out)
+	}
 	return out.Deeds, out.More, err
 }
 

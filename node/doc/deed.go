@@ -1,6 +1,9 @@
 package doc
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // Deed is something that somebody did, or tried to do.
 type Deed struct {
@@ -9,9 +12,10 @@ type Deed struct {
 	Name     string    `json:"name"`   // as people knew them then
 	Action   string    `json:"action"` // such as document.review
 	Document ID        `json:"document,omitempty"`
-	About    string    `json:"about,omitempty"` // what it was done to, when that is no document: a user, a type
-	Status   int       `json:"status"`          // of the answer; from 400 on it was refused or failed
-	From     string    `json:"from,omitempty"`  // address
+	About    string    `json:"about,omitempty"`  // what it was done to, when that is no document: a user, a type
+	Detail   string    `json:"detail,omitempty"` // what was set, or which documents a search found
+	Status   int       `json:"status"`           // of the answer; from 400 on it was refused or failed
+	From     string    `json:"from,omitempty"`   // address
 }
 
 // DeedQuery asks for deeds, the latest first.
@@ -27,7 +31,7 @@ type DeedQuery struct {
 // Matches says whether q asks for d.
 func (q DeedQuery) Matches(d Deed) bool {
 	kind := len(d.Action) > len(q.Action) && d.Action[:len(q.Action)] == q.Action && d.Action[len(q.Action)] == '.'
-	return (q.Name == "" || q.Name == d.Name) && (q.Document == "" || q.Document == d.Document) && (q.About == "" || q.About == d.About) && (q.Action == "" || q.Action == d.Action || kind) &&
+	return (q.Name == "" || q.Name == d.Name) && (q.Document == "" || q.Document == d.Document || strings.Contains(d.Detail, string(q.Document))) && (q.About == "" || q.About == d.About) && (q.Action == "" || q.Action == d.Action || kind) &&
 		!d.At.Before(q.From) && (q.To.IsZero() || d.At.Before(q.To))
 }
 

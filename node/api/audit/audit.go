@@ -4,10 +4,10 @@
 package audit
 
 import (
-	"bytes"
 	"context"
 	"encoding/csv"
-	"fmt"
+	"io"
+	"iter"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,6 +25,8 @@ import (
 // Journal is the way to what was done.
 type Journal interface {
 	Read(ctx context.Context, q doc.DeedQuery) (deeds []doc.Deed, more bool, err error)
+	// All is Read without a limit.
+	All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, error]
 	// Check reads all of it and says whether it is whole.
 	Check(ctx context.Context) (doc.JournalCheck, error)
 }
@@ -39,11 +41,8 @@ type Documents interface {
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
 }
 
-// How many deeds are shown, and how many a file holds.
-const (
-	shown = 200
-	saved = 100_000
-)
+// shown is how many deeds a page has.
+const shown = 200
 
 // kinds are the groups of actions that can be asked for: the part before the dot.
 var kinds = []string{"document", "session", "user", "key", "type", "model", "targets", "member", "cluster", "cloud", "bucket", "postgres", "backup", "restore", "suppliers", "site", "datev", "keeping", "audit"}
@@ -72,8 +71,9 @@ func Routes(j Journal, people People, documents Documents) []api.Route {
 	}
 	return []api.Route{
 		{Method: "GET", Path: "/audit", Perm: auth.Audit, Sees: "audit.view", Page: true, Summary: "who did what and when", Handle: p.page},
-		{Method: "GET", Path: "/audit.csv", Perm: auth.Audit, Sees: "audit.view", Page: true, Summary: "who did what and when, as CSV", Handle: p.csv},
+		{Method: "GET", Path: "/audit.csv", Perm: auth.Audit, Sees: "audit.view", Page: true, Long: true, Summary: "who did what and when, as CSV", Handle: p.csv},
 		{Method: "GET", Path: "/api/v1/audit", Perm: auth.Users, Sees: "audit.view", Query: query, Summary: "who did what and when, the latest first", Answer: Answer{}, Handle: p.json},
+		{Method: "GET", Path: "/api/v1/audit/entries", Perm: auth.Audit, Sees: "audit.view", Query: query, Summary: "who did what and when, the latest first; also for auditors", Answer: Answer{}, Handle: p.json},
 		{Method: "GET", Path: "/api/v1/audit/check", Perm: auth.Audit, Long: true, Summary: "read the whole journal of who did what, and say whether any of it is missing or was changed", Answer: doc.JournalCheck{}, Handle: p.check},
 		{Method: "GET", Path: "/audit/check", Perm: auth.Audit, Page: true, Long: true, Summary: "say whether the journal of who did what is whole", Handle: p.checked},
 	}
@@ -106,24 +106,29 @@ func asked(r *api.Request, limit int) (doc.DeedQuery, error) {
 	return q, nil
 }
 
-// read gives deeds without those about documents that who asks may not see. Of a file of several documents it is not known
-// which they were, so that its maker alone sees the line.
+// read gives deeds without those that are hidden from who asks.
 func (p pages) read(r *api.Request, q doc.DeedQuery) ([]doc.Deed, bool, error) {
 	deeds, more, err := p.journal.Read(r.Context(), q)
-	if err != nil || !sight.Of(r.Context()).Limited() {
-		return deeds, more, err
-	}
+	return slices.DeleteFunc(slices.Clone(deeds), p.hidden(r.Context(), r.Who().String())), more, err
+}
+
+// hidden finds the deeds about documents that somebody may not see. Of a search, or a file of several documents, it is not
+// known which they all were, so that its maker alone sees the line.
+func (p pages) hidden(ctx context.Context, who string) func(doc.Deed) bool {
 	seen := map[doc.ID]bool{}
-	return slices.DeleteFunc(slices.Clone(deeds), func(d doc.Deed) bool {
+	return func(d doc.Deed) bool {
+		if !sight.Of(ctx).Limited() {
+			return false
+		}
 		if d.Document == "" {
-			return strings.HasPrefix(d.Action, "document.") && d.By != r.Who().String()
+			return strings.HasPrefix(d.Action, "document.") && d.By != who
 		}
 		if _, known := seen[d.Document]; !known {
-			_, err := p.documents.Get(r.Context(), d.Document)
+			_, err := p.documents.Get(ctx, d.Document)
 			seen[d.Document] = err == nil
 		}
 		return !seen[d.Document]
-	}), more, nil
+	}
 }
 
 func (p pages) json(r *api.Request) error {
@@ -189,9 +194,12 @@ func (p pages) show(r *api.Request, found *ui.Check) error {
 				names[d.Document] = string(d.Document)
 			}
 		}
-		view.Deeds = append(view.Deeds, ui.Deed{
-			At: d.At, Name: d.Name, Action: d.Action, About: d.About, ID: string(d.Document), Document: names[d.Document], Refused: d.Status >= 400, From: d.From,
-		})
+		line := ui.Deed{At: d.At, Name: d.Name, Action: d.Action, About: d.About, Detail: d.Detail, ID: string(d.Document), Document: names[d.Document], Refused: d.Status >= 400, From: d.From}
+		if d.Action == "document.search" {
+			count, ids, _ := strings.Cut(d.Detail, ":")
+			line.Detail, line.Found = count, strings.Fields(ids)
+		}
+		view.Deeds = append(view.Deeds, line)
 	}
 	all := slices.Clone(kinds)
 	for _, s := range r.Sections() {
@@ -216,25 +224,27 @@ func (p pages) show(r *api.Request, found *ui.Check) error {
 }
 
 func (p pages) csv(r *api.Request) error {
-	q, err := asked(r, saved)
+	q, err := asked(r, 0)
 	if err != nil {
 		return err
 	}
-	deeds, _, err := p.read(r, q)
-	if err != nil {
-		return err
-	}
-	var out bytes.Buffer
-	w := csv.NewWriter(&out)
-	rows := [][]string{{"time", "person", "action", "document", "about", "status", "from"}}
-	for _, d := range deeds {
-		rows = append(rows, []string{d.At.Format(time.RFC3339), api.Harmless(d.Name), d.Action, string(d.Document), api.Harmless(d.About), strconv.Itoa(outcome(d.Status)), d.From})
-	}
-	if err := w.WriteAll(rows); err != nil {
-		return fmt.Errorf("write the audit trail: %w", err)
-	}
-	r.SetHeader("Content-Disposition", `attachment; filename="recto-audit.csv"`)
-	return r.Send("text/csv; charset=utf-8", out.Bytes())
+	who := r.Who().String()
+	return r.Stream("text/csv; charset=utf-8", "recto-audit.csv", func(ctx context.Context, out io.Writer) error {
+		w, hidden := csv.NewWriter(out), p.hidden(ctx, who)
+		if err := w.Write([]string{"time", "person", "action", "document", "about", "status", "from", "detail"}); err != nil {
+			return err
+		}
+		for d, err := range p.journal.All(ctx, q) {
+			if err == nil && !hidden(d) {
+				err = w.Write([]string{d.At.Format(time.RFC3339), api.Harmless(d.Name), d.Action, string(d.Document), api.Harmless(d.About), strconv.Itoa(outcome(d.Status)), d.From, api.Harmless(d.Detail)})
+			}
+			if err != nil {
+				return err
+			}
+		}
+		w.Flush()
+		return w.Error()
+	})
 }
 
 // outcome gives the status that people look for: 200 where a page went on to another one.

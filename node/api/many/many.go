@@ -86,6 +86,7 @@ func (p pages) each(r *api.Request, done string, do func(ctx context.Context, id
 	for _, id := range ids {
 		name := p.name(r.Context(), id)
 		if err := do(r.Context(), id, value); err != nil {
+			r.Refused(id, err)
 			view.Refused = append(view.Refused, ui.Refused{ID: string(id), Name: name, Why: r.Reason(err)})
 			continue
 		}
@@ -106,6 +107,11 @@ func (p pages) excel(r *api.Request) error {
 	ids, _, err := chosen(r)
 	if err != nil {
 		return err
+	}
+	for _, id := range ids {
+		if _, err := p.Documents.Get(r.Context(), id); err != nil { // the file leaves it out
+			r.Refused(id, err)
+		}
 	}
 	ask := doc.Export{Format: doc.ExportXLSX, Readable: true, IDs: ids}
 	if rec, err := p.Documents.Get(r.Context(), ids[0]); err == nil && rec.Result != nil && p.alike(r.Context(), ids, rec.Result.Type) {

@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 
@@ -60,12 +61,20 @@ func (p pages) factors() []api.Route {
 			return r.JSON(SecondFactor{p.auth.Demand()})
 		}},
 		{Method: "PUT", Path: demand, Perm: auth.Users, Action: "user.demand", Summary: "say who must have a second factor: it is set up at the next sign-in", Body: SecondFactor{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
-			return p.auth.SetDemand(r.Context(), r.Input().(*SecondFactor).Required)
+			return p.setDemand(r, r.Input().(*SecondFactor).Required)
 		}},
 		forms.Form{Path: "/people/second", Perm: auth.Users, Action: "user.demand", Summary: "say who must have a second factor", Again: p.peopleAgain, Do: func(r *api.Request, typed url.Values) (string, error) {
-			return "/people", p.auth.SetDemand(r.Context(), auth.Demand(typed.Get("second")))
+			return "/people", p.setDemand(r, auth.Demand(typed.Get("second")))
 		}}.Route(),
 	}
+}
+
+func (p pages) setDemand(r *api.Request, d auth.Demand) error {
+	err := p.auth.SetDemand(r.Context(), d)
+	if err == nil {
+		r.Detail(cmp.Or(string(d), "nobody"))
+	}
+	return err
 }
 
 func answer(r *api.Request, v any, err error) error {

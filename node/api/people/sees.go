@@ -20,6 +20,7 @@ func (p pages) sights() []api.Route {
 	set := func(r *api.Request, param string, s sight.Sight) error {
 		who, err := r.Param(param)
 		if s = s.Clean(); err == nil {
+			r.Detail(s.String())
 			err = r.Known(s)
 		}
 		switch {

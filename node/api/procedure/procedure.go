@@ -252,7 +252,7 @@ func (s Site) changes(ctx context.Context, d *description, word func(group, word
 	for _, x := range deeds {
 		kind, _, _ := strings.Cut(x.Action, ".")
 		if x.Status < 400 && !slices.Contains([]string{"document", "session", "audit", "review", "backup"}, kind) && len(d.Changes) < mostChanges {
-			d.Changes = append(d.Changes, change{At: x.At, Name: x.Name, What: word("action", x.Action), About: x.About})
+			d.Changes = append(d.Changes, change{At: x.At, Name: x.Name, What: word("action", x.Action), About: strings.TrimSpace(x.About + " " + x.Detail)})
 		}
 	}
 	return nil

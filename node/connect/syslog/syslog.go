@@ -207,6 +207,9 @@ func (l *line) deed(d doc.Deed) error {
 	if d.About != "" {
 		text += fmt.Sprintf(" about=%+q", d.About)
 	}
+	if d.Detail != "" {
+		text += fmt.Sprintf(" detail=%+q", d.Detail)
+	}
 	return l.write(d.At, severity, id[:min(len(id), mostID)], text)
 }
 

@@ -32,6 +32,14 @@ func (s Sight) Sees(kind, sender string) bool {
 	})
 }
 
+// String lists types and sources; * for who sees everything.
+func (s Sight) String() string {
+	if !s.Limited() {
+		return "*"
+	}
+	return strings.Join(slices.Concat(s.Types, s.Sources), ", ")
+}
+
 // Equal says whether two are the same.
 func (s Sight) Equal(o Sight) bool {
 	return slices.Equal(s.Types, o.Types) && slices.Equal(s.Sources, o.Sources)
