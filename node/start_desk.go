@@ -22,7 +22,7 @@ func (n *Node) deskRoutes() []api.Route {
 		Auth: n.auth, Status: status{n}.Status, Members: clusterAdmin{n.members}.View, Types: n.types.List, Keeping: n.keeper.Rules, Holds: n.keeper.Holds,
 		Connections: n.connections.All, Models: n.gate.Status, Deeds: n.journal.Read, Companies: n.books.Names,
 	}
-	return slices.Concat(described.Routes(), keepapi.Pages{Keeper: n.keeper, Types: n.types.List}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), desk.Routes(desk.Workplace{
+	return slices.Concat(described.Routes(), keepapi.Pages{Keeper: n.keeper, Types: n.types.List, Named: n.auth.Named}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), desk.Routes(desk.Workplace{
 		Desk: &review.Desk{Service: n.reviews, State: n.members.State()}, Content: n.content(), People: n.auth, Books: n.books,
 	}))
 }

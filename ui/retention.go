@@ -14,21 +14,23 @@ type Retention struct {
 	Rules            []RetentionRule
 	Types, Countries []Option
 	Holds            []Held
+	Waiting          []Held // erasures, for a second person
 }
 
 // RetentionRule is for one type; "*" is all others.
 type RetentionRule struct {
-	Type       string
-	Title      string
-	Years      int
-	Erase      bool
-	Over, Next int    // documents whose time is over, and those that come due with this year
-	OverTo     string // the former arrived before this day
-	ErasedAt   time.Time
+	Type             string
+	Title            string
+	Years            int
+	Erase            bool
+	Over, Next       int    // documents whose time is over, and those that come due with this year
+	OverTo           string // the last day on which the former arrived
+	NextFrom, NextTo string // the first and last on which the latter did
+	ErasedAt         time.Time
 }
 
-// Held is a document on hold.
+// Held is a document on hold, or one that somebody wants to erase.
 type Held struct {
-	ID, Reason string
-	At         time.Time
+	ID, Name, Reason, By string
+	At                   time.Time
 }

@@ -4,10 +4,13 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"io"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
+	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -31,15 +34,7 @@ func runKeep(ctx context.Context, s streams, args []string) error {
 		if asJSON {
 			return printJSON(s.out, now)
 		}
-		if len(now.Rules) == 0 {
-			fmt.Fprintln(s.out, "no times are set: documents can be erased at any time")
-		}
-		for _, o := range now.Outlook {
-			fmt.Fprintf(s.out, "%-16s %3d years  %6d over  %6d more at the end of this year\n", o.Type, o.Years, o.Over, o.Next)
-		}
-		for _, h := range now.Holds {
-			fmt.Fprintf(s.out, "on hold: %s  %s\n", h.Document, h.Reason)
-		}
+		printKeeping(s.out, now)
 		return nil
 	case len(rest) == 3 && what[0] == "set":
 		years, err := strconv.Atoi(what[2])
@@ -50,7 +45,14 @@ func runKeep(ctx context.Context, s streams, args []string) error {
 		if years != 0 {
 			now.Rules = append(now.Rules, doc.KeepRule{Type: what[1], Years: years, Erase: erase})
 		}
-		return c.SetKeeping(ctx, now.Keeping)
+		if err := c.SetKeeping(ctx, now.Keeping); err != nil || years == 0 || what[1] == "*" {
+			return err
+		}
+		types, err := c.Types(ctx)
+		if err == nil && !slices.ContainsFunc(types, func(t doc.Type) bool { return t.Name == what[1] }) {
+			fmt.Fprintf(s.err, "there is no document type %q, so this keeps nothing yet: recto types lists them, and recto keep set %[1]s 0 takes it back\n", what[1])
+		}
+		return err
 	case len(rest) >= 3 && what[0] == "hold":
 		return c.Hold(ctx, doc.ID(what[1]), strings.Join(rest[2:], " "))
 	case len(rest) == 2 && what[0] == "release":
@@ -58,4 +60,26 @@ func runKeep(ctx context.Context, s streams, args []string) error {
 	}
 	fmt.Fprintln(s.err, "recto keep: use ls, set TYPE YEARS, hold ID REASON or release ID")
 	return errUsage
+}
+
+func printKeeping(out io.Writer, now client.Keeping) {
+	if len(now.Rules) == 0 {
+		fmt.Fprintln(out, "no times are set: documents can be erased at any time")
+	}
+	for _, o := range now.Outlook {
+		erased := ""
+		if o.Erase {
+			erased = "  next erased on " + o.ErasedAt.Format(time.DateOnly)
+		}
+		fmt.Fprintf(out, "%-16s %3d years  %6d over  %6d more at the end of this year%s\n", o.Type, o.Years, o.Over, o.Next, erased)
+	}
+	if now.Two {
+		fmt.Fprintln(out, "it takes two people to erase a document")
+	}
+	for _, h := range now.Holds {
+		fmt.Fprintf(out, "on hold: %s  %s\n", h.Document, h.Reason)
+	}
+	for _, w := range now.Waiting {
+		fmt.Fprintf(out, "waits for a second person to erase it: %s  %s\n", w.Document, clip(w.Name, 60))
+	}
 }

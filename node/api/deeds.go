@@ -146,7 +146,7 @@ func (c *call) documents() []doc.ID {
 	}
 	var out []doc.ID
 	for _, s := range slices.Concat(c.form["id"], c.form["document"]) {
-		if id := doc.ID(s); id.Valid() && !slices.Contains(out, id) {
+		if id := doc.ID(strings.TrimSpace(s)); id.Valid() && !slices.Contains(out, id) {
 			out = append(out, id)
 		}
 	}

@@ -22,6 +22,7 @@ const (
 	Retry      Permission = "documents.retry"  // have a document read again
 	Review     Permission = "documents.review" // say what is right on a document
 	Erase      Permission = "documents.erase"  // remove a document for good
+	Keeping    Permission = "keeping.read"     // see how long documents stay, and the proof of what was erased
 	Learn      Permission = "models.write"     // choose models and targets
 	TypesRead  Permission = "types.read"
 	TypesWrite Permission = "types.write"
@@ -54,10 +55,10 @@ var Roles = []Role{Admin, Operator, Reviewer, Auditor, Reader, Station, Worker}
 
 // permissions is the whole table: what each role may do.
 var permissions = map[Role][]Permission{
-	Admin:    {Submit, Read, Retry, Review, Erase, Learn, TypesRead, TypesWrite, StatusRead, Users, Audit, Keys, Maintain, Members, Suppliers},
-	Operator: {Submit, Read, Retry, Review, Erase, TypesRead, TypesWrite, StatusRead, Suppliers},
+	Admin:    {Submit, Read, Retry, Review, Erase, Keeping, Learn, TypesRead, TypesWrite, StatusRead, Users, Audit, Keys, Maintain, Members, Suppliers},
+	Operator: {Submit, Read, Retry, Review, Erase, Keeping, TypesRead, TypesWrite, StatusRead, Suppliers},
 	Reviewer: {Submit, Read, Retry, Review, TypesRead, StatusRead},
-	Auditor:  {Read, TypesRead, StatusRead, Audit},
+	Auditor:  {Read, TypesRead, StatusRead, Audit, Keeping},
 	Reader:   {Read, TypesRead, StatusRead},
 	Station:  {Submit, TypesRead},
 	Worker:   {Work},

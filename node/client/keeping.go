@@ -14,6 +14,7 @@ type Keeping struct {
 	doc.Keeping
 	Outlook []doc.KeepOutlook `json:"outlook"`
 	Holds   []doc.Hold        `json:"holds"`
+	Waiting []doc.Erasing     `json:"waiting"` // for a second person
 }
 
 // Keeping says how long documents stay.

@@ -24,13 +24,21 @@ type Hold struct {
 	At       time.Time `json:"at"`
 }
 
+// Erasing is an erasure that waits for a second person.
+type Erasing struct {
+	Document ID        `json:"document"`
+	Name     string    `json:"name"` // of the document
+	By       string    `json:"by"`   // who asked for it
+	At       time.Time `json:"at"`
+}
+
 // KeepOutlook says of a rule how many documents are there and how many come due.
 type KeepOutlook struct {
 	KeepRule
 	Over     int       `json:"over"`               // documents whose time is over
 	Next     int       `json:"next"`               // more at the end of this year
 	OverTo   time.Time `json:"over_to"`            // those that arrived before this day
-	ErasedAt time.Time `json:"erased_at,omitzero"` // when those are erased by themselves that come due next
+	ErasedAt time.Time `json:"erased_at,omitzero"` // when some are next erased by themselves
 }
 
 // Erased is what stays of an erased document: the proof that it was.

@@ -1,6 +1,7 @@
 package keep
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -21,32 +22,63 @@ func over(r doc.KeepRule, now time.Time) time.Time {
 
 // Outlook says for each rule what is due, and what comes due next.
 func (k *Keeper) Outlook(ctx context.Context) ([]doc.KeepOutlook, error) {
+	return k.outlook(ctx, time.Now())
+}
+
+func (k *Keeper) outlook(ctx context.Context, now time.Time) ([]doc.KeepOutlook, error) {
 	s, _, err := k.rules()
 	if err != nil {
 		return nil, err
 	}
-	out, now := []doc.KeepOutlook{}, time.Now()
+	out := []doc.KeepOutlook{}
 	for _, r := range s.Rules {
 		o := doc.KeepOutlook{KeepRule: r, OverTo: over(r, now)}
-		if r.Type != all && r.Years > 0 {
-			if o.Over, err = k.count(ctx, r.Type, time.Time{}, o.OverTo); err != nil {
+		if r.Years > 0 {
+			if o.Over, err = k.count(ctx, s.Keeping, r.Type, time.Time{}, o.OverTo); err != nil {
 				return nil, err
 			}
-			if o.Next, err = k.count(ctx, r.Type, o.OverTo, o.OverTo.AddDate(1, 0, 0)); err != nil {
+			if o.Next, err = k.count(ctx, s.Keeping, r.Type, o.OverTo, o.OverTo.AddDate(1, 0, 0)); err != nil {
 				return nil, err
 			}
 		}
 		if r.Erase {
-			o.ErasedAt = time.Date(now.UTC().Year()+1, 1, 1, 0, 0, 0, 0, time.UTC).Add(notice)
+			o.ErasedAt = nextErasure(s.Since[r.Type], o.Over > 0, now)
 		}
 		out = append(out, o)
 	}
 	return out, nil
 }
 
-func (k *Keeper) count(ctx context.Context, typ string, since, until time.Time) (int, error) {
-	list, err := k.cfg.Documents.List(ctx, doc.Query{Type: typ, Since: since, Until: until, Limit: 1})
-	return list.Matched, err
+// nextErasure says when a rule that was set at some time erases next: a month after that, and a month after each year's end.
+func nextErasure(since time.Time, due bool, now time.Time) time.Time {
+	first, year := since.Add(notice), time.Date(now.UTC().Year(), 1, 1, 0, 0, 0, 0, time.UTC)
+	if due && first.After(now) {
+		return first
+	}
+	if !due || !year.Add(notice).After(now) {
+		year = year.AddDate(1, 0, 0)
+	}
+	return year.Add(notice)
+}
+
+// count counts the documents of a rule that arrived in some time.
+func (k *Keeper) count(ctx context.Context, s doc.Keeping, typ string, since, until time.Time) (n int, err error) {
+	matched := func(typ string, state doc.State) int {
+		list, failed := k.cfg.Documents.List(ctx, doc.Query{Type: typ, State: state, Since: since, Until: until, Limit: 1})
+		err = cmp.Or(err, failed)
+		return list.Matched
+	}
+	if typ != all {
+		n = matched(typ, "")
+		return n, err
+	}
+	n = matched("", "") - matched("", doc.StateErased) // these have no type any more
+	for _, r := range s.Rules {
+		if r.Type != all {
+			n -= matched(r.Type, "")
+		}
+	}
+	return max(n, 0), err
 }
 
 // sweep erases what a rule lets go by itself, on the member that works for all.
@@ -58,8 +90,8 @@ func (k *Keeper) sweep(ctx context.Context, now time.Time) {
 	}
 	s, _, err := k.rules()
 	for _, r := range s.Rules {
-		if err == nil && r.Erase && r.Years > 0 {
-			err = k.eraseOld(duty, s, r, now)
+		if err == nil && r.Erase && r.Years > 0 && !now.Before(s.Since[r.Type].Add(notice)) {
+			err = k.eraseOld(duty, s.Keeping, r, now)
 		}
 	}
 	if err != nil && ctx.Err() == nil {

@@ -41,6 +41,7 @@ const (
 type Documents interface {
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
 	List(ctx context.Context, q doc.Query) (doc.List, error)
+	Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
 	Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error)
 }
 
@@ -79,10 +80,17 @@ const all = "*"
 // Rules gives what is set.
 func (k *Keeper) Rules() (doc.Keeping, error) {
 	s, _, err := k.rules()
-	return s, err
+	return s.Keeping, err
 }
 
-func (k *Keeper) rules() (s doc.Keeping, version uint64, err error) {
+// stored is what is set, and since when.
+type stored struct {
+	doc.Keeping
+	// Since says by type when a rule that erases began to cover more documents: these, too, can be seen for a month.
+	Since map[string]time.Time `json:"since,omitempty"`
+}
+
+func (k *Keeper) rules() (s stored, version uint64, err error) {
 	raw, version, ok := k.cfg.State.Get(kindKeeping, keyRules)
 	if ok {
 		if err := json.Unmarshal(raw, &s); err != nil {
@@ -96,7 +104,9 @@ func (k *Keeper) rules() (s doc.Keeping, version uint64, err error) {
 const mostYears = 100
 
 // Set says how long documents stay. Errors: Invalid, Conflict (somebody was faster), Unavailable.
-func (k *Keeper) Set(ctx context.Context, s doc.Keeping) error {
+func (k *Keeper) Set(ctx context.Context, s doc.Keeping) error { return k.set(ctx, s, time.Now()) }
+
+func (k *Keeper) set(ctx context.Context, s doc.Keeping, now time.Time) error {
 	seen := map[string]bool{}
 	for _, r := range s.Rules {
 		if r.Type == "" || seen[r.Type] {
@@ -108,11 +118,22 @@ func (k *Keeper) Set(ctx context.Context, s doc.Keeping) error {
 		seen[r.Type] = true
 	}
 	slices.SortFunc(s.Rules, func(a, b doc.KeepRule) int { return strings.Compare(a.Type, b.Type) })
-	_, version, err := k.rules()
+	old, version, err := k.rules()
 	if err != nil {
 		return err
 	}
-	return k.put(ctx, kindKeeping, keyRules, s, version)
+	next := stored{Keeping: s, Since: map[string]time.Time{}}
+	dropped := slices.ContainsFunc(old.Rules, func(r doc.KeepRule) bool { return !seen[r.Type] }) // its documents are others now
+	for _, r := range s.Rules {
+		if !r.Erase {
+			continue
+		}
+		was, _ := ruleOf(old.Keeping, r.Type)
+		if next.Since[r.Type] = old.Since[was.Type]; !was.Erase || r.Years < was.Years || r.Type == all && dropped {
+			next.Since[r.Type] = now.UTC()
+		}
+	}
+	return k.put(ctx, kindKeeping, keyRules, next, version)
 }
 
 func (k *Keeper) put(ctx context.Context, kind, key string, v any, version uint64) error {
@@ -171,15 +192,44 @@ func (k *Keeper) may(ctx context.Context, r doc.Record, by string, now time.Time
 	if err != nil {
 		return err
 	}
-	if rule, ok := ruleOf(s, r.Kind()); ok && rule.Years > 0 {
-		if end := until(rule, r.ReceivedAt); now.Before(end) {
-			return doc.Errorf(doc.Conflict, "%s must be kept until %s", r.ID, end.AddDate(0, 0, -1).Format(time.DateOnly))
-		}
+	if last, kept := keptUntil(s.Keeping, r, now); kept {
+		return doc.Errorf(doc.Conflict, "%s must be kept until %s", r.ID, last)
 	}
-	if !s.Two || by == self {
-		return nil
+	doubt, err := k.earlier(ctx, s.Keeping, r, now)
+	if err != nil || by == self || !s.Two && !doubt {
+		return err
 	}
 	return k.second(ctx, r.ID, by, now)
+}
+
+// keptUntil says whether the time of a revision's type still runs, and its last day.
+func keptUntil(s doc.Keeping, r doc.Record, now time.Time) (last string, kept bool) {
+	rule, _ := ruleOf(s, r.Kind())
+	end := until(rule, r.ReceivedAt)
+	return end.AddDate(0, 0, -1).Format(time.DateOnly), rule.Years > 0 && now.Before(end)
+}
+
+// earlier keeps another type from ending a document's time. Once it was done as a type, other programs may have booked it,
+// and that time holds. A type that it had only before may have been misread: doubt says that one person's word is not enough.
+func (k *Keeper) earlier(ctx context.Context, s doc.Keeping, r doc.Record, now time.Time) (doubt bool, err error) {
+	if len(s.Rules) == 0 {
+		return false, nil
+	}
+	revisions, err := k.cfg.Documents.Revisions(ctx, r.ID)
+	if err != nil {
+		return false, err
+	}
+	for _, was := range revisions {
+		last, kept := keptUntil(s, was, now)
+		if !kept || was.Kind() == "" {
+			continue
+		}
+		if was.State == doc.StateDone {
+			return false, doc.Errorf(doc.Conflict, "%s was done as %s, and so must be kept until %s", r.ID, was.Kind(), last)
+		}
+		doubt = true
+	}
+	return doubt, nil
 }
 
 // asked is a wish to erase a document, until a second person has it, too.
@@ -190,16 +240,38 @@ type asked struct {
 
 const wishes = 30 * 24 * time.Hour // after which a wish is forgotten
 
+// proven leaves out whom a program names behind its key: that is its own word, so that one key is one person.
+func proven(by string) string {
+	who, _, _ := strings.Cut(by, "/")
+	return who
+}
+
 func (k *Keeper) second(ctx context.Context, id doc.ID, by string, now time.Time) error {
 	raw, version, ok := k.cfg.State.Get(kindErasing, string(id))
 	var first asked
-	if ok && json.Unmarshal(raw, &first) == nil && now.Sub(first.At) < wishes && first.By != by {
+	if ok && json.Unmarshal(raw, &first) == nil && now.Sub(first.At) < wishes && proven(first.By) != proven(by) {
 		return k.cfg.State.Delete(ctx, kindErasing, string(id))
 	}
 	if err := k.put(ctx, kindErasing, string(id), asked{By: by, At: now.UTC()}, version); err != nil {
 		return err
 	}
 	return doc.Errorf(doc.Conflict, "noted: %s is erased when a second person erases it, too", id)
+}
+
+// Waiting gives the erasures that wait for a second person, the latest first.
+func (k *Keeper) Waiting(ctx context.Context) []doc.Erasing {
+	out := []doc.Erasing{}
+	for id, raw := range k.cfg.State.List(kindErasing) {
+		var first asked
+		if json.Unmarshal(raw, &first) != nil || time.Since(first.At) >= wishes {
+			continue
+		}
+		if r, err := k.cfg.Documents.Get(ctx, doc.ID(id)); err == nil && r.State != doc.StateErased {
+			out = append(out, doc.Erasing{Document: r.ID, Name: r.Name, By: first.By, At: first.At})
+		}
+	}
+	slices.SortFunc(out, func(a, b doc.Erasing) int { return b.At.Compare(a.At) })
+	return out
 }
 
 func (k *Keeper) hold(id doc.ID) (h doc.Hold, ok bool) {
@@ -219,7 +291,14 @@ func (k *Keeper) Hold(ctx context.Context, id doc.ID, reason, by string) error {
 		return cmp.Or(err, error(doc.Errorf(doc.NotFound, "there is no document %s", id)))
 	}
 	_, version, _ := k.cfg.State.Get(kindHold, string(id))
-	return k.put(ctx, kindHold, string(id), doc.Hold{Document: id, Reason: reason, By: by, At: time.Now().UTC()}, version)
+	h, held := k.hold(id)
+	switch {
+	case !held:
+		h = doc.Hold{Document: id, Reason: reason, By: by, At: time.Now().UTC()}
+	case !strings.Contains("; "+h.Reason+"; ", "; "+reason+"; "): // who ends it has to know of both
+		h.Reason += "; " + reason
+	}
+	return k.put(ctx, kindHold, string(id), h, version)
 }
 
 // Release ends a hold.

@@ -43,6 +43,14 @@ func (d documents) Get(_ context.Context, id doc.ID) (doc.Record, error) {
 	return r, nil
 }
 
+// Revisions gives what stands as "ID before", then the document.
+func (d documents) Revisions(_ context.Context, id doc.ID) ([]doc.Record, error) {
+	if was, ok := d[id+" before"]; ok {
+		return []doc.Record{was, d[id]}, nil
+	}
+	return []doc.Record{d[id]}, nil
+}
+
 func (d documents) List(_ context.Context, q doc.Query) (out doc.List, _ error) {
 	for _, id := range slices.Sorted(maps.Keys(d)) {
 		r := d[id]
@@ -119,9 +127,12 @@ func TestTwoPeopleErase(t *testing.T) {
 	for i, x := range []struct {
 		by string
 		ok bool
-	}{{"user:anna", false}, {"user:anna", false}, {"user:carl", true}, {"user:carl", false}} {
+	}{{"user:anna", false}, {"user:anna", false}, {"user:carl", true}, {"user:carl", false}, {"key:k/anna", true}, {"key:k/anna", false}, {"key:k/carl", false}, {"key:k", false}} {
 		if err := k.May(t.Context(), papers["old"], x.by); (err == nil) != x.ok {
 			t.Errorf("%d, %s: %v", i, x.by, err)
+		}
+		if waiting := k.Waiting(t.Context()); (len(waiting) == 0) != x.ok {
+			t.Errorf("%d, %s: %+v wait", i, x.by, waiting)
 		}
 	}
 }
@@ -129,7 +140,7 @@ func TestTwoPeopleErase(t *testing.T) {
 func TestWhatIsOverGoesByItself(t *testing.T) {
 	t.Parallel()
 	k, papers, told := site(t)
-	if err := k.Set(t.Context(), doc.Keeping{Two: true, Rules: []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}, {Type: "*", Years: 20, Erase: true}}}); err != nil {
+	if err := k.set(t.Context(), doc.Keeping{Two: true, Rules: []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}, {Type: "*", Years: 20, Erase: true}}}, day(2026, 11, 1)); err != nil {
 		t.Fatal(err)
 	}
 	if err := k.Hold(t.Context(), "held", "lawsuit", "user:anna"); err != nil {
@@ -163,6 +174,85 @@ func TestWhatIsOverGoesByItself(t *testing.T) {
 	var proof []doc.Erased
 	if err := k.Erased(t.Context(), time.Time{}, time.Time{}, func(e doc.Erased) error { proof = append(proof, e); return nil }); err != nil || len(proof) != 2 {
 		t.Errorf("%+v, %v", proof, err)
+	}
+}
+
+func day(year int, month time.Month, d int) time.Time {
+	return time.Date(year, month, d, 0, 0, 0, 0, time.UTC)
+}
+
+func TestAnotherTypeEndsNoTime(t *testing.T) {
+	t.Parallel()
+	k, papers, _ := site(t)
+	now := day(2026, 12, 21)
+	if err := k.Set(t.Context(), doc.Keeping{Rules: []doc.KeepRule{{Type: "invoice", Years: 8}}}); err != nil {
+		t.Fatal(err)
+	}
+	was, letter := papers["new"], papers["new"]
+	letter.Type = "letter"
+	papers["new"], papers["new before"] = letter, was
+	for _, by := range []string{"user:anna", "user:carl", self} {
+		if err := k.may(t.Context(), letter, by, now); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "done as invoice, and so must be kept until 2034-12-31") {
+			t.Errorf("what was done as an invoice, %s: %v", by, err)
+		}
+	}
+	if err := k.may(t.Context(), letter, "user:anna", day(2035, 1, 1)); err != nil {
+		t.Errorf("after its time: %v", err)
+	}
+	was.State = doc.StateReview
+	papers["new before"] = was
+	if first, second := k.may(t.Context(), letter, "user:anna", now), k.may(t.Context(), letter, "user:carl", now); first == nil || second != nil {
+		t.Errorf("what was only taken for an invoice goes when two say so: %v, %v", first, second)
+	}
+}
+
+// A rule that is new, or shorter, erases nothing that could not be seen for a month: 1 for 10 is a slip of the finger.
+func TestWhatIsLongOverIsShownFirst(t *testing.T) {
+	t.Parallel()
+	invoices, others := doc.KeepRule{Type: "invoice", Years: 30, Erase: true}, doc.KeepRule{Type: "*", Years: 8, Erase: true}
+	for name, x := range map[string]struct {
+		before, now []doc.KeepRule
+		over, next  int
+	}{
+		"new":               {nil, []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}}, 2, 1},
+		"begins to erase":   {[]doc.KeepRule{{Type: "invoice", Years: 8}}, []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}}, 2, 1},
+		"shorter":           {[]doc.KeepRule{invoices}, []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}}, 2, 1},
+		"one of the others": {[]doc.KeepRule{others, invoices}, []doc.KeepRule{others}, 3, 1},
+		"only the others":   {nil, []doc.KeepRule{others, invoices}, 1, 0},
+	} {
+		k, _, told := site(t)
+		for _, s := range []struct {
+			rules []doc.KeepRule
+			at    time.Time
+		}{{x.before, day(2020, 1, 1)}, {x.now, day(2026, 6, 1)}, {x.now, day(2026, 6, 20)}} { // the same again moves nothing
+			if err := k.set(t.Context(), doc.Keeping{Rules: s.rules}, s.at); err != nil {
+				t.Fatal(err)
+			}
+		}
+		k.sweep(t.Context(), day(2026, 6, 30))
+		o, err := k.outlook(t.Context(), day(2026, 6, 30))
+		if err != nil || len(*told) > 0 || o[0].Over != x.over || o[0].Next != x.next || !o[0].ErasedAt.Equal(day(2026, 7, 1)) {
+			t.Errorf("%s: %d erased, %+v, %v", name, len(*told), o, err)
+		}
+		if k.sweep(t.Context(), day(2026, 7, 1)); len(*told) != x.over {
+			t.Errorf("%s: %d erased after a month, want %d", name, len(*told), x.over)
+		}
+	}
+	if got := nextErasure(time.Time{}, true, day(2027, 1, 15)); !got.Equal(day(2027, 1, 31)) {
+		t.Errorf("what came due with the year goes on %v", got)
+	}
+}
+
+func TestASecondHoldKeepsTheFirst(t *testing.T) {
+	t.Parallel()
+	k, _, _ := site(t)
+	for _, x := range [][2]string{{"lawsuit", "user:anna"}, {"tax audit", "user:carl"}, {"lawsuit", "user:carl"}} {
+		if err := k.Hold(t.Context(), "held", x[0], x[1]); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if h := k.Holds(t.Context()); len(h) != 1 || h[0].Reason != "lawsuit; tax audit" || h[0].By != "user:anna" {
+		t.Errorf("%+v", h)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
@@ -25,6 +26,7 @@ import (
 type Pages struct {
 	Keeper *keep.Keeper
 	Types  func(ctx context.Context) ([]doc.Type, error)
+	Named  func(by string) string // gives the name that people know somebody by
 }
 
 // Outlook is what programs get.
@@ -32,6 +34,7 @@ type Outlook struct {
 	doc.Keeping
 	Outlook []doc.KeepOutlook `json:"outlook"`
 	Holds   []doc.Hold        `json:"holds"`
+	Waiting []doc.Erasing     `json:"waiting,omitempty"` // for a second person
 }
 
 // HoldRequest puts a document on hold.
@@ -54,9 +57,9 @@ func (p Pages) Routes() []api.Route {
 		}}.Route()
 	}
 	return []api.Route{
-		{Method: "GET", Path: program, Perm: auth.Erase, Summary: "how long documents stay, what comes due, and what is on hold", Answer: Outlook{}, Handle: p.json},
+		{Method: "GET", Path: program, Perm: auth.Keeping, Summary: "how long documents stay, what comes due, and what is on hold", Answer: Outlook{}, Handle: p.json},
 		{Method: "PUT", Path: program, Perm: auth.Maintain, Action: "keeping.set", Summary: "say how long documents stay", Body: doc.Keeping{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
-			return p.Keeper.Set(r.Context(), *r.Input().(*doc.Keeping))
+			return p.set(r, *r.Input().(*doc.Keeping))
 		}},
 		{Method: "PUT", Path: hold, Perm: auth.Erase, Action: "document.hold", Summary: "keep a document whatever its time says", Body: HoldRequest{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			return p.Keeper.Hold(r.Context(), r.Document(), r.Input().(*HoldRequest).Reason, r.Who().String())
@@ -64,14 +67,14 @@ func (p Pages) Routes() []api.Route {
 		{Method: "DELETE", Path: hold, Perm: auth.Maintain, Action: "document.release", Summary: "end a hold", Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			return p.Keeper.Release(r.Context(), r.Document())
 		}},
-		{Method: "GET", Path: program + "/erased", Perm: auth.Erase, Long: true, Query: days, Summary: "proof of what was erased: which bytes, when and by whom, as CSV", Media: "text/csv", Handle: p.erased},
-		{Method: "GET", Path: at, Perm: auth.Erase, Page: true, Summary: "how long documents stay", Handle: func(r *api.Request) error { return p.show(r, nil, "") }},
-		{Method: "GET", Path: at + "/erased.csv", Perm: auth.Erase, Page: true, Long: true, Query: days, Summary: "proof of what was erased", Handle: p.erased},
+		{Method: "GET", Path: program + "/erased", Perm: auth.Keeping, Long: true, Query: days, Summary: "proof of what was erased: which bytes, when and by whom, as CSV", Media: "text/csv", Handle: p.erased},
+		{Method: "GET", Path: at, Perm: auth.Keeping, Page: true, Summary: "how long documents stay", Handle: func(r *api.Request) error { return p.show(r, nil, "") }},
+		{Method: "GET", Path: at + "/erased.csv", Perm: auth.Keeping, Page: true, Long: true, Query: days, Summary: "proof of what was erased", Handle: p.erased},
 		form("", "keeping.set", "say how long documents of a type stay", auth.Maintain, p.rule),
 		form("/country", "keeping.set", "take over the times of a country", auth.Maintain, p.country),
 		form("/two", "keeping.set", "say whether two people erase a document", auth.Maintain, p.two),
 		form("/hold", "document.hold", "keep a document whatever its time says", auth.Erase, func(r *api.Request, typed url.Values) error {
-			return p.Keeper.Hold(r.Context(), doc.ID(typed.Get("document")), typed.Get("reason"), r.Who().String())
+			return p.Keeper.Hold(r.Context(), doc.ID(strings.TrimSpace(typed.Get("document"))), typed.Get("reason"), r.Who().String())
 		}),
 		form("/release", "document.release", "end a hold", auth.Maintain, func(r *api.Request, typed url.Values) error {
 			return p.Keeper.Release(r.Context(), doc.ID(typed.Get("document")))
@@ -80,7 +83,7 @@ func (p Pages) Routes() []api.Route {
 }
 
 func (p Pages) json(r *api.Request) error {
-	out := Outlook{Holds: p.Keeper.Holds(r.Context())}
+	out := Outlook{Holds: p.Keeper.Holds(r.Context()), Waiting: p.Keeper.Waiting(r.Context())}
 	var err error
 	if out.Keeping, err = p.Keeper.Rules(); err != nil {
 		return err
@@ -101,7 +104,27 @@ func (p Pages) change(r *api.Request, fn func(s *doc.Keeping)) error {
 		return err
 	}
 	fn(&s)
-	return p.Keeper.Set(r.Context(), s)
+	return p.set(r, s)
+}
+
+// set stores the rules, and has the audit log say what they are from now on: invoice=8 receipt=8,erase two.
+func (p Pages) set(r *api.Request, s doc.Keeping) error {
+	if err := p.Keeper.Set(r.Context(), s); err != nil {
+		return err
+	}
+	var said []string
+	for _, rule := range s.Rules {
+		text := rule.Type + "=" + strconv.Itoa(rule.Years)
+		if rule.Erase {
+			text += ",erase"
+		}
+		said = append(said, text)
+	}
+	if s.Two {
+		said = append(said, "two")
+	}
+	r.Detail(cmp.Or(strings.Join(said, " "), "none"))
+	return nil
 }
 
 func with(s *doc.Keeping, rule doc.KeepRule) {
@@ -163,7 +186,10 @@ func (p Pages) show(r *api.Request, _ url.Values, wrong string) error {
 		return err
 	}
 	for _, o := range outlook {
-		v.Rules = append(v.Rules, ui.RetentionRule{Type: o.Type, Title: cmp.Or(titles[o.Type], o.Type), Years: o.Years, Erase: o.Erase, Over: o.Over, Next: o.Next, OverTo: o.OverTo.Format(time.DateOnly), ErasedAt: o.ErasedAt})
+		v.Rules = append(v.Rules, ui.RetentionRule{
+			Type: o.Type, Title: cmp.Or(titles[o.Type], o.Type), Years: o.Years, Erase: o.Erase, Over: o.Over, Next: o.Next, ErasedAt: o.ErasedAt,
+			OverTo: o.OverTo.AddDate(0, 0, -1).Format(time.DateOnly), NextFrom: o.OverTo.Format(time.DateOnly), NextTo: o.OverTo.AddDate(1, 0, -1).Format(time.DateOnly),
+		})
 	}
 	countries, err := keep.Countries()
 	if err != nil {
@@ -173,7 +199,10 @@ func (p Pages) show(r *api.Request, _ url.Values, wrong string) error {
 		v.Countries = append(v.Countries, ui.Option{Value: c})
 	}
 	for _, h := range p.Keeper.Holds(r.Context()) {
-		v.Holds = append(v.Holds, ui.Held{ID: string(h.Document), Reason: h.Reason, At: h.At})
+		v.Holds = append(v.Holds, ui.Held{ID: string(h.Document), Reason: h.Reason, By: p.Named(h.By), At: h.At})
+	}
+	for _, w := range p.Keeper.Waiting(r.Context()) {
+		v.Waiting = append(v.Waiting, ui.Held{ID: string(w.Document), Name: cmp.Or(w.Name, string(w.Document)), By: p.Named(w.By), At: w.At})
 	}
 	return r.Render(ui.PageRetention, v)
 }
@@ -197,11 +226,11 @@ func (p Pages) erased(r *api.Request) error {
 	}
 	var out bytes.Buffer
 	w := csv.NewWriter(&out)
-	if err := w.Write([]string{"document", "sha256", "bytes", "received", "erased", "by"}); err != nil {
+	if err := w.Write([]string{"document", "sha256", "bytes", "received", "erased", "by", "person"}); err != nil {
 		return err
 	}
 	err := p.Keeper.Erased(r.Context(), from, to, func(e doc.Erased) error {
-		return w.Write([]string{string(e.Document), e.SHA256, strconv.FormatInt(e.Size, 10), e.ReceivedAt.UTC().Format(time.RFC3339), e.ErasedAt.UTC().Format(time.RFC3339), api.Harmless(e.By)})
+		return w.Write([]string{string(e.Document), e.SHA256, strconv.FormatInt(e.Size, 10), e.ReceivedAt.UTC().Format(time.RFC3339), e.ErasedAt.UTC().Format(time.RFC3339), api.Harmless(e.By), api.Harmless(p.Named(e.By))})
 	})
 	if err != nil {
 		return err
