@@ -56,6 +56,9 @@ type Config struct {
 	Cost     Cost             // of new password hashes; default OWASP's minimum
 	Clock    func() time.Time // default time.Now
 	Rand     io.Reader        // default crypto/rand.Reader
+
+	// Unlimiting names the members whose version shows everybody all documents; nil: there are none.
+	Unlimiting func() []string
 }
 
 func (c Config) withDefaults() Config {

@@ -97,6 +97,9 @@ func (a *Auth) admit(ctx context.Context, g Guest) (account, error) {
 		acc, version, err := a.account(name)
 		switch {
 		case doc.CodeOf(err) == doc.NotFound:
+			if err := a.canLimit(g.Sees); err != nil {
+				return account{}, err
+			}
 			_, err = a.add(ctx, User{Name: name, Role: g.Role, From: g.From}, "")
 		case err != nil:
 			return account{}, err

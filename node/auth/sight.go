@@ -91,7 +91,21 @@ func (a *Auth) keepSight(ctx context.Context, who string, s sight.Sight) error {
 	case err == nil && old.Equal(s):
 		return nil
 	}
+	if err := a.canLimit(s); err != nil {
+		return err
+	}
 	return a.save(ctx, KindSight, who, s, version)
+}
+
+// canLimit refuses a limit that would not hold on every member.
+func (a *Auth) canLimit(s sight.Sight) error {
+	if !s.Limited() || a.cfg.Unlimiting == nil {
+		return nil
+	}
+	if names := a.cfg.Unlimiting(); len(names) > 0 {
+		return doc.Errorf(doc.Conflict, "an earlier version would still show all documents on %s: upgrade or remove it first", strings.Join(names, ", "))
+	}
+	return nil
 }
 
 var (

@@ -191,3 +191,30 @@ func TestGuestsSeeByTheirGroups(t *testing.T) {
 		t.Fatal(err)
 	}
 }
+
+// A limit that one member does not know is none.
+func TestNoLimitBesideAnEarlierVersion(t *testing.T) {
+	t.Parallel()
+	earlier := []string{"attic"}
+	ctx, a := t.Context(), New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}, Unlimiting: func() []string { return earlier }}, authtest.New())
+	mustUser(t, a, "carla", Reviewer)
+	contracts := sight.Sight{Types: []string{"contract"}}
+	guest := Guest{Name: "dora", Role: Reader, From: "ldap:house", Sees: contracts}
+	wantCode(t, "a user", a.LimitUser(ctx, "carla", contracts), doc.Conflict)
+	_, err := a.Enter(ctx, guest)
+	wantCode(t, "a guest", err, doc.Conflict)
+	if users, err := a.ListUsers(); err != nil || len(users) != 1 || users[0].Sees != nil {
+		t.Errorf("%+v, %v", users, err)
+	}
+	earlier = nil
+	if err := a.LimitUser(ctx, "carla", contracts); err != nil {
+		t.Errorf("all are upgraded: %v", err)
+	}
+	if _, err := a.Enter(ctx, guest); err != nil {
+		t.Errorf("all are upgraded: %v", err)
+	}
+	earlier = []string{"attic"}
+	if err := a.LimitUser(ctx, "carla", sight.Sight{}); err != nil {
+		t.Errorf("a limit is lifted: %v", err)
+	}
+}

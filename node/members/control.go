@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"syscall"
 
 	"github.com/recto-edge/recto/cluster"
@@ -24,7 +25,19 @@ const levelFence = 2
 const (
 	skillOCR   = "ocr"       // reads pictures of pages
 	skillRenew = "renew-log" // can go on with a document log that was made anew
+	skillSight = "sight"     // shows people only the documents that they may see
 )
+
+// Unlimiting names the members whose version shows everybody all documents.
+func (m *Members) Unlimiting() (names []string) {
+	for _, o := range m.control.Members() {
+		if o.State != cluster.Removed && o.ID != m.cfg.Node && !slices.Contains(o.Skills, skillSight) {
+			names = append(names, o.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
 
 // openControl joins a cluster when that was asked for, and opens the control plane.
 func (m *Members) openControl(ctx context.Context) error {
@@ -79,7 +92,7 @@ func ControlConfig(cfg Config) (cluster.Config, error) {
 	return cluster.Config{
 		Dir: filepath.Join(cfg.Dir, "control"), NodeID: cfg.Node, ClusterID: cfg.Cluster, Name: cfg.Address.Called(),
 		Listen: peer, Advertise: cfg.Address.Advertise, Route: route, Version: cfg.Version, Levels: Levels,
-		Skills: []string{skillOCR, skillRenew}, Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
+		Skills: []string{skillOCR, skillRenew, skillSight}, Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
 	}, nil
 }
 

@@ -125,7 +125,7 @@ func (m *Members) memberView(o cluster.Member, log logCopies) doc.Member {
 	x := doc.Member{
 		ID: o.ID, Name: o.Name, State: doc.MemberState(o.State), Since: o.Since, URL: o.API, Peer: o.Peer,
 		Version: o.Version, Levels: o.Levels, Workers: o.Workers, Missing: []string{},
-		Skills: slices.DeleteFunc(slices.Clone(o.Skills), func(s string) bool { return s == skillRenew }),
+		Skills: slices.DeleteFunc(slices.Clone(o.Skills), func(s string) bool { return s == skillRenew || s == skillSight }),
 	}
 	h, up := m.known.of(o.ID)
 	if o.ID == m.cfg.Node {
