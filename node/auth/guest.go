@@ -158,6 +158,7 @@ type Groups struct {
 	Admins    string `json:"admins,omitempty"`
 	Operators string `json:"operators,omitempty"`
 	Reviewers string `json:"reviewers,omitempty"`
+	Auditors  string `json:"auditors,omitempty"`
 	Readers   string `json:"readers,omitempty"`
 	Sees      string `json:"sees,omitempty"` // which documents groups see: Personnel = contract, identity; Mail room = key:4k2m
 }
@@ -167,7 +168,7 @@ func (g Groups) Role(of []string) (Role, bool) {
 	for _, x := range []struct {
 		role  Role
 		names string
-	}{{Admin, g.Admins}, {Operator, g.Operators}, {Reviewer, g.Reviewers}, {Reader, g.Readers}} {
+	}{{Admin, g.Admins}, {Operator, g.Operators}, {Reviewer, g.Reviewers}, {Auditor, g.Auditors}, {Reader, g.Readers}} {
 		for name := range strings.SplitSeq(x.names, ";") {
 			name = strings.TrimSpace(name)
 			if name == "*" || name != "" && slices.ContainsFunc(of, func(group string) bool { return sameGroup(group, name) }) {
@@ -180,7 +181,7 @@ func (g Groups) Role(of []string) (Role, bool) {
 
 // Check says what is wrong.
 func (g Groups) Check() error {
-	if strings.Trim(g.Admins+g.Operators+g.Reviewers+g.Readers, "; ") == "" {
+	if strings.Trim(g.Admins+g.Operators+g.Reviewers+g.Auditors+g.Readers, "; ") == "" {
 		return doc.Errorf(doc.Invalid, "name a group for at least one role, or * for everybody")
 	}
 	_, err := g.shares()

@@ -218,3 +218,11 @@ func TestNoLimitBesideAnEarlierVersion(t *testing.T) {
 		t.Errorf("a limit is lifted: %v", err)
 	}
 }
+
+func TestAGroupOfAuditors(t *testing.T) {
+	t.Parallel()
+	g := Groups{Auditors: "Internal audit", Readers: "*"}
+	if role, _ := g.Role([]string{"cn=internal audit,ou=groups"}); role != Auditor || (Groups{Auditors: "x"}).Check() != nil {
+		t.Errorf("the role is %q, or auditors alone are refused", role)
+	}
+}

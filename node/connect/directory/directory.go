@@ -36,6 +36,7 @@ var Kind = connect.Named[Directory]{
 		{Name: "admins", Example: "Recto Admins", Form: connect.Text, About: "groups whose members are admins, with semicolons between; * is everybody"},
 		{Name: "operators", Form: connect.Text, About: "groups of operators"},
 		{Name: "reviewers", Example: "Accounting; Mail room", Form: connect.Text, About: "groups of reviewers"},
+		{Name: "auditors", Form: connect.Text, About: "groups of auditors"},
 		{Name: "readers", Form: connect.Text, About: "groups of readers"},
 		{Name: "sees", Example: "Personnel = contract, identity", Form: connect.Text, About: "groups that see only some documents: types, and sources such as key:ID"},
 		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "addresses inside your network that it may use, with commas between"},

@@ -39,6 +39,7 @@ var Kind = connect.Named[Provider]{
 		{Name: "admins", Example: "recto-admins", Form: connect.Text, About: "groups whose members are admins, with semicolons between; * is everybody"},
 		{Name: "operators", Form: connect.Text, About: "groups of operators"},
 		{Name: "reviewers", Example: "accounting; mail-room", Form: connect.Text, About: "groups of reviewers"},
+		{Name: "auditors", Form: connect.Text, About: "groups of auditors"},
 		{Name: "readers", Form: connect.Text, About: "groups of readers"},
 		{Name: "sees", Example: "personnel = contract, identity", Form: connect.Text, About: "groups that see only some documents: types, and sources such as key:ID"},
 		{Name: "claim", Example: "groups", Form: connect.Text, About: "claim that has the groups (default groups)"},
