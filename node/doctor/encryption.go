@@ -3,6 +3,7 @@ package doctor
 import (
 	"bufio"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -35,17 +36,7 @@ func deviceOf(dir string) string {
 		return ""
 	}
 	defer f.Close()
-	longest, source := -1, ""
-	for lines := bufio.NewScanner(f); lines.Scan(); {
-		before, after, ok := strings.Cut(lines.Text(), " - ")
-		mount, what := strings.Fields(before), strings.Fields(after)
-		if !ok || len(mount) < 5 || len(what) < 2 {
-			continue
-		}
-		if at := strings.TrimSuffix(mount[4], "/"); len(at) > longest && (dir == at || strings.HasPrefix(dir, at+"/")) {
-			longest, source = len(at), what[1]
-		}
-	}
+	source := sourceOf(f, dir)
 	var s syscall.Stat_t
 	if !strings.HasPrefix(source, "/dev/") || syscall.Stat(source, &s) != nil {
 		return ""
@@ -56,6 +47,26 @@ func deviceOf(dir string) string {
 		return ""
 	}
 	return found
+}
+
+// sourceOf gives what is mounted where dir really lies, by a table in the form of mountinfo.
+func sourceOf(mounts io.Reader, dir string) (source string) {
+	if target, err := filepath.EvalSymlinks(dir); err == nil {
+		dir = target
+	}
+	longest := -1
+	for lines := bufio.NewScanner(mounts); lines.Scan(); {
+		before, after, ok := strings.Cut(lines.Text(), " - ")
+		mount, what := strings.Fields(before), strings.Fields(after)
+		if !ok || len(mount) < 5 || len(what) < 2 {
+			continue
+		}
+		at := strings.ReplaceAll(strings.TrimSuffix(mount[4], "/"), `\040`, " ")
+		if len(at) >= longest && (dir == at || strings.HasPrefix(dir, at+"/")) { // a later one covers an earlier one
+			longest, source = len(at), what[1]
+		}
+	}
+	return source
 }
 
 // encrypted says whether dm-crypt (LUKS) stands anywhere between a device and its disks.

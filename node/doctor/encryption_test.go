@@ -3,6 +3,7 @@ package doctor
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -45,5 +46,27 @@ func TestEncrypted(t *testing.T) {
 	}
 	if at := deviceOf("/proc"); at != "" {
 		t.Errorf("/proc lies on %s", at)
+	}
+}
+
+// The disk that counts is the one with the documents: behind a link, and on top where two are mounted at one place.
+func TestSourceOf(t *testing.T) {
+	t.Parallel()
+	root, err := filepath.EvalSymlinks(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.MkdirAll(root+"/second disk/recto", 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.Symlink(root+"/second disk/recto", root+"/data"); err != nil {
+		t.Fatal(err)
+	}
+	at := strings.ReplaceAll(root+"/second disk", " ", `\040`)
+	mounts := "1 0 8:1 / / rw - ext4 /dev/mapper/root rw\n2 1 0:9 / " + at + " rw - autofs systemd-1 rw\n3 2 8:17 / " + at + " rw - ext4 /dev/sdb1 rw\n"
+	for dir, want := range map[string]string{root + "/data": "/dev/sdb1", root: "/dev/mapper/root"} {
+		if got := sourceOf(strings.NewReader(mounts), dir); got != want {
+			t.Errorf("%s lies on %s, want %s", dir, got, want)
+		}
 	}
 }
