@@ -96,6 +96,7 @@ type (
 		In        []doc.Connection // by which documents arrive
 		SignOn    []doc.Connection
 		Out       []doc.Connection // that get something
+		Daily     []doc.Connection // of these, those that get backups
 		Models    []doc.Provider
 		Caps      int
 		Stopped   bool
@@ -156,6 +157,9 @@ func (s Site) describe(ctx context.Context, word func(group, word string) string
 			d.SignOn = append(d.SignOn, c)
 		case c.Text != doc.KindModel:
 			d.Out = append(d.Out, c)
+			if c.Text == "backups" {
+				d.Daily = append(d.Daily, c)
+			}
 		}
 	}
 	models, err := s.Models()
