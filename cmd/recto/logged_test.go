@@ -5,6 +5,10 @@ import (
 	"go/parser"
 	"go/token"
 	"os"
+	"path"
+	"reflect"
+	"runtime"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -14,6 +18,7 @@ import (
 var unlogged = map[string]string{
 	"up": "starts a node", "extract": "reads files without a node", "eval": "measures on files", "train": "learns on files", "separator": "prints a sheet",
 	"smb": "prints a script", "recover": "on a stopped node", "doctor": "looks from outside", "rebuild": "on a stopped node", "version": "says its version",
+	"bundle": "checks or signs a file", "worker": "reads for a node, with a key whose making left a line",
 }
 
 // Every command goes through a node's API, where each route leaves a line in the audit log, or is named above.
@@ -63,13 +68,16 @@ func TestCommandsAreLogged(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range commands() {
-		run := "run" + strings.ToUpper(c.name[:1]) + c.name[1:]
-		_, known := calls[run]
+		// The function that runs it, or the one in which that is written: path/to/package.connections.func1.
+		run := strings.Split(path.Base(runtime.FuncForPC(reflect.ValueOf(c.run).Pointer()).Name()), ".")[1]
+		if slices.ContainsFunc(connections(), func(o command) bool { return o.name == c.name }) {
+			run = "connections" // the compiler may have moved it into its caller
+		}
 		why, silent := unlogged[c.name]
 		switch {
 		case silent && !strings.Contains(string(manual), "`"+c.name+"`"):
 			t.Errorf("recto %s leaves no line in the audit log (%s), and docs/security.md does not say so", c.name, why)
-		case !silent && known && !talks(run):
+		case !silent && !talks(run):
 			t.Errorf("recto %s asks no node, so that nothing writes down who gave it: name it in unlogged", c.name)
 		}
 	}
