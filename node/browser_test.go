@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -66,10 +67,11 @@ func (b *tab) do(what string, steps ...chromedp.Action[chromedp.Void]) {
 // signUp makes the first account with the link that the node's console shows, at origin.
 func (b *tab) signUp(p *process, origin string) {
 	b.t.Helper()
-	link := regexp.MustCompile(`/setup\?token=\S+`).FindString(p.log.String())
-	if link == "" {
-		b.t.Fatalf("the console shows no link: %s", p.log)
-	}
+	var link string
+	p.until("the console shows the link", func() bool { // what a ready node has printed may still be on its way
+		link = strings.TrimSpace(regexp.MustCompile(`/setup\?token=\S+\s`).FindString(p.log.String()))
+		return link != ""
+	})
 	b.do("make an account", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(origin+link),
 		chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), "correct horse battery"),
 		chromedp.SendKeys(chromedp.CSS(`[name=again]`), "correct horse battery\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))

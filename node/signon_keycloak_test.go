@@ -111,9 +111,11 @@ func TestKeycloakLetsPeopleIn(t *testing.T) {
 	site := "http://" + p.addr
 	k.admin(http.MethodPost, "", fmt.Sprintf(realm, site), nil)
 	b.signUp(p, site)
+	var setting string
 	set := func(secret string) {
 		t.Helper()
-		p.ask(http.MethodPut, "/api/v1/oidc/house", `{"address":"`+k.at+`/realms/site","client":"recto","client_secret":"`+secret+`","operators":"accounting","private":["127.0.0.1"]}`, http.StatusNoContent, nil)
+		setting = `{"address":"` + k.at + `/realms/site","client":"recto","client_secret":"` + secret + `","operators":"accounting","private":["127.0.0.1"]}`
+		p.ask(http.MethodPut, "/api/v1/oidc/house", setting, http.StatusNoContent, nil)
 	}
 	leave := func() {
 		t.Helper()
@@ -124,7 +126,10 @@ func TestKeycloakLetsPeopleIn(t *testing.T) {
 	leave()
 	b.do("sign in there", chromedp.Click(chromedp.CSS(`[href^="/login/with/house"]`)), chromedp.WaitReady(chromedp.CSS(`[name=username]`)),
 		chromedp.SendKeys(chromedp.CSS(`[name=username]`), "carla"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), "a word of carla\r"))
-	p.until("the page says what an admin has to do", func() bool { return eval[bool](b, `!!document.body?.innerText.includes('client ID and secret')`) })
+	p.until("the page says what an admin has to do", func() bool {
+		says, err := chromedp.Run(b.ctx, chromedp.Evaluate[bool](`!!document.body?.innerText.includes('client ID and secret')`))
+		return err == nil && says // a page that is being left answers with an error
+	})
 
 	set("a secret of the tests")
 	enter := func() {
@@ -154,12 +159,7 @@ func TestKeycloakLetsPeopleIn(t *testing.T) {
 	}, nil)
 	enter() // signed with the new one
 
-	again := func() { // it asks at once
-		t.Helper()
-		p.ask(http.MethodPost, "/api/v1/oidc/house/pause", "", http.StatusNoContent, nil)
-		p.ask(http.MethodPost, "/api/v1/oidc/house/resume", "", http.StatusNoContent, nil)
-	}
-	again()
+	askAgain(p, "/api/v1/oidc/house", setting)
 	p.until("Keycloak was asked", func() bool {
 		var list []struct{ Kind, State string }
 		p.ask(http.MethodGet, "/api/v1/connections", "", http.StatusOK, &list)
@@ -171,7 +171,7 @@ func TestKeycloakLetsPeopleIn(t *testing.T) {
 	var known []struct{ ID string }
 	k.admin(http.MethodGet, "/site/users?username=carla", nil, &known)
 	k.admin(http.MethodPut, "/site/users/"+known[0].ID, map[string]any{"enabled": false}, nil)
-	again()
+	askAgain(p, "/api/v1/oidc/house", setting)
 	p.until("who was disabled is out", func() bool { return !in() })
 	b.do("a page asks for a new sign-in", chromedp.Navigate(site+"/documents"), chromedp.WaitReady(chromedp.CSS(`form[action="/login"]`)))
 }

@@ -1,6 +1,7 @@
 package node_test
 
 import (
+	"crypto/rand"
 	"encoding/json"
 	"fmt"
 	"net"
@@ -16,6 +17,7 @@ import (
 	"github.com/go-ldap/ldap/v3"
 	"github.com/pquerna/otp/totp"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/nodetest/child"
 )
 
@@ -56,6 +58,13 @@ func needs(t *testing.T, path string) string {
 		t.Skipf("no %s: make test-deps signon", path)
 	}
 	return found
+}
+
+// askAgain has a directory or a provider asked at once about those who are signed in, by a change of its setting that lasts.
+// A pause that ends at once may not be noticed, and the next question is minutes away then.
+func askAgain(p *process, path, setting string) {
+	p.t.Helper()
+	p.ask(http.MethodPut, path, fmt.Sprintf(`{"readers":%q,%s`, rand.Text(), setting[1:]), http.StatusNoContent, nil)
 }
 
 const slapd = `include /etc/ldap/schema/core.schema
@@ -190,8 +199,7 @@ func TestADirectoryLetsPeopleIn(t *testing.T) {
 	p.ask(http.MethodPut, "/api/v1/users/carla", `{"role":"admin"}`, http.StatusConflict, nil)
 
 	change("uid=carla,dc=site,dc=example", nil)
-	p.ask(http.MethodPost, "/api/v1/ldap/house/pause", "", http.StatusNoContent, nil)
-	p.ask(http.MethodPost, "/api/v1/ldap/house/resume", "", http.StatusNoContent, nil) // it looks at once
+	askAgain(p, "/api/v1/ldap/house", string(raw))
 	p.until("who left is out", func() bool {
 		p.ask(http.MethodGet, "/api/v1/users", "", http.StatusOK, &users)
 		return len(users) == 0
@@ -225,7 +233,8 @@ func TestAProviderLetsPeopleIn(t *testing.T) {
 	at := port(t)
 	run(t, lib, string(script), needs(t, "node"), "--input-type=module", "-", fmt.Sprint(at), people, "http://"+p.addr+"/login/back")
 	issuer := fmt.Sprintf("http://127.0.0.1:%d", at)
-	p.ask(http.MethodPut, "/api/v1/oidc/house", `{"address":"`+issuer+`","client":"recto","client_secret":"a secret of the tests","operators":"accounting","private":["127.0.0.1"]}`, http.StatusNoContent, nil)
+	setting := `{"address":"` + issuer + `","client":"recto","client_secret":"a secret of the tests","operators":"accounting","private":["127.0.0.1"]}`
+	p.ask(http.MethodPut, "/api/v1/oidc/house", setting, http.StatusNoContent, nil)
 	p.until("the provider answers", func() bool {
 		var tried struct{ Trouble string }
 		p.ask(http.MethodPost, "/api/v1/oidc/house/test", "", http.StatusOK, &tried)
@@ -258,8 +267,7 @@ func TestAProviderLetsPeopleIn(t *testing.T) {
 		t.Errorf("%+v", users)
 	}
 	known(`{}`)
-	p.ask(http.MethodPost, "/api/v1/oidc/house/pause", "", http.StatusNoContent, nil)
-	p.ask(http.MethodPost, "/api/v1/oidc/house/resume", "", http.StatusNoContent, nil) // it asks at once
+	askAgain(p, "/api/v1/oidc/house", setting)
 	p.until("who left is out", func() bool { return !in() })
 	b.do("a page asks for a new sign-in", chromedp.Navigate("http://"+p.addr+"/documents"), chromedp.WaitReady(chromedp.CSS(`form[action="/login"]`)))
 }
@@ -281,6 +289,7 @@ func TestTwoSteps(t *testing.T) {
 		return c
 	}
 	b.do("set it up", chromedp.Navigate(at+"/account"), chromedp.Click(chromedp.CSS(`form[action="/account/second"] button`)), chromedp.WaitReady(chromedp.CSS(`#second [name=key]`)))
+	p.until("the page is there with its picture", func() bool { return eval[bool](b, `document.readyState == 'complete'`) })
 	if !eval[bool](b, `document.querySelector('#second img').naturalWidth > 200`) {
 		t.Error("there is no picture to scan")
 	}
@@ -296,5 +305,10 @@ func TestTwoSteps(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.do("with the code", chromedp.SendKeys(chromedp.CSS(`[name=code]`), later+"\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
+	var log struct{ Deeds []doc.Deed }
+	p.ask(http.MethodGet, "/api/v1/audit?action=session&about=anna", "", http.StatusOK, &log)
+	if len(log.Deeds) != 2 || log.Deeds[0].Action != "session.open" || log.Deeds[1].Action != "session.begin" {
+		t.Errorf("the password alone is no sign-in: %+v", log.Deeds)
+	}
 	p.ask(http.MethodDelete, "/api/v1/users/anna/second", "", http.StatusNoContent, nil)
 }
