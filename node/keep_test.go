@@ -109,6 +109,8 @@ func TestWhatAnAuditorFinds(t *testing.T) {
 
 	w.send(otto, "GET", "/documents?q=canary", "", http.StatusOK)
 	w.send(otto, "POST", "/many/excel", "id="+string(kept)+"&id="+string(gone), http.StatusOK)
+	w.send(admin, "GET", "/new-type?describe=total&from="+string(kept), "", http.StatusOK)
+	w.send(admin, "POST", "/types/invoice/edit", "do=up:1", http.StatusOK)
 	w.send(carla, "GET", one+"/original", "", http.StatusNotFound)
 	w.send(admin, "POST", "/api/v1/users", `{"name":"dora","role":"reviewer","password":"correct horse battery"}`, http.StatusCreated)
 	w.send(admin, "PUT", "/api/v1/users/dora/sees", `{"types":["contract"]}`, http.StatusNoContent)
@@ -129,7 +131,7 @@ func TestWhatAnAuditorFinds(t *testing.T) {
 	for _, line := range []string{
 		"otto,document.search,,,200,127.0.0.1,1: %[1]s", "otto,document.export,%[1]s,,200", "otto,document.export,%[2]s,,200", "carla,document.download,%[1]s,,404",
 		"anna,user.create,,dora,200,127.0.0.1,reviewer", "anna,user.sees,,dora,200,127.0.0.1,contract", "anonymous,session.open,,dora,401", "anna,keeping.set,,,200,127.0.0.1,invoice=8",
-		"otto,document.erase,%[2]s,,200", "otto,document.erase,%[1]s,,409", "otto,document.hold,%[1]s,,200",
+		"otto,document.erase,%[2]s,,200", "otto,document.erase,%[1]s,,409", "otto,document.hold,%[1]s,,200", "anna,document.view,%[1]s,,200", "anna,type.try,,invoice,200",
 	} {
 		line = strings.NewReplacer("%[1]s", string(kept), "%[2]s", string(gone)).Replace(line)
 		s.Until("the log says "+line, func(context.Context) bool { // what was only seen follows the answer

@@ -40,7 +40,10 @@ func (c *call) tell(at time.Time, status int) {
 		return
 	}
 	if c.route.sees != "" && c.looked(status) {
-		c.tellSeen(at, status)
+		c.tellSeen(c.deed(at, c.route.sees, status), c.documents())
+	}
+	if len(c.saw) > 0 {
+		c.tellSeen(c.deed(at, "document.view", fiber.StatusOK), c.saw)
 	}
 	if slices.Contains(unnoted, c.route.action) {
 		return
@@ -189,15 +192,15 @@ func (s *seen) first(what string, now time.Time) bool {
 
 // tellSeen writes down who saw, downloaded or exported what. The answer does not wait for it: documents can be read
 // also while nothing can be written.
-func (c *call) tellSeen(at time.Time, status int) {
-	d := c.deed(at, c.route.sees, status)
+func (c *call) tellSeen(d doc.Deed, ids []doc.ID) {
 	d.From, d.Detail = strings.Clone(d.From), c.detail // they outlive the request
-	for _, id := range c.documents() {
+	for _, id := range ids {
+		d := d
 		if d.Document = doc.ID(strings.Clone(string(id))); id == "" && d.Action != searching { // several as a file
 			d.About = c.chosen()
 		}
-		d.Status = cmp.Or(c.refused[id], status)
-		if c.s.seen.first(strings.Join([]string{d.By, d.Action, string(d.Document), d.About, d.Detail, strconv.FormatBool(d.Status < fiber.StatusBadRequest)}, "\n"), at) {
+		d.Status = cmp.Or(c.refused[id], d.Status)
+		if c.s.seen.first(strings.Join([]string{d.By, d.Action, string(d.Document), d.About, d.Detail, strconv.FormatBool(d.Status < fiber.StatusBadRequest)}, "\n"), d.At) {
 			c.tellLater(d)
 		}
 	}

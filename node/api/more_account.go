@@ -37,6 +37,18 @@ func (r *Request) About(text string) { r.c.about = text }
 // Detail says in that line what was set. It holds no secret and nothing of a document.
 func (r *Request) Detail(text string) { r.c.detail = text }
 
+// Did names another action in that line than the route's: a form that can save may only have tried.
+func (r *Request) Did(action string) { r.c.did = action }
+
+// Saw adds a line for each document whose values an answer shows, though its address names none.
+func (r *Request) Saw(ids ...doc.ID) {
+	for _, id := range ids {
+		if _, err := r.c.s.ports.Documents.Get(r.c.ctx, id); err == nil {
+			r.c.saw = append(r.c.saw, id)
+		}
+	}
+}
+
 // Refused says that what a request did to several documents was not done to one of them.
 func (r *Request) Refused(id doc.ID, why error) {
 	if r.c.refused == nil {

@@ -56,6 +56,7 @@ type call struct {
 	about   string         // what the audit log says beside, see Request.About
 	detail  string         // and what was set, see Request.Detail
 	did     string         // what was done, when that is less than route.action
+	saw     []doc.ID       // see Request.Saw
 	refused map[doc.ID]int // status of those among several documents to which it was not done
 }
 

@@ -62,6 +62,10 @@ func (p pages) change(r *api.Request) error {
 	}
 	draft := read(v, base)
 	do, at, _ := strings.Cut(v.Get("do"), ":")
+	saves := do == "save" && v.Get("tried") == draft.Revision()
+	if !saves {
+		r.Did("type.try")
+	}
 	if do == "up" || do == "drop" {
 		draft.Fields = move(draft.Fields, do, at)
 		return p.again(r, draft, fresh, ui.TypeEdit{})
@@ -74,7 +78,7 @@ func (p pages) change(r *api.Request) error {
 	if err := cmp.Or(draft.Validate(), checkSums(draft)); err != nil {
 		return p.refuse(r, draft, fresh, err)
 	}
-	if do == "save" && v.Get("tried") == draft.Revision() {
+	if saves {
 		if !fresh && draft.Revision() == base.Revision() { // a shipped one that nobody changed goes on getting better with Recto
 			return r.Redirect("/types/" + draft.Name)
 		}
@@ -83,6 +87,7 @@ func (p pages) change(r *api.Request) error {
 		}
 		return p.stored(r, draft, fresh)
 	}
+	r.Saw(examplesOf(r)...)
 	trial, err := p.trial(r, draft, v.Get("like"), examplesOf(r))
 	if err != nil {
 		return p.refuse(r, draft, fresh, err)

@@ -34,6 +34,7 @@ func (p pages) fresh(r *api.Request) error {
 		draft := describe(text)
 		var with ui.TypeEdit
 		if len(examples) > 0 && len(draft.Fields) > 0 && r.Who().May(auth.Read) {
+			r.Saw(examples...)
 			draft, with = p.onExamples(r, draft, examples)
 		}
 		view = show(draft)
