@@ -85,7 +85,7 @@ func site(t *testing.T) (*Keeper, documents, *[]doc.Deed) {
 		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true },
 		Tell:   func(_ context.Context, d doc.Deed) error { told = append(told, d); return nil },
 	})
-	t.Cleanup(k.Close)
+	k.Close() // tests sweep on days of their own, and the keeper would on this one
 	return k, papers, &told
 }
 
