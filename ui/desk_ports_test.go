@@ -2,6 +2,7 @@ package ui_test
 
 import (
 	"context"
+	"iter"
 	"slices"
 	"sync"
 
@@ -100,6 +101,17 @@ func (s journal) Read(_ context.Context, q doc.DeedQuery) (deeds []doc.Deed, mor
 		}
 	}
 	return deeds, false, nil
+}
+
+func (s journal) All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, error] {
+	return func(yield func(doc.Deed, error) bool) {
+		deeds, _, err := s.Read(ctx, q)
+		for _, d := range deeds {
+			if !yield(d, err) {
+				return
+			}
+		}
+	}
 }
 
 func (s journal) Check(context.Context) (doc.JournalCheck, error) {

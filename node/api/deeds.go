@@ -111,20 +111,10 @@ const halfWay = "session.begin"
 // searching is what lists see. They leave a line only when somebody looks for words.
 const searching = "document.search"
 
-// mostFound is how many of the documents that a search found its line names.
-const mostFound = 10
-
 // searched notes what a search found. Its words are left out: they are what documents say, and the journal outlives these.
 func (c *call) searched(q doc.Query, list doc.List) {
-	if q.Text == "" && q.Vendor == "" {
-		return
-	}
-	c.detail = strconv.Itoa(list.Matched)
-	for i, d := range list.Documents[:min(len(list.Documents), mostFound)] {
-		if i == 0 {
-			c.detail += ":"
-		}
-		c.detail += " " + string(d.ID)
+	if q.Text != "" || q.Vendor != "" {
+		c.detail = doc.FoundDetail(list)
 	}
 }
 
@@ -165,31 +155,6 @@ const mostTicked = 500
 // tellTime is how long an answer waits at most until it is written down who did what.
 const tellTime = 5 * time.Second
 
-// seen remembers who saw what lately: a page that asks for a document again and again is one line in the journal.
-type seen struct {
-	mu sync.Mutex
-	at map[string]time.Time
-}
-
-const (
-	seenFor  = 10 * time.Minute
-	mostSeen = 20_000
-)
-
-// first says whether this was not seen lately, and notes it.
-func (s *seen) first(what string, now time.Time) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if last, ok := s.at[what]; ok && now.Sub(last) < seenFor {
-		return false
-	}
-	if s.at == nil || len(s.at) >= mostSeen {
-		s.at = map[string]time.Time{} // some lines more than needed are written then
-	}
-	s.at[what] = now
-	return true
-}
-
 // tellSeen writes down who saw, downloaded or exported what. The answer does not wait for it: documents can be read
 // also while nothing can be written.
 func (c *call) tellSeen(d doc.Deed, ids []doc.ID) {
@@ -200,7 +165,7 @@ func (c *call) tellSeen(d doc.Deed, ids []doc.ID) {
 			d.About = c.chosen()
 		}
 		d.Status = cmp.Or(c.refused[id], d.Status)
-		if c.s.seen.first(strings.Join([]string{d.By, d.Action, string(d.Document), d.About, d.Detail, strconv.FormatBool(d.Status < fiber.StatusBadRequest)}, "\n"), d.At) {
+		if c.s.seen.First(strings.Join([]string{d.By, d.Action, string(d.Document), d.About, d.Detail, strconv.FormatBool(d.Status < fiber.StatusBadRequest)}, "\n"), d.At) {
 			c.tellLater(d)
 		}
 	}

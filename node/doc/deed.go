@@ -1,6 +1,7 @@
 package doc
 
 import (
+	"strconv"
 	"strings"
 	"time"
 )
@@ -16,6 +17,21 @@ type Deed struct {
 	Detail   string    `json:"detail,omitempty"` // what was set, or which documents a search found
 	Status   int       `json:"status"`           // of the answer; from 400 on it was refused or failed
 	From     string    `json:"from,omitempty"`   // address
+}
+
+// mostFound is how many of the documents that a search found its deed names.
+const mostFound = 10
+
+// FoundDetail is the Detail of a search: how many documents it found and, behind a colon, the first of them.
+func FoundDetail(list List) string {
+	out := strconv.Itoa(list.Matched)
+	for i, d := range list.Documents[:min(len(list.Documents), mostFound)] {
+		if i == 0 {
+			out += ":"
+		}
+		out += " " + string(d.ID)
+	}
+	return out
 }
 
 // DeedQuery asks for deeds, the latest first.
