@@ -50,6 +50,9 @@ func (c *call) tell(at time.Time, status int) {
 	}
 	d := c.deed(at, cmp.Or(c.did, c.route.action), status)
 	d.About, d.Detail = c.about, cmp.Or(c.detail, c.role())
+	if d.Action == "session.open" && d.About == d.Name { // it went well: the line names them already
+		d.About = ""
+	}
 	for _, name := range c.Route().Params {
 		if d.About == "" && name != "id" {
 			d.About, _ = c.param(name) // an address that is badly encoded was refused
