@@ -112,7 +112,9 @@ func provesKind(t doc.Type, fs []doc.Field, pages doc.Reading) bool {
 	}
 	rows := layout.Of(pages).Rows
 	timed := slices.ContainsFunc(fs, func(f doc.Field) bool {
-		return f.Name == "date" && f.Raw != "" && slices.ContainsFunc(rows, func(r *layout.Row) bool { return strings.Contains(r.Text, f.Raw) && value.TimeOfDay.MatchString(r.Text) })
+		return f.Name == "date" && f.Raw != "" && slices.ContainsFunc(rows, func(r *layout.Row) bool {
+			return strings.Contains(r.Text, f.Raw) && value.TimeOfDay.MatchString(r.Text)
+		})
 	})
 	switch t.Name {
 	case typeReceipt:
