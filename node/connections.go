@@ -15,6 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/record"
@@ -49,7 +50,7 @@ func (n *Node) site() connect.Site {
 		Journal: func() *audit.Journal { return n.journal }, Alarms: n.alarms, Backup: n.Backup, Copied: func(ctx context.Context) (record.Position, time.Time, bool) { return n.postgres.Copied(ctx) },
 		Waiting: func(context.Context) (connect.Waiting, error) { return connect.WaitingIn(n.db.Index()) }, In: all.In, Deliver: connect.Deliver{
 			Listen: n.cfg.Station, Member: n.cfg.Address().Called(), MaxBytes: n.cfg.Limits.MaxBytes, Auth: n.auth,
-			Submit: documents{n}.Submit, Unfinished: intake.Unfinished, Temporary: intake.Temporary,
+			Submit: documents{n}.Submit, Unfinished: intake.Unfinished, Foreign: decode.Foreign, Temporary: intake.Temporary,
 			TLS:   func() (*tls.Config, error) { return n.server.TLS() },
 			Spool: func() (connect.Spool, error) { return blob.NewSpoolFile(n.cfg.Data) },
 			Room: func() (int64, error) {

@@ -17,6 +17,8 @@ type Deliver struct {
 	Submit func(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error)
 	// Unfinished says what of a file is missing, as far as its format tells; "" when it is whole.
 	Unfinished func(r io.ReaderAt, size int64) string
+	// Foreign says why a file is of no format that is read; nil where it may be.
+	Foreign func(r io.ReaderAt, size int64) error
 	// Temporary says whether a name is one that programs give to what is not finished.
 	Temporary func(name string) bool
 	Auth      *auth.Auth

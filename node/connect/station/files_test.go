@@ -121,6 +121,12 @@ func TestFiles_HabitsOfDevices(t *testing.T) {
 	if err := put("/half.pdf", pdf(4, 10_000)[:5000]); err == nil || !strings.Contains(err.Error(), "not whole") {
 		t.Errorf("half a file: %v", err)
 	}
+	if err := put("/scan.bmp", append([]byte("BM"), make([]byte, 4000)...)); err == nil || !strings.Contains(err.Error(), "this is a BMP") {
+		t.Errorf("a format that is not read: %v", err)
+	}
+	if err := put("/test.txt", []byte("Connection test\r\n")); err != nil {
+		t.Errorf("a device that tests its connection: %v", err)
+	}
 	if _, err := c.Open("/SCN_0001.pdf"); err == nil {
 		t.Error("files can be read")
 	}
@@ -128,7 +134,7 @@ func TestFiles_HabitsOfDevices(t *testing.T) {
 	for _, d := range r.all() {
 		names = append(names, d.Name)
 	}
-	if got := fmt.Sprintf("%q", names); got != `["SCN_0001.pdf" "SCN_0001.pdf" "[2J\"; rm -rf x.pdf" "invoice.xml"]` {
+	if got := fmt.Sprintf("%q", names); got != `["SCN_0001.pdf" "SCN_0001.pdf" "[2J\"; rm -rf x.pdf" "invoice.xml" "test.txt"]` {
 		t.Errorf("documents %s", got)
 	}
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/intake"
 )
 
@@ -83,7 +84,7 @@ func newRig(t *testing.T, change func(*connect.Deliver, *intake.Config)) *rig {
 	in := intake.Config{Store: blob.Plain{Store: files}, Log: r, MaxBytes: mostBytes}
 	d := connect.Deliver{
 		Listen: doc.Listen{SMTP: "127.0.0.1:0", SFTP: "127.0.0.1:0", FTPS: "127.0.0.1:0"}, Member: "box1", Auth: a, MaxBytes: mostBytes,
-		Unfinished: intake.Unfinished, Temporary: intake.Temporary, TLS: certificate(t),
+		Unfinished: intake.Unfinished, Foreign: decode.Foreign, Temporary: intake.Temporary, TLS: certificate(t),
 		Spool: func() (connect.Spool, error) { return blob.NewSpoolFile(r.files) },
 	}
 	if change != nil {

@@ -135,6 +135,9 @@ func (t *tray) put(name string, p *paper) error {
 		if why := t.s.site.Deliver.Unfinished(p.spool, p.size); why != "" {
 			return t.s.refused(t.w, t.who, base, doc.Errorf(doc.Invalid, "the file is not whole (%s): send it again", why))
 		}
+		if err := t.s.site.Deliver.Foreign(p.spool, p.size); err != nil {
+			return t.s.refused(t.w, t.who, base, err)
+		}
 		to := t.placeOf(path.Dir(strings.ReplaceAll(name, `\`, "/"))) // as people type it who know Windows
 		if _, err := t.s.take(t.ctx, t.w, t.who, io.NewSectionReader(p.spool, 0, p.size), doc.Delivery{Name: base, Channel: "station", Type: to.kind, Priority: to.priority}); err != nil {
 			return err

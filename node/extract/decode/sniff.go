@@ -20,6 +20,17 @@ func sniff(r io.ReaderAt, size int64) (Kind, error) {
 	return kind, nil
 }
 
+// Foreign says why a file is of no format that is read, by its first bytes; nil for one that is. Of plain text it says
+// nothing: devices write such files to see whether they may, and stop when one is refused.
+func Foreign(r io.ReaderAt, size int64) error {
+	head := make([]byte, min(size, 512))
+	if n, _ := r.ReadAt(head, 0); isText(head[:n]) {
+		return nil
+	}
+	_, err := sniff(r, size)
+	return err
+}
+
 // kindOf gives the kind of a file that starts with head, or "".
 func kindOf(head []byte) Kind {
 	starts := func(s string) bool { return bytes.HasPrefix(head, []byte(s)) }
