@@ -27,7 +27,7 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 	n.openJournal()
 	n.openKeeper()
 	s, err := api.New(api.Config{
-		Deed: n.journal.Write, CanTell: n.journal.Ready, Sections: all.Sections(),
+		Deed: n.journal.Write, CanTell: n.journal.Ready, StrictReads: n.cfg.Audit.Strict, Sections: all.Sections(),
 		Addr: n.cfg.Listen, CertFile: n.cfg.TLSCert, KeyFile: n.cfg.TLSKey, CertDir: filepath.Join(n.cfg.Data, "tls"),
 		PlainHTTP: n.cfg.PlainHTTP, Version: n.build.Version, MaxBytes: n.cfg.Limits.MaxBytes,
 		Logger: n.log.With("component", "api"), Metrics: promhttp.HandlerFor(n.metrics.Registry, promhttp.HandlerOpts{}),

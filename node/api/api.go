@@ -69,6 +69,8 @@ type Config struct {
 	Deed func(context.Context, doc.Deed) error
 	// CanTell says why deeds cannot be written now, so that nothing is changed meanwhile; nil: they always can.
 	CanTell func(context.Context) error
+	// StrictReads has it written down who sees a document before they do; while that cannot be done, none is shown.
+	StrictReads bool
 }
 
 func (c Config) certificate() certs.Files {

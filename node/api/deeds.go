@@ -39,11 +39,10 @@ func (c *call) tell(at time.Time, status int) {
 	if c.s.cfg.Deed == nil || nobody {
 		return
 	}
-	if c.route.sees != "" && c.looked(status) {
-		c.tellSeen(c.deed(at, c.route.sees, status), c.documents())
-	}
-	if len(c.saw) > 0 {
-		c.tellSeen(c.deed(at, "document.view", fiber.StatusOK), c.saw)
+	for _, d := range c.reads(at, status) {
+		if c.s.seen.First(sameRead(d), at) {
+			c.tellLater(d)
+		}
 	}
 	if slices.Contains(unnoted, c.route.action) {
 		return
@@ -158,22 +157,64 @@ const mostTicked = 500
 // tellTime is how long an answer waits at most until it is written down who did what.
 const tellTime = 5 * time.Second
 
-// tellSeen writes down who saw, downloaded or exported what. The answer does not wait for it: documents can be read
-// also while nothing can be written.
-func (c *call) tellSeen(d doc.Deed, ids []doc.ID) {
-	d.From, d.Detail = strings.Clone(d.From), c.detail // they outlive the request
-	for _, id := range ids {
-		d := d
-		if d.Document = doc.ID(strings.Clone(string(id))); id == "" && d.Action != searching { // several as a file
-			d.About = c.chosen()
-		}
-		d.Status = cmp.Or(c.refused[id], d.Status)
-		if c.s.seen.First(strings.Join([]string{d.By, d.Action, string(d.Document), d.About, d.Detail, strconv.FormatBool(d.Status < fiber.StatusBadRequest)}, "\n"), d.At) {
-			c.tellLater(d)
+// reads gives who saw, downloaded or exported what by this request.
+func (c *call) reads(at time.Time, status int) (out []doc.Deed) {
+	add := func(d doc.Deed, ids []doc.ID) {
+		d.From, d.Detail = strings.Clone(d.From), c.detail // they outlive the request
+		for _, id := range ids {
+			d := d
+			if d.Document = doc.ID(strings.Clone(string(id))); id == "" && d.Action != searching { // several as a file
+				d.About = c.chosen()
+			}
+			d.Status = cmp.Or(c.refused[id], d.Status)
+			out = append(out, d)
 		}
 	}
+	if c.route.sees != "" && c.looked(status) {
+		add(c.deed(at, c.route.sees, status), c.documents())
+	}
+	if len(c.saw) > 0 {
+		add(c.deed(at, "document.view", fiber.StatusOK), c.saw)
+	}
+	return out
 }
 
+// sameRead is what reads have in common that need one line together.
+func sameRead(d doc.Deed) string {
+	return strings.Join([]string{d.By, d.Action, string(d.Document), d.About, d.Detail, strconv.FormatBool(d.Status < fiber.StatusBadRequest)}, "\n")
+}
+
+// tellFirst writes down what an answer shows before it leaves, where a site asks for that, and takes the answer back when it cannot.
+func (c *call) tellFirst() error {
+	if !c.s.cfg.StrictReads || c.s.cfg.Deed == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(c.ctx, tellTime)
+	defer cancel()
+	reads := c.reads(time.Now(), c.Response().StatusCode())
+	errs := make([]error, len(reads))
+	var told sync.WaitGroup
+	for i, d := range reads {
+		if !c.s.seen.Has(sameRead(d), d.At) {
+			told.Go(func() {
+				if errs[i] = c.s.cfg.Deed(ctx, d); errs[i] == nil {
+					c.s.seen.First(sameRead(d), d.At)
+				}
+			})
+		}
+	}
+	told.Wait()
+	if err := cmp.Or(errs...); err != nil {
+		c.saw, c.detail = nil, ""
+		c.Response().Header.Del(fiber.HeaderContentDisposition)
+		c.Response().Header.Del(fiber.HeaderETag)
+		c.Set(fiber.HeaderCacheControl, "no-store")
+		return &doc.Error{Code: doc.Unavailable, Message: "the audit log cannot be written now, so no document is shown: run recto doctor", Err: err}
+	}
+	return nil
+}
+
+// tellLater writes down a read after its answer: documents can be read also while nothing can be written.
 func (c *call) tellLater(d doc.Deed) {
 	log, id := c.s.log, c.id
 	c.s.streams.Add(1)

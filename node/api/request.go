@@ -161,7 +161,7 @@ func (c *call) run() (err error) {
 		return err
 	}
 	c.leavePosition()
-	return nil
+	return c.tellFirst()
 }
 
 // refuse renders an error.

@@ -2,8 +2,12 @@ package api
 
 import (
 	"context"
+	"errors"
+	"net/http"
 	"slices"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -47,5 +51,36 @@ func TestWhoSawWhat(t *testing.T) {
 	}
 	if all := got(); !slices.Equal(all, []string{"document.download", "document.view"}) {
 		t.Errorf("written down: %q", all)
+	}
+}
+
+// Where a site asks for it, nobody sees a document before that is written down, however often they try.
+func TestStrictReadsAreWrittenDownFirst(t *testing.T) {
+	t.Parallel()
+	var full atomic.Bool
+	var told atomic.Int32
+	w := start(t, func(c *Config) {
+		c.StrictReads = true
+		c.Deed = func(context.Context, doc.Deed) error {
+			if full.Load() {
+				return errors.New("the disk is full")
+			}
+			told.Add(1)
+			return nil
+		}
+	})
+	original := docs + "/" + string(w.put("scan.pdf", "a diagnosis").ID) + "/original"
+	full.Store(true)
+	for range 2 {
+		a := w.as(auth.Reader, "GET", original, "")
+		if a.StatusCode != http.StatusServiceUnavailable || strings.Contains(a.text, "diagnosis") || a.Header.Get("Content-Disposition") != "" {
+			t.Errorf("while nothing can be written: %d %v %s", a.StatusCode, a.Header, a.text)
+		}
+	}
+	full.Store(false)
+	for range 2 {
+		if a := w.as(auth.Reader, "GET", original, ""); a.text != "a diagnosis" || told.Load() != 1 {
+			t.Errorf("%d %s, with %d lines", a.StatusCode, a.text, told.Load())
+		}
 	}
 }

@@ -44,6 +44,7 @@ type Config struct {
 	DrainTimeout time.Duration `toml:"drain_timeout"`
 
 	Log     Log        `toml:"log"`
+	Audit   Audit      `toml:"audit"`
 	Limits  Limits     `toml:"limits"`
 	Blob    Blob       `toml:"blob"`
 	Cache   Cache      `toml:"cache"`
@@ -60,6 +61,11 @@ type Config struct {
 type Log struct {
 	Format string `toml:"format"` // text or json
 	Level  string `toml:"level"`  // debug, info, warn or error
+}
+
+// Audit says what goes on while the audit log cannot be written.
+type Audit struct {
+	Strict bool `toml:"strict"` // no document is shown, downloaded or exported before that is written down
 }
 
 // Limits bounds what one file may cost.

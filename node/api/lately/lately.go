@@ -20,6 +20,14 @@ const (
 	mostSeen = 20_000
 )
 
+// Has says whether this was seen lately.
+func (s *Seen) Has(what string, now time.Time) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	last, ok := s.at[what]
+	return ok && now.Sub(last) < seenFor
+}
+
 // First says whether this was not seen lately, and notes it.
 func (s *Seen) First(what string, now time.Time) bool {
 	s.mu.Lock()
