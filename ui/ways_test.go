@@ -81,3 +81,15 @@ func TestReview_DeleteAddPasteRows(t *testing.T) {
 	})()`))
 	c.until("ten are there", fmt.Sprintf(`%s === %d`, rows, before+9))
 }
+
+// On a laptop an admin sees the whole menu, in every language.
+func TestMenuFitsOnALaptop(t *testing.T) {
+	_, a := openAdmin(t)
+	for _, language := range []string{"en", "de", "fr"} {
+		a.takes(way{language, "light", 1280})
+		a.open("/")
+		if over := eval[int](a.tab, `(n => n.scrollWidth - n.clientWidth)(document.querySelector('.nav'))`); over > 0 {
+			t.Errorf("%s: %d pixels of the menu are hidden", language, over)
+		}
+	}
+}
