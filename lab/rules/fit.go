@@ -62,22 +62,31 @@ func (l *library) fit(o options, weights []Rule) error {
 	fmt.Printf("fitted without their country or supplier: %d right, %d wrong\n\n", right, wrong)
 	l.heldOut()
 	values := descend(all, weights)
-	fmt.Printf("\n%-14s %6s %6s %12s %6s %6s %6s %6s %6s %6s\n", "weight", "is", "fitted", "in folds", "come", "moved", "right", "wrong", "unseen", "alone")
-	for i, r := range weights {
-		if only.MatchString(r.Text) {
-			least, most := math.Inf(1), 0.0
-			for _, f := range fitted {
-				least, most = min(least, f[i]), max(most, f[i])
-			}
-			w := l.worth(r, l.turned(r, with(all, r)), false)
-			fmt.Printf("%-14s %6g %6g %12s %6d %6d %+6d %+6d %+6d %+6d\n", r.Text, r.Value, values[i], fmt.Sprint(least, "..", most), len(l.come(r)), w.Moved, w.Right, w.Wrong, w.Silent, w.Alone)
-		}
-	}
-	fmt.Println("\n" + legend + "\nOnly papers on which a first choice of the rules turns are answered again; -worth -kind weight answers all.")
+	l.worths(weights, only, all, values, fitted)
 	if !o.write {
 		return nil
 	}
 	return writeWeights(weightFile, weights, values)
+}
+
+// worths prints each weight with its fitted values and its worth. Those that turn the fewest papers come first, and fastest.
+func (l *library) worths(weights []Rule, only *regexp.Regexp, all []*contest, values []float64, fitted [][]float64) {
+	weights = slices.DeleteFunc(slices.Clone(weights), func(r Rule) bool { return !only.MatchString(r.Text) })
+	turned := map[Rule][]*paper{}
+	for _, r := range weights {
+		turned[r] = l.turned(r, with(all, r))
+	}
+	slices.SortStableFunc(weights, func(a, b Rule) int { return len(turned[a]) - len(turned[b]) })
+	fmt.Printf("\n%-14s %6s %6s %12s %6s %6s %6s %6s %6s %6s %6s\n", "weight", "is", "fitted", "in folds", "come", "again", "moved", "right", "wrong", "unseen", "alone")
+	for _, r := range weights {
+		least, most := math.Inf(1), 0.0
+		for _, f := range fitted {
+			least, most = min(least, f[r.First]), max(most, f[r.First])
+		}
+		w := l.worth(r, turned[r], false)
+		fmt.Printf("%-14s %6g %6g %12s %6d %6d %6d %+6d %+6d %+6d %+6d\n", r.Text, r.Value, values[r.First], fmt.Sprint(least, "..", most), len(l.come(r)), w.Come, w.Moved, w.Right, w.Wrong, w.Silent, w.Alone)
+	}
+	fmt.Println("\n" + legend + "\nagain: those that are answered again, since a first choice of the rules may turn; -worth -kind weight answers all.")
 }
 
 // group is what a paper is left out with: its country, or its supplier where the set names no country.

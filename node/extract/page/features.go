@@ -62,11 +62,11 @@ func ruleScore(spec doc.FieldSpec, c Candidate, f Features) float64 {
 			s = weight.AccountBroken
 		}
 	case doc.VATID:
-		if s = max(s, weight.TaxNumber) + weight.TaxFormed; !value.VATFormed(c.Value) {
+		if s = max(s, weight.OwnForm) + weight.TaxFormed; !value.VATFormed(c.Value) {
 			s = weight.TaxMalformed
 		}
 	case doc.Email:
-		s = max(s, weight.Email)
+		s = max(s, weight.OwnForm)
 	default:
 		if f.Relation == NoLabel {
 			return 0
@@ -126,17 +126,13 @@ func moneyScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 
 		if f.Rounded {
 			s = max(s, weight.Witnessed) + weight.Rounded
 		}
-		switch f.Tender {
-		case 1:
-			s = max(s, weight.Witnessed) + weight.Tendered
-		case -1:
-			s -= weight.HandedOver
-		}
-		switch f.Settled {
-		case 1:
-			s = max(s, weight.Witnessed) + weight.Charged
-		case -1:
-			s -= weight.NotCharged
+		for _, paid := range []int{f.Tender, f.Settled} {
+			switch paid {
+			case 1:
+				s = max(s, weight.Witnessed) + weight.Paid
+			case -1:
+				s -= weight.NotPaid
+			}
 		}
 		if c.Value == "0.00" || c.Value[0] == '-' {
 			s -= weight.NoTotal

@@ -33,10 +33,9 @@ const (
 	Account       = 0.55 // An IBAN needs no caption.
 	AccountHolds  = 0.2  // Its check digits hold.
 	AccountBroken = 0.25 // One whose digits fail is still shown, for a person to mend.
-	TaxNumber     = 0.3  // A VAT number needs no caption.
-	TaxFormed     = 0.15 // It has the form of its country.
+	OwnForm       = 0.3  // Nor do a VAT number and an e-mail address.
+	TaxFormed     = 0.15 // A VAT number has the form of its country.
 	TaxMalformed  = 0.4  // One that has not is still shown, but gives way to any that has.
-	Email         = 0.3  // An e-mail address needs no caption.
 	BankCode      = 0.5  // What has the form of a BIC near an account of its country is one.
 )
 
@@ -53,10 +52,8 @@ const (
 	Low          = 0.05 // A total stands under what it adds up.
 	Tall         = 0.03 // Tills print it larger.
 	Rounded      = 0.3  // Another amount and a printed rounding come to it, so it is what was paid.
-	Tendered     = 0.2  // What was handed over, less the change, comes to it.
-	HandedOver   = 0.3  // What was handed over is larger than the total and has a caption much like it.
-	Charged      = 0.2  // On an account that is settled, the total is what was charged and paid.
-	NotCharged   = 0.3  // Its other amounts, the balance of nothing above all, are not.
+	Paid         = 0.2  // It is what was handed over less the change, or what was charged on an account and settled.
+	NotPaid      = 0.3  // What was handed over, and the other amounts of such an account, have captions much like the total's.
 	NoTotal      = 0.25 // Nothing, or less, is a balance or a discount more often than a total.
 )
 
