@@ -117,7 +117,7 @@ func moneyScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 
 	if f.OnEntry {
 		s -= weight.OnEntry
 	}
-	s += weight.AmountAgain * f.again()
+	s += weight.Again * f.again()
 	if spec.Hint == "largest" {
 		s += weight.Low*f.Y + weight.Tall*(f.Height-1)
 		if f.Largest {
@@ -153,10 +153,8 @@ func dateScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 {
 		}
 	}
 	switch {
-	case f.Cents == 0:
-		s -= weight.FlatDate
-	case f.Cents == 1, f.Cents == 2 && (c.Value < "1995" || c.Value > "2035"):
-		s -= weight.OddYear
+	case f.Cents < 2, f.Cents == 2 && (c.Value < "1995" || c.Value > "2035"):
+		s -= weight.DoubtfulDate
 	case f.Cents == 4:
 		s += weight.FullYear
 	}
@@ -182,7 +180,7 @@ func dateScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 {
 		s -= weight.RangeEnd
 	}
 	if spec.Hint == "first" {
-		s += weight.DateAgain * f.again()
+		s += weight.Again * f.again()
 	}
 	return s
 }

@@ -45,7 +45,6 @@ const (
 	BareNumber   = 0.2  // A number with neither cents nor a currency is more often a count.
 	Currency     = 0.03 // Sums carry the currency more often than items do.
 	OnEntry      = 0.5  // The tax of one day on a guest's account is not that of the whole.
-	AmountAgain  = 0.02 // A sum is printed again as what was paid: each time counts, three at most.
 	AnyAmount    = 0.05 // Where its caption is lost, any amount may be the total.
 	LargestAlone = 0.1  // The largest one is the best guess then.
 	Largest      = 0.08 // With a caption or without, the total is seldom less than another amount.
@@ -61,19 +60,21 @@ const (
 // arithmetic or its place speaks for it: that is as good as a caption.
 const Witnessed = 0.5
 
+// Again is added for each repetition of an amount or of a document's date, three at most: a sum is printed again as
+// what was paid, a date on each page or on the card slip.
+const Again = 0.02
+
 // Dates.
 const (
-	FirstDate = 0.36 // Without a caption, the first date on a paper is its own.
-	AnyDate   = 0.3  // Any other may be, as may the fitting end of a printed period.
-	FlatDate  = 0.25 // Eight digits in a row are a date only where a caption says so.
-	OddYear   = 0.3  // Two digits that make a year far from today are part of some other number.
-	FullYear  = 0.05 // Four digits are a year beyond doubt.
-	Clock     = 0.06 // Tills print the time beside the day of the sale.
-	Dated     = 0.15 // Letters are dated behind a place, or alone on a line of their head.
-	BesideID  = 0.2  // "Invoice 4711 of 5 March" dates the invoice.
-	LastEntry = 0.15 // An account is of the day of its last entry, and not of the others.
-	RangeEnd  = 0.1  // A period begins with the first of two dates and ends with the second.
-	DateAgain = 0.03 // A paper repeats its own date, on each page or on the card slip: each time counts, three at most.
+	FirstDate    = 0.36 // Without a caption, the first date on a paper is its own.
+	AnyDate      = 0.3  // Any other may be, as may the fitting end of a printed period.
+	DoubtfulDate = 0.3  // Eight digits in a row, or two that make a year far from today, are more often some other number.
+	FullYear     = 0.05 // Four digits are a year beyond doubt.
+	Clock        = 0.06 // Tills print the time beside the day of the sale.
+	Dated        = 0.15 // Letters are dated behind a place, or alone on a line of their head.
+	BesideID     = 0.2  // "Invoice 4711 of 5 March" dates the invoice.
+	LastEntry    = 0.15 // An account is of the day of its last entry, and not of the others.
+	RangeEnd     = 0.1  // A period begins with the first of two dates and ends with the second.
 )
 
 // Values that no caption leads to, and other ways to cut one.
