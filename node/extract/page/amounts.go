@@ -1,6 +1,7 @@
 package page
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -33,10 +34,16 @@ func moneyOn(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 			continue // a number of something, not an amount
 		}
 		c.Value, c.Currency, c.Decimals = a.Value, a.Currency, a.Decimals
+		if aside.MatchString(r.Text[start:]) {
+			c.Value = strings.TrimPrefix(c.Value, "-")
+		}
 		out = append(out, c)
 	}
 	return append(out, misreadMarks(r, h, dates)...)
 }
+
+// aside is an amount in brackets behind which a sentence goes on: they are no minus.
+var aside = regexp.MustCompile(`^\([^()-]+\) \p{Ll}{2}`)
 
 // taxedInBrackets takes the minus from what a tax is of, which some print in brackets beside it: "VAT 20 % (100.00)  20.00".
 func taxedInBrackets(amounts, rates []Candidate) []Candidate {

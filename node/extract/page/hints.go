@@ -94,7 +94,7 @@ func withoutDates(text string, ds []value.DateSpan) string {
 
 // currencyOf gives the currency that a document names most, and whether that is beyond doubt.
 func currencyOf(l *layout.Text, x lands) (string, value.Proof) {
-	said, rolls, seen := "", 0, map[string]int{}
+	said, named, rolls, seen := "", "", 0, map[string]int{}
 	shared, sure := map[string][]string{}, map[string]bool{} // by currency: what else its sign may stand for, and whether it has another
 	for _, r := range l.Rows {
 		if exchange.MatchString(r.Text) {
@@ -104,6 +104,9 @@ func currencyOf(l *layout.Text, x lands) (string, value.Proof) {
 			seen[c.Value]++
 			others := value.SharedSign(r.Text[c.Start:c.End])
 			shared[c.Value], sure[c.Value] = others, sure[c.Value] || len(others) == 0
+		}
+		if in := value.CurrencyNamed(r.Text); len(in) == 1 && !converted.MatchString(r.Text) {
+			named = in[0].Value
 		}
 		rolls += len(unitRM.FindAllString(r.Text, -1))
 	}
@@ -117,6 +120,9 @@ func currencyOf(l *layout.Text, x lands) (string, value.Proof) {
 	}
 	if sure[said] {
 		return said, value.Seen
+	}
+	if slices.Contains(shared[said], named) { // "Amounts are in Canadian funds"
+		return named, value.Seen
 	}
 	return currencyHere(l, x, said, shared[said])
 }
