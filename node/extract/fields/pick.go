@@ -186,6 +186,7 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Answer, c
 	r.shareDates(ranked)
 	r.dropOthersNumbers(ranked)
 	r.numberOverTitle(ranked)
+	r.withSuffix(ranked)
 	proof := r.sums.Settle(t, ranked)
 	r.currencyOfTotal(t, ranked)
 	for i, spec := range t.Fields {
@@ -198,6 +199,12 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Answer, c
 	}
 	return r.withCurrency(t, out), proof.Changes
 }
+
+// A person is offered so many other values at most, from this score on.
+const (
+	mostAlternatives = 3
+	leastAlternative = 0.1
+)
 
 // field makes the answer for spec of its ranked candidates.
 func (r *reader) field(spec doc.FieldSpec, ranked []page.Scored, sum bool) doc.Field {
@@ -234,7 +241,7 @@ func (r *reader) field(spec doc.FieldSpec, ranked []page.Scored, sum bool) doc.F
 	next := 0.0
 	for _, a := range ranked[1:] {
 		next = max(next, a.Score)
-		if len(f.Alternatives) < 3 && a.Score > 0.1 {
+		if len(f.Alternatives) < mostAlternatives && a.Score > leastAlternative {
 			f.Alternatives = append(f.Alternatives, doc.Alternative{Value: a.Value, Confidence: value.Rounded(confidence(a.Score, c.Score, false) / 2)})
 		}
 	}
@@ -265,14 +272,24 @@ func (r *reader) readsOtherwise(spec doc.FieldSpec, c page.Scored) bool {
 	return false
 }
 
+// What a confidence is made of. Learned models were calibrated on these.
+const (
+	baseConfidence = 0.25 // of any answer
+	perScore       = 0.6
+	perLead        = 0.25 // over the next candidate
+	perSum         = 0.15 // that holds
+	mostConfidence = 0.98 // less than what is accepted of exact sources
+	signConfidence = 0.8  // in a currency that only the signs of amounts tell
+)
+
 // confidence is an honest guess until it is calibrated: it grows with the score
 // and with the lead over the next candidate, and a sum that holds adds to it.
 func confidence(score, next float64, sum bool) float64 {
-	c := 0.25 + 0.6*score + 0.25*max(0, score-next)
+	c := baseConfidence + perScore*score + perLead*max(0, score-next)
 	if sum {
-		c += 0.15
+		c += perSum
 	}
-	return min(c, 0.98)
+	return min(c, mostConfidence)
 }
 
 // currencyOfTotal puts the currency that the row of the total names first: others are named where
@@ -305,7 +322,7 @@ func (r *reader) withCurrency(t doc.Type, fs []lesson.Answer) []lesson.Answer {
 		if answered(fs, spec.Name) || r.page.Hints.Currency == "" {
 			continue
 		}
-		f := doc.Field{Name: spec.Name, Value: r.page.Hints.Currency, Type: doc.Currency, Confidence: 0.8, Source: doc.FromOCR, Method: "sign"}
+		f := doc.Field{Name: spec.Name, Value: r.page.Hints.Currency, Type: doc.Currency, Confidence: signConfidence, Source: doc.FromOCR, Method: "sign"}
 		if rw, s, ok := r.signOf(r.page.Hints.Currency); ok {
 			box := rw.BoxOf(s)
 			f.Raw, f.Page, f.Box, f.Source = rw.TextOf(s), r.page.Layout.Pages[rw.Page].Number, &box, layout.SourceOf(r.page.Layout.Pages[rw.Page])

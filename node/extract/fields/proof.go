@@ -265,22 +265,6 @@ func (r *reader) atCaptions(i int, v string, fits func(string) bool) (own *page.
 	})
 }
 
-// endsAt says whether a number ends where it was thought to: digits or a single letter behind it may belong to it.
-func endsAt(rw *layout.Row, at layout.Span) bool {
-	if at.To == len(rw.Tokens) || rw.Tokens[at.To].Cell != rw.Tokens[at.To-1].Cell {
-		return true
-	}
-	next := at.To
-	if !value.HasAlnum(rw.Tokens[next].Text) && next+1 < len(rw.Tokens) {
-		next++ // a dash between two things: "4711 - Page 1"
-		if page.BeginsWithDay(rw.TextOf(layout.Span{From: next, To: len(rw.Tokens)})) {
-			return true
-		}
-	}
-	digits, letters := value.Counts(rw.Tokens[next].Text)
-	return digits == 0 && letters > 1
-}
-
 // service adds to a sum as a tax does.
 var service = locale.NewPattern(`(?i){service}`)
 

@@ -5,7 +5,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
-	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/sums"
@@ -131,7 +130,16 @@ const leastProofs = 2
 
 func (r *reader) totalProven(t doc.Type, fs []doc.Field, f doc.Field) bool {
 	p := r.totalProofs(t, fs, f)
-	return p.count() >= leastProofs && !p.rival && (p.taxed || !p.parts && !p.partly)
+	return p.count() >= leastProofs && !p.rival && !r.cashPaidOut(f) && (p.taxed || !p.parts && !p.partly)
+}
+
+var cashBack = locale.NewPattern(`(?i){cash back}`)
+
+// cashPaidOut says whether a till paid out cash over a total, which has more in it than was bought then.
+func (r *reader) cashPaidOut(total doc.Field) bool {
+	return slices.ContainsFunc(r.over(total), func(c page.Candidate) bool {
+		return c.Minor() > 0 && cashBack.MatchString(r.page.Layout.Rows[c.Row].Text)
+	})
 }
 
 // partProven says whether another amount than the total is proven: by the total that is.
@@ -213,7 +221,7 @@ func (r *reader) dueProven(t doc.Type, fs []doc.Field, f doc.Field, terms []chec
 		return &fs[k]
 	}
 	total, paid := of(terms[0].Field), of(terms[1].Field)
-	if total == nil || !slices.Contains(total.Checks, page.Proven) {
+	if total == nil || !slices.Contains(total.Checks, page.Proven) || r.sums.Payment == sums.Inferred {
 		return false
 	}
 	a, _ := value.Minor(total.Value)
@@ -223,10 +231,10 @@ func (r *reader) dueProven(t doc.Type, fs []doc.Field, f doc.Field, terms []chec
 			return a-n == b && paid.Box != nil && len(paid.FailedChecks) == 0
 		}
 	}
-	return a == b && !r.settledBelow(fs, *total) || a != b && r.restOf(*total, f)
+	return a == b && r.sums.Payment == sums.Unpaid && !r.balanced(*total) && !r.unexplainedUnder(t, fs, *total) || a != b && r.restOf(*total, f)
 }
 
-// restOf says whether an amount is what a total leaves after the amounts with a minus between the two, in one column.
+// restOf says whether an amount is what a total leaves after the amounts between the two, which have a minus or are kept back.
 func (r *reader) restOf(total, rest doc.Field) bool {
 	if total.Box == nil || rest.Box == nil || total.Page != rest.Page {
 		return false
@@ -237,39 +245,61 @@ func (r *reader) restOf(total, rest doc.Field) bool {
 		if c.Type != doc.Money || c.Decimals != 2 || c.Page != total.Page-1 || c.Box[1] < total.Box[3] || c.Box[3] > rest.Box[1] {
 			continue
 		}
-		n, _ := value.Minor(c.Value)
-		if n >= 0 {
+		if c.Minor() >= 0 && !sums.Withheld.MatchString(r.page.Layout.Rows[c.Row].Text) {
 			return false
 		}
-		left += n
+		left -= value.Abs(c.Minor())
 	}
 	return left == want
 }
 
-// settledBelow says whether a page speaks of a payment, or has an amount under its total that belongs to nothing known: something
-// was paid, kept back or credited then.
-func (r *reader) settledBelow(fs []doc.Field, total doc.Field) bool {
-	known := map[string]bool{"0.00": true}
+var (
+	converted = locale.NewPattern(`(?i){converted}`)
+	// inTerms is said of the amounts in sentences under a total that change nothing of it.
+	inTerms = locale.NewPattern(`(?i){converted}|{cash discounts}|{discounts}|{thereof}|{late fees}|{capital}|{taxes}`)
+)
+
+// unexplainedUnder says whether an amount that belongs to nothing known stands under a total, in its column or in a sentence: something
+// may have been paid, kept back or credited then. Instalments that come to the total explain each other.
+func (r *reader) unexplainedUnder(t doc.Type, fs []doc.Field, total doc.Field) bool {
+	known, issued := map[string]bool{"0.00": true}, ""
 	for _, f := range fs {
 		known[f.Value] = true
+		if spec, _ := t.Field(f.Name); spec.Hint == "first" {
+			issued = f.Value
+		}
 	}
 	for _, x := range r.taxes.Find() {
 		known[x.Amount.Value], known[x.Basis.Value] = true, true
 	}
-	for _, rw := range r.page.Layout.Rows {
-		nothing := slices.ContainsFunc(r.page.OnRow(rw.Index, doc.Money), func(c page.Candidate) bool { return c.Value == "0.00" }) // "Paid 0.00"
-		stamped := slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return sums.PaidStamp.MatchString(rw.TextOf(c)) })
-		if (wasPaid.MatchString(rw.Text) || stamped) && !nothing {
+	all, _ := value.Minor(total.Value)
+	instalments := int64(0)
+	for _, c := range r.page.Candidates {
+		if c.Type != doc.Money || c.Decimals != 2 || known[c.Value] || c.Page != total.Page-1 || total.Box == nil || c.Box[1] < total.Box[3] {
+			continue
+		}
+		rows := r.page.Layout.Rows
+		inColumn := value.Abs(int64(c.Box[2]-total.Box[2])) <= int64(2*r.page.Layout.Heights[c.Page])
+		switch {
+		case r.inProse(c):
+			if value.Abs(c.Minor()) < all && !inTerms.MatchString(rows[c.Row].Text) && !(r.inSentence(rows[c.Row]) && inTerms.MatchString(rows[c.Row-1].Text)) {
+				return true
+			}
+		case !inColumn || converted.MatchString(rows[c.Row].Text):
+		case r.sums.LaterThan(issued, c):
+			instalments += c.Minor()
+		default:
 			return true
 		}
 	}
-	if r.balanced(total) || r.paidBy(total) {
-		return true
-	}
-	return slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
-		return c.Type == doc.Money && c.Decimals == 2 && !known[c.Value] && c.Page == total.Page-1 && total.Box != nil && c.Box[1] >= total.Box[3] &&
-			value.Abs(int64(c.Box[2]-total.Box[2])) <= int64(2*r.page.Layout.Heights[c.Page])
-	})
+	return instalments != 0 && instalments != all
+}
+
+// inProse says whether an amount stands in a sentence.
+func (r *reader) inProse(c page.Candidate) bool {
+	rw := r.page.Layout.Rows[c.Row]
+	cell := rw.Cells[rw.Tokens[c.At.From].Cell]
+	return cell.To-cell.From >= sentenceWords
 }
 
 // balancedWithin is how many heights under a total its balance stands at most.
@@ -287,20 +317,3 @@ func (r *reader) balanced(total doc.Field) bool {
 	}
 	return nothing && !again
 }
-
-// paidBy says whether a total stands again under itself or behind it on its row, beside a way to pay: "iDEAL on 21 April 717.97".
-func (r *reader) paidBy(total doc.Field) bool {
-	return total.Box != nil && slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
-		rw, from := r.page.Layout.Rows[c.Row], 0
-		for _, o := range r.page.OnRow(c.Row, doc.Money) {
-			if o.At.To <= c.At.From {
-				from = max(from, o.At.To) // what stands before another amount is said of that
-			}
-		}
-		below := c.Page > total.Page-1 || c.Page == total.Page-1 && (c.Box[1] >= total.Box[3] || c.Box[0] >= total.Box[2] && c.Box[3] > total.Box[1])
-		return c.Type == doc.Money && c.Value == total.Value && below && sums.PayingWay.MatchString(rw.TextOf(layout.Span{From: from, To: len(rw.Tokens)}))
-	})
-}
-
-// wasPaid is said where a sum was paid already.
-var wasPaid = locale.NewPattern(`(?i){settled}`)

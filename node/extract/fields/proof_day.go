@@ -99,25 +99,36 @@ func (r *reader) inSentence(rw *layout.Row) bool {
 const anyDay = 5
 
 // issuing are words beside such a caption that make it the document's own, or say that the time is meant too.
-var issuing = locale.NewPattern(`(?i){invoices}|\b(?:issu|bill|emi[st]|émi[st]|ausst|utst|udst|wyst|vyst|kiáll|trans|sale|time|zeit|uhrz|heure|hora|ora\b|godz|tid\b|klo\b|čas\b)`)
+var issuing = locale.NewPattern(`(?i){invoices}|{issued}`)
 
 // whole says whether the caption of any day is all that stands before one: "Fecha de pedido" and "Delivery note 12 dated" have more words, which
 // say whose day it is.
 func (r *reader) whole(rw *layout.Row, at layout.Span, m page.LabelMatch) bool {
-	before := rw.TextOf(layout.Span{From: at.From, To: max(at.From, m.At.From)})
-	if utf8.RuneCountInString(m.Form) > anyDay || m.Edge && (value.HasDigit(before) || !value.HasLetters(before, preposition+1)) { // "Bill 4711 Date: …"
+	if utf8.RuneCountInString(m.Form) > anyDay {
 		return true
 	}
-	rest := before + " " + rw.TextOf(layout.Span{From: min(m.At.To, at.To), To: at.To})
+	before, rest := rw.TextOf(layout.Span{From: at.From, To: max(at.From, m.At.From)}), ""
+	for k := at.From; k < at.To; k++ { // but for the caption, in whatever languages
+		word := rw.Tokens[k].Text
+		if (k < m.At.From || k >= m.At.To) && !slices.Contains(r.page.Fields[m.Field].Labels, value.Squash(word)) {
+			rest += " " + word
+		}
+	}
+	if caption := rw.TextOf(m.At); initials.MatchString(rest) && caption != strings.ToUpper(caption) && !issuing.MatchString(rest) {
+		return false
+	}
 	_, letters := value.Counts(rest)
-	return letters <= preposition || issuing.MatchString(rest)
+	return m.Edge && (value.HasDigit(before) || !value.HasLetters(before, preposition+1)) || letters <= preposition || issuing.MatchString(rest) // "Bill 4711 Date: …"
 }
+
+// initials beside the word for a day name another paper, short as they are: "PO date", "Data DDT".
+var initials = regexp.MustCompile(`^\W*(?:[A-Z]\.?){2,3}\W*$`)
 
 // preposition is how many letters a word has that leads to the day of anything: "Rechnung 4711 vom", "order of".
 const preposition = 3
 
 // weekday is all that stands before a day which says nothing more of it.
-var weekday = locale.NewPattern(`(?i)^\W*(?:den|the|vom|von|{weekdays}[.,]?)\W*$`)
+var weekday = locale.NewPattern(`(?i)^\W*(?:{before days}|{weekdays}[.,]?)\W*$`)
 
 // wordsBefore gives what a reader takes for the caption of a day: the words before it in its cell, else the cell before it,
 // or over it.

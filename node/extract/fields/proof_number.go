@@ -75,3 +75,44 @@ func titleUnder(box doc.Box, rw *layout.Row) bool {
 		return b[0] < box[2] && b[2] > box[0] && b[1]-box[3] < box.H() && !value.HasDigit(text) && invoiceTitle.MatchString(text)
 	})
 }
+
+// endsAt says whether a number ends where it was thought to: digits, a single letter or a code behind it may belong to it.
+func endsAt(rw *layout.Row, at layout.Span) bool {
+	if at.To == len(rw.Tokens) || rw.Tokens[at.To].Cell != rw.Tokens[at.To-1].Cell {
+		return true
+	}
+	next := at.To
+	if !value.HasAlnum(rw.Tokens[next].Text) && next+1 < len(rw.Tokens) {
+		next++ // a dash between two things: "4711 - Page 1"
+		if page.BeginsWithDay(rw.TextOf(layout.Span{From: next, To: len(rw.Tokens)})) {
+			return true
+		}
+	}
+	digits, letters := value.Counts(rw.Tokens[next].Text)
+	return digits == 0 && letters > 1 && !suffix.MatchString(restOfCell(rw, at))
+}
+
+// suffix is the code of a branch or series behind a number, with nothing more in its cell: "0418 A", "12/2026 / KR".
+var suffix = regexp.MustCompile(`^(?:[/-] ?)?[A-Z]{1,3}\d?$`)
+
+func restOfCell(rw *layout.Row, at layout.Span) string {
+	return rw.TextOf(layout.Span{From: at.To, To: rw.Cells[rw.Tokens[at.To-1].Cell].To})
+}
+
+// withSuffix gives the number of a document the code that ends its cell, unless that is a caption.
+func (r *reader) withSuffix(ranked [][]page.Scored) {
+	for i, spec := range r.page.Fields {
+		if spec.Type != doc.Identifier || !spec.Required || spec.Pattern != "" || len(ranked[i]) == 0 || ranked[i][0].At.To == 0 {
+			continue
+		}
+		c := ranked[i][0]
+		rw := r.page.Layout.Rows[c.Row]
+		rest := restOfCell(rw, c.At)
+		if !suffix.MatchString(rest) || slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool { return m.At.From == c.At.To }) {
+			continue
+		}
+		c.At.To = rw.Cells[rw.Tokens[c.At.To-1].Cell].To
+		c.Raw, c.Value, c.Box = c.Raw+" "+rest, c.Value+" "+rest, rw.BoxOf(c.At)
+		ranked[i] = append([]page.Scored{c}, ranked[i][1:]...)
+	}
+}

@@ -150,6 +150,14 @@ func (r *reader) taxWithin(t doc.Type, fs []doc.Field, tax doc.Field) bool {
 	})
 }
 
+// chargesTax says whether the only amount of a row that speaks of a tax can be that of a total.
+func (r *reader) chargesTax(rw *layout.Row, total string) bool {
+	all, _ := value.Minor(total)
+	return r.page.AmountsOn(rw) == 1 && !taxes.Exempt.MatchString(rw.Text) && slices.ContainsFunc(r.page.OnRow(rw.Index, doc.Money), func(c page.Candidate) bool {
+		return c.At.To == len(rw.Tokens) && smaller(c, all*taxes.MaxRate/100)
+	})
+}
+
 // untaxed says whether there is no tax on a document: it says so, or prints a rate of nothing and no other.
 func (r *reader) untaxed(t doc.Type, fs []doc.Field) bool {
 	net, tax, gross, _ := check.TaxCheck(t)
@@ -168,7 +176,7 @@ func (r *reader) untaxed(t doc.Type, fs []doc.Field) bool {
 	}
 	none := of(tax) == "" // and no row speaks of one
 	for _, rw := range r.page.Layout.Rows {
-		if of(tax) == "" && taxes.TaxWord.MatchString(rw.Text) && r.page.AmountsOn(rw) > 0 {
+		if r.page.AmountsOn(rw) > 0 && taxes.TaxWord.MatchString(rw.Text) && (of(tax) == "" || r.chargesTax(rw, of(gross))) {
 			return false
 		}
 		if !taxes.TaxWord.MatchString(rw.Text) && !taxes.Exempt.MatchString(rw.Text) {

@@ -13,6 +13,13 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
+const (
+	summedScore  = 0.7 // of an amount that a sum puts first: enough to prove others, and less than a clear caption gives
+	refutedScore = 0.3 // of one that a sum speaks against: still an answer, and too little to prove others
+	highestRate  = 0.3 // no tax on sales reaches it
+	halfCent     = 0.5 // by so much a tax is rounded at most
+)
+
 // maxTotals is how many candidates for a total are tried.
 const maxTotals = 5
 
@@ -57,7 +64,7 @@ func (r *Reader) deriveTaxes(t doc.Type, ranked [][]page.Scored, proven map[int]
 		if ts == nil {
 			continue
 		}
-		if ranked[gross][0].Score < 0.5 { // a total with a label may be rounded: it stays
+		if ranked[gross][0].Score < ProvenScore { // a total with a label may be rounded: it stays
 			ranked[gross] = append([]page.Scored{total}, append(ranked[gross][:k:k], ranked[gross][k+1:]...)...)
 		}
 		n := taxes.Sum(ts)
@@ -74,7 +81,7 @@ func (r *Reader) deriveTaxes(t doc.Type, ranked [][]page.Scored, proven map[int]
 // taxBetween answers the tax that lies between a net amount and the total, each
 // with a label, where it is printed somewhere.
 func (r *Reader) taxBetween(total int64, net, tax int, ranked [][]page.Scored) bool {
-	if len(ranked[net]) == 0 || ranked[net][0].Score < 0.5 || ranked[net][0].Decimals != 2 {
+	if len(ranked[net]) == 0 || ranked[net][0].Score < ProvenScore || ranked[net][0].Decimals != 2 {
 		return false
 	}
 	n, ok := value.Minor(ranked[net][0].Value)
@@ -88,7 +95,7 @@ func (r *Reader) taxBetween(total int64, net, tax int, ranked [][]page.Scored) b
 			if v != d {
 				c.Value = value.Negate(c.Value)
 			}
-			c.Score = max(c.Score, 0.7)
+			c.Score = max(c.Score, summedScore)
 			ranked[tax] = append([]page.Scored{c}, append(ranked[tax][:k:k], ranked[tax][k+1:]...)...)
 			return true
 		}
@@ -167,9 +174,9 @@ func (r *Reader) equate(t doc.Type, ranked [][]page.Scored, open int) {
 		}
 		for k, f := range left {
 			other := ranked[left[1-k]]
-			if f != open && (len(ranked[f]) == 0 || ranked[f][0].Score < page.MinScore) && len(other) > 0 && other[0].Score >= 0.5 {
+			if f != open && (len(ranked[f]) == 0 || ranked[f][0].Score < page.MinScore) && len(other) > 0 && other[0].Score >= ProvenScore {
 				c := other[0]
-				c.Score, c.Method = 0.5, page.Derived
+				c.Score, c.Method = ProvenScore, page.Derived
 				ranked[f] = append([]page.Scored{c}, ranked[f]...)
 			}
 		}
@@ -244,7 +251,7 @@ func (r *Reader) putParts(f int, parts []page.Candidate, ranked [][]page.Scored)
 		}
 	}
 	c.Raw, c.Value = strings.Join(raw, " + "), value.FromMinor(n)
-	ranked[f] = append([]page.Scored{{Candidate: c, Features: r.page.FeaturesOf(c), Score: 0.7, Method: method}}, ranked[f]...)
+	ranked[f] = append([]page.Scored{{Candidate: c, Features: r.page.FeaturesOf(c), Score: summedScore, Method: method}}, ranked[f]...)
 }
 
 // partsByRate gives the net and tax amounts of two or more rates that together
@@ -278,11 +285,11 @@ func (r *Reader) partsByRate(near []summaryRow, total int64) (nets, ts []page.Ca
 		rate := float64(value.Hundredths(ps[0].Value)) / 10000
 		for _, a := range r.page.OnRow(rw.Index, doc.Money) {
 			n, _ := value.Minor(a.Value)
-			if a.Decimals == 2 && n > 0 && rate > 0 && rate < 0.3 && a.At != ps[0].At {
+			if a.Decimals == 2 && n > 0 && rate > 0 && rate < highestRate && a.At != ps[0].At {
 				rates[ps[0].Value] = true
 				ts = append(ts, a)
 				implied += float64(n) * (1 + 1/rate)
-				slack += 0.5 * (1 + 1/rate)
+				slack += halfCent * (1 + 1/rate)
 				break
 			}
 		}

@@ -12,9 +12,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// withheld is said of what the buyer keeps back: a tax on income that he pays for the seller, or a part of the price until
+// Withheld is said of what the buyer keeps back: a tax on income that he pays for the seller, or a part of the price until
 // the work has proved good.
-var withheld = locale.NewPattern(`(?i){kept back}`)
+var Withheld = locale.NewPattern(`(?i){kept back}`)
 
 // dropOffers takes such amounts from those of net and tax: with what is to be paid then they come to
 // the total, as these do. Nor was paid before what is withheld, or may be taken off.
@@ -30,7 +30,7 @@ func (r *Reader) dropOffers(t doc.Type, ranked [][]page.Scored) {
 	drop(tax, offer.MatchString)
 	ranked[tax] = slices.DeleteFunc(ranked[tax], func(c page.Scored) bool { return r.noTax(c.Candidate) })
 	if _, paid, _, ok := check.PaidCheck(t); ok {
-		drop(paid, withheld.MatchString)
+		drop(paid, Withheld.MatchString)
 		drop(paid, offer.MatchString)
 	}
 }
@@ -55,9 +55,16 @@ func raiseTotal(t doc.Type, ranked [][]page.Scored) {
 // restWithin is how many amounts stand at most between a total and what is left of it.
 const restWithin = 5
 
-// deriveRest answers what is left to pay by its arithmetic, whatever its caption is: under the total, in its column, amounts with a
-// minus, and then what remains of it.
-func (r *Reader) deriveRest(t doc.Type, ranked [][]page.Scored, proven map[int]bool) {
+var (
+	takesOff  = locale.NewPattern(`(?i){less}|{kept back}|{payment methods}`)
+	leftToPay = locale.NewPattern(`(?i){left to pay}`)
+	// thereof is said of a part of the total, which takes nothing off it.
+	thereof = locale.NewPattern(`(?i){thereof}`)
+)
+
+// deriveRest answers what is left to pay by its arithmetic, whatever its caption is: under the total, in its column, amounts that are
+// taken off, and then what remains of it. Parts of a total look the same, so that it is only inferred unless a minus or a word says so.
+func (r *Reader) deriveRest(t doc.Type, ranked [][]page.Scored) {
 	gross, _, rest, ok := check.PaidCheck(t)
 	if !ok || len(ranked[gross]) == 0 || ranked[gross][0].Score < ProvenScore {
 		return
@@ -66,19 +73,46 @@ func (r *Reader) deriveRest(t doc.Type, ranked [][]page.Scored, proven map[int]b
 	if len(due) > 0 && due[0].Relation != page.NoLabel && due[0].Row > total.Row && due[0].Score >= ProvenScore {
 		return // its own caption says so
 	}
-	left := total.Minor()
+	left, taken := total.Minor(), true
 	for k, c := range r.under(total.Candidate) {
-		n := value.Abs(c.Minor())
-		if k > 0 && n == left && left > 0 {
-			if r.promote(rest, n, ranked) {
+		n, text := value.Abs(c.Minor()), r.page.Layout.Rows[c.Row].Text
+		if offer.MatchString(text) && n != left || thereof.MatchString(text) || r.LaterThan(r.issued(ranked), c) && n != left || r.isTaxed(t, c, ranked) && (n != left || n == 0) {
+			return
+		}
+		if k > 0 && n == left {
+			named := leftToPay.MatchString(text) && !leftToPay.MatchString(r.page.Layout.Rows[c.Row-1].Text)
+			if (taken || named || n > 0 && r.endsSums(total.Candidate, c)) && r.promote(rest, n, ranked) {
 				ranked[rest][0].Candidate = c
+				if !taken && !named {
+					r.Payment = Inferred
+				}
 			}
 			return
 		}
-		if left -= n; left <= 0 || k == restWithin || !strings.HasPrefix(c.Value, "-") || offer.MatchString(r.page.Layout.Rows[c.Row].Text) || r.isTaxed(t, c, ranked) {
+		taken = taken && (strings.HasPrefix(c.Value, "-") || takesOff.MatchString(text) && !paidLater.MatchString(text))
+		if left -= n; left < 0 || n == 0 || k == restWithin {
 			return
 		}
 	}
+}
+
+// endsSums says whether a total stands under the items, and not again under an amount: many bills begin with it, and go on with its parts.
+func (r *Reader) endsSums(total, last page.Candidate) bool {
+	return total.Box[1] >= r.itemsEnd(total.Page) &&
+		!slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Type == doc.Money && c.Value == total.Value && c.Row > last.Row })
+}
+
+// issued gives the day of the document; "" where it has none.
+func (r *Reader) issued(ranked [][]page.Scored) string {
+	if i := r.page.FieldHinted("first"); i >= 0 {
+		return firstValue(ranked[i])
+	}
+	return ""
+}
+
+// LaterThan says whether an amount has a later day beside it: what stands so on an invoice is an instalment, and was not paid before.
+func (r *Reader) LaterThan(day string, c page.Candidate) bool {
+	return day != "" && slices.ContainsFunc(r.page.OnRow(c.Row, doc.Date), func(d page.Candidate) bool { return d.Value > day })
 }
 
 // under gives the amounts below c in its column, nearest first.
@@ -114,7 +148,7 @@ func (r *Reader) derivePrepaid(t doc.Type, ranked [][]page.Scored, proven map[in
 	}
 	var parts []page.Candidate
 	for _, c := range r.over(to) {
-		if c.Row <= from.Row || withheld.MatchString(r.page.Layout.Rows[c.Row].Text) {
+		if c.Row <= from.Row || Withheld.MatchString(r.page.Layout.Rows[c.Row].Text) {
 			break
 		}
 		c.Value = strings.TrimPrefix(c.Value, "-")

@@ -24,6 +24,8 @@ type Reader struct {
 	taxes *taxes.Reader
 	items *items.Reader
 	facts *Facts // see Facts
+
+	Payment Payment // as Settle found it
 }
 
 // New makes the reader of a page.
@@ -40,6 +42,7 @@ type Proof struct {
 // Settle puts those amounts first among the candidates of each field that prove each other, and adds
 // what follows from them.
 func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Proof {
+	r.Payment = Unpaid
 	r.dropOffers(t, ranked)
 	raiseTotal(t, ranked)
 	proven := r.settleSums(t, ranked)
@@ -48,10 +51,10 @@ func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Proof {
 	r.settleTaxes(t, ranked, proven)
 	r.deriveTaxes(t, ranked, proven)
 	r.deriveUntaxed(t, ranked, proven)
-	r.deriveRest(t, ranked, proven)
+	r.deriveRest(t, ranked)
 	r.derivePrepaid(t, ranked, proven)
 	r.deriveCredit(t, ranked, proven)
-	r.deriveStamped(t, ranked)
+	r.derivePaid(t, ranked)
 	if _, paid, _, ok := check.PaidCheck(t); ok {
 		dropTaken(t, paid, ranked, proven) // net and tax may have been proven since
 	}
@@ -106,6 +109,7 @@ const (
 	signTurned      = 1000 // added to a choice whose sign is turned
 	doubtfulScore   = 0.85 // score below which what learned chose is in doubt
 	asGoodShare     = 0.7  // of the best score: what a candidate must have that is nearly as good
+	minTriedScore   = 0.15 // a little under what is an answer by itself: a sum may bear such a candidate out
 	minRulesShare   = 0.6  // of the best score: what a candidate of the rules must have
 	minLearnedShare = 0.02 // of that score: what another candidate than learned chose must have
 )
@@ -150,7 +154,7 @@ func bestSum(terms []check.Term, ranked [][]page.Scored, proven map[int]bool) (b
 func openTo(list []page.Scored, proven bool) (depth int, from float64) {
 	depth, from = sumDepth, 0
 	if len(list) > 0 {
-		from = max(0.15, minRulesShare*list[0].Score)
+		from = max(minTriedScore, minRulesShare*list[0].Score)
 		if list[0].Method == page.ByScorer {
 			from = minLearnedShare * list[0].Score
 		}

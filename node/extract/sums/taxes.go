@@ -30,10 +30,10 @@ func (r *Reader) settleTaxes(t doc.Type, ranked [][]page.Scored, proven map[int]
 	for i, n := range []int64{net, tax, net + tax} {
 		f, total := []int{netField, taxField, grossField}[i], i == 2
 		if total && len(ranked[f]) > 0 && smaller(ranked[f][0], net+1) {
-			ranked[f][0].Score = min(ranked[f][0].Score, 0.3) // the total is more than what is taxed
+			ranked[f][0].Score = min(ranked[f][0].Score, refutedScore) // the total is more than what is taxed
 		}
 		without := !total && untaxedSum(ranked[taxField]) // net and nothing are a total as well
-		if len(ranked[f]) > 0 && !without && (ranked[f][0].Score >= 0.5 && (total || ranked[f][0].Method == page.ByScorer) || r.roundedFrom(ranked[f][0], n)) {
+		if len(ranked[f]) > 0 && !without && (ranked[f][0].Score >= ProvenScore && (total || ranked[f][0].Method == page.ByScorer) || r.roundedFrom(ranked[f][0], n)) {
 			continue // a total with a label may be rounded: it stays
 		}
 		if r.promote(f, n, ranked) {
@@ -66,7 +66,7 @@ func smaller(c page.Scored, than int64) bool {
 func (r *Reader) promote(f int, n int64, ranked [][]page.Scored) bool {
 	for k, c := range ranked[f] {
 		if v, ok := value.Minor(c.Value); ok && v == n {
-			c.Score = max(c.Score, 0.7)
+			c.Score = max(c.Score, summedScore)
 			ranked[f] = append([]page.Scored{c}, append(ranked[f][:k:k], ranked[f][k+1:]...)...)
 			return true
 		}
@@ -75,7 +75,7 @@ func (r *Reader) promote(f int, n int64, ranked [][]page.Scored) bool {
 	if c == nil {
 		return false
 	}
-	s := page.Scored{Candidate: *c, Features: r.page.FeaturesOf(*c), Score: 0.7, Method: "sum"}
+	s := page.Scored{Candidate: *c, Features: r.page.FeaturesOf(*c), Score: summedScore, Method: "sum"}
 	ranked[f] = append([]page.Scored{s}, ranked[f]...)
 	return true
 }
