@@ -19,6 +19,7 @@ type Notice struct {
 var asking = []string{
 	"the e-invoice data says", "The e-invoice does not add up", "The e-invoice is marked as a test",
 	"no machine-readable zone was found", "a part of the picture is missing", "others may be missing", "calls itself a copy",
+	"may not be an invoice",
 }
 
 // Beginnings of the sentences that the review asks as questions; the first two are about the type.

@@ -80,7 +80,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	if res.Route != "" {
 		way = res.Route
 	}
-	for _, doubt := range slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), otherwise(q, w.Reading.Pages), repeated(t, w.Reading.Pages)) {
+	for _, doubt := range slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), otherwise(q, w.Reading.Pages), notToPost(t, res.Fields, w.Reading.Pages)) {
 		way, warnings = doc.RouteReview, append(warnings, doubt)
 	}
 	stop()
@@ -124,7 +124,7 @@ func choose(q Question, f facts, pages []doc.Page) (doc.Type, kind.Verdict, erro
 	case len(f.xml) > 0:
 		v.Type = typeInvoice
 	case len(f.mrz) > 0:
-		v.Type, v.Confidence = typeIdentity, 0.99
+		v.Type, v.Confidence = typeIdentity, sureZone
 	default:
 		v = asForm(q, noticed(plainly(kind.Classify(doc.Reading{Pages: pages}, types), types, pages), types, pages), types, pages)
 	}
@@ -266,6 +266,11 @@ func open(reading doc.Reading, f facts, known []doc.Field) []doc.Field {
 	return out
 }
 
+const (
+	sureZone = 0.99 // that a paper with a machine-readable zone is an identity paper
+	sureBars = 0.95 // too little to be accepted: one wrong reading in ten passes a single check digit
+)
+
 // sureCode is the confidence in a decoded code: matrix codes carry enough error
 // correction to be certain, bars have one check digit or none.
 func sureCode(format string) float64 {
@@ -274,7 +279,7 @@ func sureCode(format string) float64 {
 			return 1
 		}
 	}
-	return 0.95
+	return sureBars
 }
 
 // route says who answered for the document: this machine alone, or a person is

@@ -1,10 +1,13 @@
 package extract
 
 import (
+	"math"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // paperField is the field of a notice that says what it is.
@@ -38,15 +41,59 @@ func withPaper(t doc.Type, fs []doc.Field, pages []doc.Page) []doc.Field {
 	return append([]doc.Field{f}, slices.DeleteFunc(fs, func(x doc.Field) bool { return x.Name == paperField })...)
 }
 
-// repeated says why an invoice may have come before, where it says so itself.
-func repeated(t doc.Type, pages []doc.Page) []string {
+// notToPost says why a paper that was read as an invoice may be none, or may have come before.
+func notToPost(t doc.Type, fs []doc.Field, pages []doc.Page) []string {
 	if t.Name != typeInvoice {
 		return nil
 	}
 	if _, ok := kind.CopyOf(pages); ok {
 		return []string{"this invoice calls itself a copy: reject it if the first one was booked"}
 	}
+	if slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Source == doc.FromXML }) {
+		return nil
+	}
+	_, disclaims := kind.Disclaims(pages)
+	heading, other := kind.OtherHeading(pages, t, subjectFrom(fs), subjectTo(fs))
+	if disclaims || other && !namesParty(fs, heading) {
+		return []string{"this paper may not be an invoice: check its heading and notes, and reject it if it is not one"}
+	}
 	return nil
+}
+
+// nameLetters is how many letters a word has that tells a name.
+const nameLetters = 4
+
+// namesParty says whether a text has a word of the seller's or the buyer's name in it, as a logo has.
+func namesParty(fs []doc.Field, text string) bool {
+	return slices.ContainsFunc(strings.Fields(text), func(word string) bool {
+		return value.HasLetters(word, nameLetters) && slices.ContainsFunc(fs, func(f doc.Field) bool {
+			return f.Type == doc.Name && strings.Contains(value.Squash(f.Value), value.Squash(word))
+		})
+	})
+}
+
+// subjectFrom gives the height on the first page under which the subject of a letter stands: under the names of who writes and who reads it.
+func subjectFrom(fs []doc.Field) (y int) {
+	for _, f := range fs {
+		if f.Type == doc.Name && f.Page == 1 && f.Box != nil && f.Box[3] < subjectTo(fs) {
+			y = max(y, f.Box[3])
+		}
+	}
+	return y
+}
+
+// subjectTo gives the height over which it stands: that of the first amount.
+func subjectTo(fs []doc.Field) int {
+	y := math.MaxInt
+	for _, f := range fs {
+		if f.Type == doc.Money && f.Page == 1 && f.Box != nil {
+			y = min(y, f.Box[1])
+		}
+		for _, row := range f.Rows {
+			y = min(y, subjectTo(row))
+		}
+	}
+	return y
 }
 
 // otherwise says why a document that was asked for as an invoice may be none.

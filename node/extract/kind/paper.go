@@ -2,11 +2,13 @@ package kind
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // Notice is the name of the type of papers that look like invoices and are none: they are filed, and never booked.
@@ -39,7 +41,7 @@ var papers = []struct {
 	{"reminder", locale.NewPattern(`(?i)^\W*(?:\d+\W+|\pL+\s)?{reminders}`), false},
 	{"statement", locale.NewPattern(`(?i)^\W*{statements}`), false},
 	{"proof of payment", locale.NewPattern(`(?i)^\W*{payment proofs}`), false},
-	{proforma, locale.NewPattern(`(?i)^\W*(?:{invoices}\W+)?{proforma}(?:\W*{invoices})?`), false},
+	{proforma, locale.NewPattern(`(?i)^\W*(?:\pL*(?:{invoices}|{bills})\W+)?{proforma}(?:\W*{invoices})?`), false},
 	{"quote", locale.NewPattern(`(?i)^\W*{offers}`), true},
 	{"order confirmation", locale.NewPattern(`(?i)^\W*{order confirmations}`), true},
 	{"delivery note", locale.NewPattern(`(?i)^\W*{delivery papers}`), true},
@@ -47,6 +49,8 @@ var papers = []struct {
 
 var (
 	invoiced     = locale.NewPattern(`(?i)(?:{invoices}|{credit notes}|{corrected invoices}|{part invoices})`)
+	namesInvoice = locale.NewPattern(`(?i){invoices}|{credit notes}|{corrected invoices}|{part invoices}|{bills}`)
+	onlyInvoice  = locale.NewPattern(`(?i)^\W*(?:\pL+\W+)?{invoices}\W*$`)
 	headsInvoice = locale.NewPattern(`(?i)^\W*(?:\pL+\W+){0,2}(?:{invoices}|{credit notes}|{corrected invoices}|{part invoices})`)
 )
 
@@ -54,7 +58,7 @@ var (
 var copied = locale.NewPattern(`(?i){copies}`)
 
 // firstOne is said beside it on a form that serves as both: "Original / copy".
-var firstOne = regexp.MustCompile(`(?i)\borigin|\borygina`)
+var firstOne = locale.NewPattern(`(?i){originals}`)
 
 // copyWords is how many words a heading has that speaks of a copy, with a number and a date.
 const copyWords = 5
@@ -83,9 +87,55 @@ func CopyOf(pages []doc.Page) (string, bool) {
 }
 
 const (
-	headingWords = 7   // of a heading, with number and date; more are a sentence
-	taller       = 1.3 // than the text: what is printed so is a heading, whatever stands beside it
+	headingWords   = 7   // of a heading, with number and date; more are a sentence
+	headingLetters = 5   // fewer are a mark or a logo
+	taller         = 1.3 // than the text: what is printed so is a heading, whatever stands beside it
 )
+
+var disclaimer = locale.NewPattern(`(?i){disclaimers}`)
+
+// Disclaims gives the words by which a paper says that it is no invoice, whatever heads it.
+func Disclaims(pages []doc.Page) (string, bool) {
+	for _, r := range layout.Of(doc.Reading{Pages: pages}).Rows {
+		if said := disclaimer.FindString(r.Text); said != "" && r.Page == 0 {
+			return said, true
+		}
+	}
+	return "", false
+}
+
+// subject is a few words without a number or a colon.
+var subject = regexp.MustCompile(`^[^\d:\s]+(?: [^\d:\s]+){0,3}$`)
+
+// OtherHeading gives the large words that stand where the subject of a letter does, between the heights from and to of the first
+// page, on a paper that no heading calls an invoice. It may be a reminder or an offer, in words that no list has.
+func OtherHeading(pages []doc.Page, t doc.Type, from, to int) (string, bool) {
+	l, other := layout.Of(doc.Reading{Pages: pages}), ""
+	for _, r := range l.Rows {
+		if r.Page > 0 {
+			break
+		}
+		for _, c := range r.Cells {
+			text, box := r.TextOf(c), r.BoxOf(c)
+			large := float64(box.H()) >= taller*float64(l.Heights[0])
+			if large && namesInvoice.MatchString(text) || onlyInvoice.MatchString(text) {
+				return "", false
+			}
+			if large && other == "" && len(r.Cells) == 1 && box[1] > from && box[3] < to && value.HasLetters(text, headingLetters) && subject.MatchString(text) && !isCaption(t, text) {
+				other = text
+			}
+		}
+	}
+	return other, other != "" && !narrow(l)
+}
+
+// isCaption says whether a text is the caption of one of a type's fields: "Amount due" is printed large, too.
+func isCaption(t doc.Type, text string) bool {
+	text = value.Squash(text)
+	return slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool {
+		return slices.ContainsFunc(f.Labels, func(l string) bool { return value.Squash(l) == text })
+	})
+}
 
 // HeadsOther says whether a line begins as the heading of a paper that is no invoice.
 func HeadsOther(line string) bool {
@@ -127,6 +177,9 @@ func PaperOf(pages []doc.Page) (Paper, bool) {
 					alone = alone || p.name == "reminder" && strings.HasPrefix(text[at[1]:], ",") // "Deuxième relance, réf. client 4711"
 					break
 				}
+			}
+			if name == proforma && alone && high > 1 { // stamped on the form of an invoice
+				return Paper{Name: name, Page: 1, Box: box, Raw: text}, true
 			}
 			switch {
 			case name == "" && !headsInvoice.MatchString(text), high <= tallest:

@@ -1,6 +1,7 @@
 package kind_test
 
 import (
+	"math"
 	"strings"
 	"testing"
 
@@ -84,5 +85,27 @@ func TestInvoicesNameOtherPapers(t *testing.T) {
 	}
 	if p, ok := kind.PaperOf(headed(page("Anker KG", "2. Mahnung zur Rechnung 4711", "Rechnung | Datum", "4711 | 1.3."), 1).Pages); !ok || p.Name != "reminder" {
 		t.Errorf("a second reminder: %+v", p)
+	}
+}
+
+// TestPapersThatMayBeNoInvoices: a heading that no list has, a sentence or a stamp speaks against an invoice.
+func TestPapersThatMayBeNoInvoices(t *testing.T) {
+	t.Parallel()
+	letter := func(title, note string) doc.Reading {
+		return headed(page("Anker Tools Ltd", title, "Invoice number | 4711", "Date | 1.3.2026", "Total | 12.00", note), 1)
+	}
+	for title, want := range map[string]bool{"A gentle nudge": true, "Tax Invoice": false, "Your bill": false, "Nebenkostenabrechnung": false} {
+		if _, got := kind.OtherHeading(letter(title, "Thank you").Pages, doc.Type{}, 0, math.MaxInt); got != want {
+			t.Errorf("%q heads another paper: %v, want %v", title, got, want)
+		}
+	}
+	for note, want := range map[string]bool{"This is not a VAT invoice.": true, "Please quote the invoice number.": false} {
+		if _, got := kind.Disclaims(letter("Invoice", note).Pages); got != want {
+			t.Errorf("%q says that it is none: %v, want %v", note, got, want)
+		}
+	}
+	stamped := headed(headed(page("Anker Tools Ltd", "Invoice", "PRO FORMA", "Invoice number | 4711", "Date | 1.3.2026", "Total | 12.00"), 1), 2)
+	if p, ok := kind.PaperOf(stamped.Pages); !ok || p.Name != "pro forma invoice" {
+		t.Errorf("an invoice stamped as pro forma is %+v", p)
 	}
 }
