@@ -154,7 +154,7 @@ func inLines(words, found []doc.Word) []doc.Word {
 		own := row{float64(w.Box[1]+w.Box[3]) / 2, float64(w.Box.H())}
 		near := own
 		for _, r := range rows {
-			if away := math.Abs(r.middle - own.middle); away < 0.4*math.Min(math.Max(r.high, own.high), 2*own.high) && (near == own || away < math.Abs(near.middle-own.middle)) {
+			if away := math.Abs(r.middle - own.middle); away < sameRow*math.Min(math.Max(r.high, own.high), 2*own.high) && (near == own || away < math.Abs(near.middle-own.middle)) {
 				near = r
 			}
 		}
@@ -177,3 +177,6 @@ func inLines(words, found []doc.Word) []doc.Word {
 	}
 	return out
 }
+
+// sameRow is the share of a height by which the middles of words on one row differ at most: from a half on, they are nearer to the next.
+const sameRow = 0.4

@@ -58,7 +58,7 @@ func (m *Classes) Classify(reading doc.Reading, types []doc.Type) Verdict {
 	reading, _ = layout.Straight(reading)
 	s := featuresOf(layout.Of(reading))
 	if len(s.rows) == 0 && generic { // nothing was read: nothing speaks for any type
-		return Verdict{Type: Generic, Confidence: 0.5}
+		return Verdict{Type: Generic, Confidence: undecided}
 	}
 	p, none := m.probabilities(s, known)
 	best := 0
@@ -140,3 +140,6 @@ func softmax(z []float64, temperature float64) []float64 {
 	}
 	return out
 }
+
+// undecided is the confidence in a type for and against which nothing speaks.
+const undecided = 0.5

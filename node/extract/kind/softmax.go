@@ -47,10 +47,10 @@ func fitSoftmax(x [][]float64, y []int, w []float64, k int) [][]float64 {
 				if j > 0 {
 					g += softmaxDecay * weights[c][j]
 				}
-				mean[c][j] = 0.9*mean[c][j] + 0.1*g
-				square[c][j] = 0.999*square[c][j] + 0.001*g*g
-				m := mean[c][j] / (1 - math.Pow(0.9, float64(step)))
-				v := square[c][j] / (1 - math.Pow(0.999, float64(step)))
+				mean[c][j] = meanDecay*mean[c][j] + (1-meanDecay)*g
+				square[c][j] = squareDecay*square[c][j] + (1-squareDecay)*g*g
+				m := mean[c][j] / (1 - math.Pow(meanDecay, float64(step)))
+				v := square[c][j] / (1 - math.Pow(squareDecay, float64(step)))
 				weights[c][j] -= softmaxRate * m / (math.Sqrt(v) + 1e-8)
 			}
 		}
@@ -73,3 +73,9 @@ func dot(a, b []float64) float64 {
 	}
 	return s
 }
+
+// How much of its averages each step of Adam keeps: the method's usual values.
+const (
+	meanDecay   = 0.9
+	squareDecay = 0.999
+)

@@ -118,7 +118,7 @@ func rowsOf(words []doc.Word, h int, lined bool) [][]doc.Word {
 		var best *open
 		x, y := middle(s.box)
 		fall := page.at(y)
-		most, off, own := 0.5, int64(0), false
+		most, off, own := rowOverlap, int64(0), false
 		for _, r := range rows {
 			last := r.segs[len(r.segs)-1]
 			if s.box[0] < last.box[2]-h {
@@ -127,7 +127,7 @@ func rowsOf(words []doc.Word, h int, lined bool) [][]doc.Word {
 			from, _ := middle(last.box)
 			beside := lowered(last.box, fall, x-from)
 			o := Overlap(beside, s.box)
-			same := lined && o > 0.5 && slices.ContainsFunc(r.segs, s.sameLine)
+			same := lined && o > rowOverlap && slices.ContainsFunc(r.segs, s.sameLine)
 			d := value.Abs(int64(beside[1] + beside[3] - s.box[1] - s.box[3]))
 			if same && !own || same == own && (o > most || o == most && d < off) { // what is written by hand reaches over several rows
 				best, most, off, own = r, o, d, same
@@ -177,7 +177,7 @@ func segmentsOf(words []doc.Word, h int) []segment {
 		slices.SortStableFunc(line, func(a, b doc.Word) int { return a.Box[0] - b.Box[0] })
 		var cur segment
 		for _, w := range line {
-			if len(cur.words) > 0 && (w.Box[0]-cur.box[2] > 2*h || Overlap(cur.words[len(cur.words)-1].Box, w.Box) < 0.3) {
+			if len(cur.words) > 0 && (w.Box[0]-cur.box[2] > 2*h || Overlap(cur.words[len(cur.words)-1].Box, w.Box) < wordOverlap) {
 				out = append(out, cur)
 				cur = segment{}
 			}
@@ -361,3 +361,9 @@ func (l *Text) TextOver(r *Row, c Span) string {
 	}
 	return ""
 }
+
+// Shares of their height that things side by side have in common.
+const (
+	rowOverlap  = 0.5 // pieces of one row: no other row can have more
+	wordOverlap = 0.3 // words that the reader gave to one line: less will do
+)

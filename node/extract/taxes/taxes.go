@@ -286,7 +286,7 @@ func (r *Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 	if len(rows) == 0 {
 		return doc.Field{}, false
 	}
-	f := doc.Field{Name: spec.Name, Type: doc.Table, Source: layout.SourceOf(r.page.Layout.Pages[rows[0].Amount.Page]), Method: "sum", Confidence: 0.8}
+	f := doc.Field{Name: spec.Name, Type: doc.Table, Source: layout.SourceOf(r.page.Layout.Pages[rows[0].Amount.Page]), Method: "sum", Confidence: sureRow}
 	var box doc.Box
 	for _, x := range rows {
 		var cells []doc.Field
@@ -295,9 +295,9 @@ func (r *Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 			c    page.Candidate
 		}{{"rate", x.Rate}, {"basis", x.Basis}, {"amount", x.Amount}, {"category", r.category(x)}} {
 			if col, ok := (doc.Type{Fields: spec.Columns}).Field(c.name); ok && c.c.Value != "" {
-				method, sure := "sum", 0.8
+				method, sure := "sum", sureRow
 				if c.name == "category" && c.c.Raw == x.Rate.Raw { // not printed: it follows from the rate
-					method, sure = "derived", 0.6
+					method, sure = "derived", sureCategory
 				}
 				cells = append(cells, r.page.NewCell(col, c.c, sure, method))
 			}
@@ -310,3 +310,9 @@ func (r *Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 	f.Page, f.Box = r.page.PageNumber(rows[0].Amount.Page), &box
 	return f, true
 }
+
+// Confidences in the table of taxes.
+const (
+	sureRow      = 0.8 // rate, basis and amount bear each other out
+	sureCategory = 0.6 // of one that only follows from the rate
+)

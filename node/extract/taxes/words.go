@@ -4,9 +4,9 @@ import "github.com/recto-edge/recto/node/extract/locale"
 
 var (
 	// TakenStart begins a row of what is taken off.
-	TakenStart = locale.NewPattern(`(?i)^\W*(?:{less}\W+)?(?:\d+(?:[.,]\d+)?\s?%\s)?(?:agreed |special |trade )?(?:rechnungs|gesamt|sonder|mengen)?{discounts}`)
+	TakenStart = locale.NewPattern(`(?i)^\W*(?:{less}\W+)?(?:\d+(?:[.,]\d+)?\s?%\s)?(?:{before changes} ?)?{discounts}`)
 	// AddedStart begins a row of what is added.
-	AddedStart = locale.NewPattern(`(?i)^\W*(?:rechnungs|gesamt|sonder|mengen|(?:extra|additional) )?{surcharges}`)
+	AddedStart = locale.NewPattern(`(?i)^\W*(?:{before changes} ?)?{surcharges}`)
 	// CarriageStart begins a row of freight, which is an item like others where the table of items has it.
 	CarriageStart = locale.NewPattern(`(?i)^\W*{carriage}`)
 	// Exempt says that there is no tax on a supply, and why.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 // term is one of the terms under which an invoice is paid.
@@ -20,8 +21,8 @@ var (
 	// cashDiscount is how German invoices write one into the text of the terms.
 	cashDiscount = regexp.MustCompile(`(?i)#SKONTO#(?:TAGE=(\d{1,3})#)?`)
 	// inWords is a discount that only the text speaks of, and inFull that there is none.
-	inWords = regexp.MustCompile(`(?i)skonto|discount|escompte|sconto|korting|rabatt|descuento`)
-	inFull  = regexp.MustCompile(`(?i)\b(ohne|without|no|sans|senza|zonder|utan|uden|uten|sin|kein\pL*|netto?|net)\b`)
+	inWords = locale.NewPattern(`(?i){discounts}|{cash discounts}`)
+	inFull  = locale.NewPattern(`(?i){whole sum}`)
 )
 
 // dueDate adds the day by which all is to be paid: the first one without a discount. The last day of a

@@ -39,14 +39,14 @@ func align(text string, l layout, line int) []aligned {
 	bases := []string{text, withoutStrays(text)}
 	for _, base := range bases {
 		if line == l.names.line && l.prefix == "" && !l.hasDigits(line) {
-			oneEdit(base, 6, func(s string) { try(fit(s, l.width), 0.8) })
-			try(fit(base, l.width), 0.1)
+			oneEdit(base, 6, func(s string) { try(fit(s, l.width), nameEdited) })
+			try(fit(base, l.width), nameFitted)
 			continue
 		}
 		resizeRuns(base, l.width-len(base), func(s string, run int) { try(s, runPenalty(run)) })
 		for i := 1; i < len(base); i++ { // a character read twice
 			if base[i] == base[i-1] && base[i] != '<' {
-				try(base[:i]+base[i+1:], 0.5)
+				try(base[:i]+base[i+1:], readTwice)
 			}
 		}
 	}
@@ -55,9 +55,9 @@ func align(text string, l layout, line int) []aligned {
 		if line == l.names.line && !l.hasDigits(line) {
 			continue
 		}
-		most := 1.5
+		most := oneEdited
 		if len(base) == l.width {
-			most = 3.5 // it has its width already
+			most = needlessEdit // it has its width already
 		}
 		oneEdit(base, len(base), func(s string) {
 			resizeRuns(s, l.width-len(s), func(s string, run int) { try(s, most+runPenalty(run)) })
@@ -67,15 +67,29 @@ func align(text string, l layout, line int) []aligned {
 	return out[:min(len(out), 6)]
 }
 
+// What an alignment loses, where a known code counts 1 and a check digit that holds 3: the rarer a misreading, the more.
+const (
+	nameFitted    = 0.1 // fillers added or cut behind the names
+	longRun       = 0.2 // a long run of fillers resized
+	readTwice     = 0.5
+	codeRepaired  = 0.5
+	shortRun      = 0.6
+	digitRepaired = 0.7 // for each character that a check digit needs exchanged
+	nameEdited    = 0.8
+	oneEdited     = 1.5
+	fillerInside  = 1.5
+	needlessEdit  = 3.5 // more than a check digit gains
+)
+
 // runPenalty is for resizing a run of fillers: OCR loses count in long ones.
 func runPenalty(run int) float64 {
 	switch {
 	case run > 25:
 		return 0 // nothing was resized
 	case run >= 4:
-		return 0.2
+		return longRun
 	}
-	return 0.6
+	return shortRun
 }
 
 func withoutStrays(s string) string {
@@ -143,7 +157,7 @@ func lineScore(s string, l layout, line int) float64 {
 		if code, ok := country(s[2:5]); ok {
 			score++
 			if code != strings.TrimRight(s[2:5], "<") {
-				score -= 0.5
+				score -= codeRepaired
 			}
 		} else if strings.Contains(code, "<") {
 			score-- // fillers stand behind a code
@@ -157,16 +171,16 @@ func lineScore(s string, l layout, line int) float64 {
 		switch {
 		case p.digit > 0:
 			if c := p.check(s); c.ok {
-				score += 3 - 0.7*float64(c.repairs)
+				score += 3 - digitRepaired*float64(c.repairs)
 				if strings.Contains(strings.TrimRight(c.value, "<"), "<") {
-					score -= 1.5 // a filler inside a number is rare, an alignment gone wrong is not
+					score -= fillerInside // a filler inside a number is rare, an alignment gone wrong is not
 				}
 			}
 		case p.code:
 			if code, ok := country(raw); ok && code == strings.TrimRight(raw, "<") {
 				score++
 			} else if ok {
-				score += 0.5
+				score += 1 - codeRepaired
 			}
 		case p.name == "sex" && strings.Contains("MFX<", raw):
 			score++

@@ -133,21 +133,21 @@ func (z *zone) fields() []doc.Field {
 		kind = "ID" // the commonest kind of card
 	}
 	z.put(0, 0, kind)
-	add(doc.Field{Name: "document_type", Type: doc.Identifier, Value: strings.TrimRight(kind, "<"), Raw: head[:2], Confidence: z.sure(0, 0.95)}, span{0, 0, 2})
+	add(doc.Field{Name: "document_type", Type: doc.Identifier, Value: strings.TrimRight(kind, "<"), Raw: head[:2], Confidence: z.sure(0, sureUnchecked)}, span{0, 0, 2})
 	add(doc.Field{Name: "country", Type: doc.Identifier, Value: code, Raw: head[2:5], Confidence: z.sure(0, sureCode(isKnown))}, span{0, 2, 5})
 	for _, p := range z.layout.parts {
 		add(z.field(p), span{p.line, p.from, p.to})
 	}
 	names := z.names()
 	for i, name := range []string{"surname", "given_names"} {
-		f := doc.Field{Name: name, Type: doc.Name, Value: names[i].value, Raw: names[i].raw, Confidence: z.sure(names[i].at.line, 0.95)}
+		f := doc.Field{Name: name, Type: doc.Name, Value: names[i].value, Raw: names[i].raw, Confidence: z.sure(names[i].at.line, sureUnchecked)}
 		if initial := z.initial(); initial != "" && names[i].value != "" && (i == 1 || names[1].value == "") {
 			f.Alternatives = []doc.Alternative{{Value: f.Value + " " + initial, Confidence: f.Confidence / 2}}
 		}
 		add(f, names[i].at)
 	}
-	add(doc.Field{Name: "mrz_format", Type: doc.Identifier, Value: z.layout.name, Confidence: z.sure(0, 0.95)}, span{0, 0, z.layout.width})
-	whole := doc.Field{Name: "mrz", Type: doc.Text, Value: strings.Join(z.lines, "\n"), Raw: strings.Join(z.raw, "\n"), Confidence: z.sure(0, 0.9)}
+	add(doc.Field{Name: "mrz_format", Type: doc.Identifier, Value: z.layout.name, Confidence: z.sure(0, sureUnchecked)}, span{0, 0, z.layout.width})
+	whole := doc.Field{Name: "mrz", Type: doc.Text, Value: strings.Join(z.lines, "\n"), Raw: strings.Join(z.raw, "\n"), Confidence: z.sure(0, sureWhole)}
 	if z.composite {
 		whole.Checks = []string{"composite-check-digit"}
 	} else if len(z.layout.composite) > 0 {
@@ -180,7 +180,7 @@ func (z *zone) field(p part) doc.Field {
 		}
 		f.Confidence = sureChecked(c)
 		if z.edited[p.line] && !p.date {
-			f.Confidence = min(f.Confidence, 0.6) // another edit could make the digit hold as well
+			f.Confidence = min(f.Confidence, sureAmbiguous) // another edit could make the digit hold as well
 		}
 		if c.ok {
 			f.Checks = []string{"check-digit"}
@@ -193,22 +193,36 @@ func (z *zone) field(p part) doc.Field {
 			}
 		}
 	case p.date:
-		f.Type, f.Value, f.Confidence = doc.Date, z.date(p.name, digits(raw)), z.sure(p.line, 0.97)
+		f.Type, f.Value, f.Confidence = doc.Date, z.date(p.name, digits(raw)), z.sure(p.line, sureFormed)
 	case p.name == "sex":
 		f.Type, f.Raw = doc.Text, raw
-		f.Value, f.Confidence = sex(raw), z.sure(p.line, 0.97)
+		f.Value, f.Confidence = sex(raw), z.sure(p.line, sureFormed)
 		z.put(p.line, p.from, f.Value)
 	case p.code:
 		code, ok := country(raw)
 		f.Value, f.Confidence = code, z.sure(p.line, sureCode(ok))
 		z.put(p.line, p.from, fit(code, p.to-p.from))
 	case z.composite:
-		f.Confidence, f.Checks = 0.97, []string{"composite-check-digit"}
+		f.Confidence, f.Checks = sureFormed, []string{"composite-check-digit"}
 	default:
-		f.Confidence = z.sure(p.line, 0.8)
+		f.Confidence = z.sure(p.line, sureFree)
 	}
 	return f
 }
+
+// Confidences in the values of a zone. Only the first is enough by itself; those from sureWhole on are accepted where all check digits hold.
+const (
+	sureHolds     = 0.995 // its check digit holds as it was read
+	sureFormed    = 0.97  // it has a fixed form, is a known code, or the zone's last digit covers it
+	sureUnchecked = 0.95  // a name or the like, or a value whose digit holds after one repair
+	sureWhole     = 0.9   // all lines as they were read
+	sureFree      = 0.8   // free text, or one of several repairs that hold
+	sureUnknown   = 0.7   // a code that no country has
+	sureAmbiguous = 0.6   // its line was edited to fit
+	sureGuessed   = 0.5   // its repair is in doubt
+	sureFailed    = 0.3   // its check digit fails
+	perRepair     = 0.05  // taken off for each further repair
+)
 
 // sure is a confidence for what no digit checks: what the reader said of the
 // line, no more than most.
@@ -218,9 +232,9 @@ func (z *zone) sure(line int, most float64) float64 {
 
 func sureCode(known bool) float64 {
 	if known {
-		return 0.97
+		return sureFormed
 	}
-	return 0.7
+	return sureUnknown
 }
 
 // sureChecked is the confidence of a field with a check digit: one in ten
@@ -228,15 +242,15 @@ func sureCode(known bool) float64 {
 func sureChecked(c checked) float64 {
 	switch {
 	case !c.ok:
-		return 0.3
+		return sureFailed
 	case c.repairs == 0:
-		return 0.995
+		return sureHolds
 	case c.doubt:
-		return 0.5
+		return sureGuessed
 	case len(c.others) > 0:
-		return 0.8
+		return sureFree
 	}
-	return 0.95 - 0.05*float64(c.repairs-1)
+	return sureUnchecked - perRepair*float64(c.repairs-1)
 }
 
 // bare is a value without its fillers at the ends; inside they become blanks,

@@ -39,6 +39,11 @@ type reading struct {
 	fields []doc.Field
 }
 
+const (
+	sureDecoded = 0.995 // enough to be accepted: a code corrects its own errors
+	inDoubt     = 0.5   // of a value whose check fails
+)
+
 // add appends a field unless value is empty and gives it for more to be said.
 func (r *reading) add(name string, kind doc.FieldType, value string) *doc.Field {
 	value = strings.TrimSpace(value)
@@ -46,7 +51,7 @@ func (r *reading) add(name string, kind doc.FieldType, value string) *doc.Field 
 		return &doc.Field{}
 	}
 	box := r.symbol.Box
-	f := doc.Field{Name: name, Type: kind, Value: value, Raw: value, Confidence: 0.995, Page: r.page, Box: &box, Source: doc.FromBarcode, Method: r.method}
+	f := doc.Field{Name: name, Type: kind, Value: value, Raw: value, Confidence: sureDecoded, Page: r.page, Box: &box, Source: doc.FromBarcode, Method: r.method}
 	switch kind {
 	case doc.IBAN, doc.Identifier, doc.VATID:
 		f.Value = strings.ToUpper(strings.Join(strings.Fields(value), ""))
@@ -66,7 +71,7 @@ func check(f *doc.Field, name string, holds bool) {
 		return
 	}
 	f.FailedChecks = append(f.FailedChecks, name)
-	f.Confidence = 0.5
+	f.Confidence = inDoubt
 }
 
 // amount adds what is to be paid: the amount due, which most often is the
