@@ -29,10 +29,18 @@ func (r *Reader) dropOffers(t doc.Type, ranked [][]page.Scored) {
 	drop(net, offer.MatchString)
 	drop(tax, offer.MatchString)
 	ranked[tax] = slices.DeleteFunc(ranked[tax], func(c page.Scored) bool { return r.noTax(c.Candidate) })
-	if _, paid, _, ok := check.PaidCheck(t); ok {
+	if _, paid, due, ok := check.PaidCheck(t); ok {
+		ranked[due] = slices.DeleteFunc(slices.Clone(ranked[due]), r.countsDays)
 		drop(paid, Withheld.MatchString)
 		drop(paid, offer.MatchString)
 	}
+}
+
+// countsDays says whether a whole number without a currency has a word behind it: "due in 15 days" names no amount.
+func (r *Reader) countsDays(c page.Scored) bool {
+	rw := r.page.Layout.Rows[c.Row]
+	return c.Decimals == 0 && c.Currency == "" && len(c.Raw) <= len("365") && c.At.To > 0 && c.At.To < rw.Cells[rw.Tokens[c.At.To-1].Cell].To &&
+		value.HasLetters(rw.Tokens[c.At.To].Text, len("day"))
 }
 
 // leastPaid is less than anybody pays in advance, in hundredths: what was rounded is none.
