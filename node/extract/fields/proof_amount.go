@@ -256,7 +256,7 @@ func (r *reader) restOf(total, rest doc.Field) bool {
 var (
 	converted = locale.NewPattern(`(?i){converted}`)
 	// inTerms is said of the amounts in sentences under a total that change nothing of it.
-	inTerms = locale.NewPattern(`(?i){converted}|{cash discounts}|{discounts}|{thereof}|{late fees}|{capital}|{taxes}`)
+	inTerms = locale.NewPattern(`(?i){converted}|{cash discounts}|{discounts}|{thereof}|{late fees}|{stated capital}|{taxes}`)
 )
 
 // unexplainedUnder says whether an amount that belongs to nothing known stands under a total, in its column or in a sentence: something

@@ -53,7 +53,7 @@ var Kinds = map[Kind]string{
 	"left to pay":         "words in the caption of what remains of a total",
 	"thereof":             "words before a part of a sum: of which",
 	"late fees":           "what somebody owes who pays late",
-	"capital":             "words before the capital of a company",
+	"stated capital":      "words before the capital of a company",
 	"cash back":           "cash that a till pays out and charges to the card",
 	"whole sum":           "words by which terms of payment give no discount: net, without",
 	"before changes":      "what may stand before the word for a discount or surcharge: special, extra",
