@@ -166,8 +166,7 @@ func (l *library) answer(p *paper) (a answer) {
 	return answer{out.Result, b.String()}
 }
 
-// byType parts each set that has papers of several types. Counted together, an invoice's gross_total would be a wrong
-// value too, as the total that only the receipts have a label for.
+// byType parts each set that has papers of several types. What invoices gain must not hide what receipts lose.
 func (l *library) byType() {
 	var out sets
 	for _, s := range l.sets {

@@ -376,3 +376,21 @@ func TestMistakenForAnotherType(t *testing.T) {
 		t.Errorf("misses: %+v", r.Misses)
 	}
 }
+
+// TestOneFieldUnderTwoNames: a value counts once, under the name that its own record gives it.
+func TestOneFieldUnderTwoNames(t *testing.T) {
+	t.Parallel()
+	cases, err := eval.Load(labels(t,
+		`{"id":"a","file":"a.pdf","fields":{"seller_name":"Red Door"}}`,
+		`{"id":"b","file":"b.pdf","fields":{"company":"Red Door"}}`,
+	))
+	if err != nil {
+		t.Fatal(err)
+	}
+	outcomes := eval.Run(t.Context(), cases, func(context.Context, eval.Case) (eval.Answer, error) {
+		return answer(field("company", "Red Door", doc.Name, 0.9, true)), nil
+	}, eval.RunOptions{})
+	if r := eval.Score(cases, outcomes, eval.Options{Types: []doc.Type{slip}, Form: form}); r.Micro.F1 != 1 || r.Accepted != 2 || r.SilentErrors != 0 {
+		t.Errorf("F1 %v, %d accepted, %d wrong", r.Micro.F1, r.Accepted, r.SilentErrors)
+	}
+}

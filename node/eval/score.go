@@ -128,6 +128,10 @@ func (s *scorer) document(i int, c Case, o Outcome) {
 	for _, name := range s.names {
 		spec := specFor(t, name)
 		label, labelled := c.Labels[name]
+		if !labelled && labelledOtherwise(c, t, spec) {
+			marks.WriteByte(markNone)
+			continue
+		}
 		if rows, ok := rowsOf(label); ok || spec.Type == doc.Table {
 			s.table(compared{document: i, c: c, o: o, name: name, spec: spec, got: o.Result.Field(spec.Name)}, rows)
 			marks.WriteByte(markNone)
@@ -172,6 +176,17 @@ func specFor(t doc.Type, name string) doc.FieldSpec {
 		}
 	}
 	return doc.FieldSpec{Name: name}
+}
+
+// labelledOtherwise says whether a case labels a field under another of its names. In a set of several types "total" is
+// that of receipts, and an invoice answers to it too.
+func labelledOtherwise(c Case, t doc.Type, spec doc.FieldSpec) bool {
+	for name := range c.Labels {
+		if specFor(t, name).Name == spec.Name {
+			return true
+		}
+	}
+	return false
 }
 
 // fieldFor gives the field of a result that spec names; a field without a value
