@@ -10,6 +10,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/gofiber/fiber/v2"
 
+	"github.com/recto-edge/recto/node/api/schemas"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
@@ -46,7 +47,7 @@ func (s *Server) documentRoutes() []route {
 			method: "GET", path: base, perm: auth.Read, sees: searching, handler: s.list, summary: "list documents, newest first", answer: doc.List{},
 			params: append(listParams(),
 				query("q", "words that must all occur in name, id and values, or on the pages; those in quotes stand side by side", openapi3.NewStringSchema().WithMaxLength(200)),
-				query("state", "only documents in this state", openapi3.NewStringSchema().WithEnum(enum(doc.States)...)),
+				query("state", "only documents in this state", openapi3.NewStringSchema().WithEnum(schemas.Enum(doc.States)...)),
 				query("type", "only documents of this type", pathParams["type"].schema),
 				query("channel", "only documents that came this way", openapi3.NewStringSchema().WithMaxLength(64)),
 				query("reviewed", "only documents that a person has looked at", openapi3.NewBoolSchema()),

@@ -3,6 +3,7 @@ package api
 import (
 	"github.com/getkin/kin-openapi/openapi3"
 
+	"github.com/recto-edge/recto/node/api/schemas"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -11,7 +12,7 @@ import (
 func Filters() []Query {
 	out := []Query{
 		{"q", "words that must all occur in name, id and values, or on the pages; those in quotes stand side by side", openapi3.NewStringSchema().WithMaxLength(200)},
-		{"state", "only documents in this state", openapi3.NewStringSchema().WithEnum(enum(doc.States)...)},
+		{"state", "only documents in this state", openapi3.NewStringSchema().WithEnum(schemas.Enum(doc.States)...)},
 		{"type", "only documents of this type", pathParams["type"].schema},
 		{"channel", "only documents that came this way", openapi3.NewStringSchema().WithMaxLength(64)},
 		{"reviewed", "only documents that a person has looked at", openapi3.NewBoolSchema()},

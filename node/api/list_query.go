@@ -5,6 +5,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
+	"github.com/recto-edge/recto/node/api/schemas"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -21,7 +22,7 @@ func listParams() []param {
 		query("issued_to", "dated this day or before", text),
 		query("least", "gross amount, at least: 1234.50", text),
 		query("most", "gross amount, at most", text),
-		query("order", "newest first when left out", openapi3.NewStringSchema().WithEnum(enum(doc.Orders)...)),
+		query("order", "newest first when left out", openapi3.NewStringSchema().WithEnum(schemas.Enum(doc.Orders)...)),
 	}
 }
 

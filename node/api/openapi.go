@@ -4,13 +4,12 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"reflect"
 	"strconv"
 	"strings"
 
 	"github.com/getkin/kin-openapi/openapi3"
-	"github.com/getkin/kin-openapi/openapi3gen"
 
+	"github.com/recto-edge/recto/node/api/schemas"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
 )
@@ -53,7 +52,7 @@ func (s *Server) describe() error {
 			},
 		},
 	}
-	g := generator{openapi3gen.NewGenerator(openapi3gen.SchemaCustomizer(customize)), t.Components.Schemas}
+	g := generator{schemas.New(t.Components.Schemas)}
 	for i := range s.table {
 		r := &s.table[i]
 		if r.page {
@@ -109,10 +108,7 @@ func paramName(segment string) (name, tail string) {
 	return rest, ""
 }
 
-type generator struct {
-	gen     *openapi3gen.Generator
-	schemas openapi3.Schemas
-}
+type generator struct{ schemas schemas.Maker }
 
 func (g generator) operation(r *route) (*openapi3.Operation, error) {
 	op := openapi3.NewOperation()
@@ -178,7 +174,7 @@ func (g generator) requestBody(op *openapi3.Operation, r *route) error {
 		body := openapi3.NewRequestBody().WithContent(openapi3.Content{r.upload: media}).WithRequired(true)
 		op.RequestBody = &openapi3.RequestBodyRef{Value: body}
 	case r.body != nil:
-		schema, err := g.schema(r.body)
+		schema, err := g.schemas.Of(r.body)
 		if err != nil {
 			return err
 		}
@@ -192,7 +188,7 @@ func (g generator) answers(op *openapi3.Operation, r *route) error {
 	ok := openapi3.NewResponse().WithDescription("done")
 	switch {
 	case r.answer != nil:
-		schema, err := g.schema(r.answer)
+		schema, err := g.schemas.Of(r.answer)
 		if err != nil {
 			return err
 		}
@@ -204,7 +200,7 @@ func (g generator) answers(op *openapi3.Operation, r *route) error {
 	if status == 0 {
 		status = http.StatusOK
 	}
-	bad, err := g.schema(Failure{})
+	bad, err := g.schemas.Of(Failure{})
 	if err != nil {
 		return err
 	}
@@ -213,7 +209,7 @@ func (g generator) answers(op *openapi3.Operation, r *route) error {
 		openapi3.WithName("default", openapi3.NewResponse().WithDescription("an error").WithJSONSchemaRef(bad)),
 	)
 	if r.upload != "" && hasParam(r.params, "wait") {
-		records, err := g.schema([]doc.Record{})
+		records, err := g.schemas.Of([]doc.Record{})
 		if err != nil {
 			return err
 		}
@@ -224,63 +220,10 @@ func (g generator) answers(op *openapi3.Operation, r *route) error {
 	return nil
 }
 
-// schema gives the schema of a Go value, named types by reference.
-func (g generator) schema(v any) (*openapi3.SchemaRef, error) {
-	t := reflect.TypeOf(v)
-	if t.Kind() == reflect.Slice {
-		item, err := g.schema(reflect.Zero(t.Elem()).Interface())
-		if err != nil {
-			return nil, err
-		}
-		array := openapi3.NewArraySchema()
-		array.Items = item
-		return array.NewRef(), nil
-	}
-	ref, err := g.gen.NewSchemaRefForValue(v, g.schemas)
-	if err != nil {
-		return nil, fmt.Errorf("schema of %s: %w", t, err)
-	}
-	if t.Kind() != reflect.Struct {
-		return ref, nil
-	}
-	if g.schemas[t.Name()] == nil {
-		g.schemas[t.Name()] = openapi3.NewSchemaRef("", ref.Value)
-	}
-	return openapi3.NewSchemaRef("#/components/schemas/"+t.Name(), ref.Value), nil
-}
-
-// customize says what Go's types do not: closed sets, and that unknown fields
-// are errors.
-func customize(_ string, t reflect.Type, _ reflect.StructTag, schema *openapi3.Schema) error {
-	switch t {
-	case reflect.TypeFor[doc.State]():
-		schema.Enum = enum(doc.States)
-	case reflect.TypeFor[doc.Priority]():
-		schema.Enum = enum(doc.Priorities)
-	case reflect.TypeFor[doc.MemberState]():
-		schema.Enum = enum(doc.MemberStates)
-	case reflect.TypeFor[auth.Role]():
-		schema.Enum = enum(auth.Roles)
-	}
-	if t.Kind() == reflect.Struct && schema.Type.Is(openapi3.TypeObject) {
-		no := false
-		schema.AdditionalProperties = openapi3.BoolSchema{Has: &no}
-	}
-	return nil
-}
-
-func enum[T ~string](values []T) []any {
-	var out []any
-	for _, v := range values {
-		out = append(out, string(v))
-	}
-	return out
-}
-
 func splitSchema() *openapi3.Schema {
 	return openapi3.NewStringSchema().WithEnum(string(doc.SplitNever))
 }
 
 func prioritySchema() *openapi3.Schema {
-	return openapi3.NewStringSchema().WithEnum(enum(doc.Priorities)...)
+	return openapi3.NewStringSchema().WithEnum(schemas.Enum(doc.Priorities)...)
 }
