@@ -10,9 +10,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/htmlindex"
-
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -53,20 +50,14 @@ func Legible(name string) string {
 	if utf8.ValidString(name) {
 		return name
 	}
-	out, _ := charmap.Windows1252.NewDecoder().String(name) // it takes every byte
-	return out
+	out, _ := io.ReadAll(doc.FromCharset("windows-1252", strings.NewReader(name))) // it takes every byte
+	return string(out)
 }
 
 // Subject decodes what a header says.
 func Subject(subject string) string {
 	subject = Legible(subject)
-	words := mime.WordDecoder{CharsetReader: func(name string, r io.Reader) (io.Reader, error) {
-		set, err := htmlindex.Get(name)
-		if err != nil {
-			set = charmap.Windows1252
-		}
-		return set.NewDecoder().Reader(r), nil
-	}}
+	words := mime.WordDecoder{CharsetReader: func(name string, r io.Reader) (io.Reader, error) { return doc.FromCharset(name, r), nil }}
 	if said, err := words.DecodeHeader(subject); err == nil {
 		subject = said
 	}
