@@ -11,7 +11,6 @@ var Kinds = map[Kind]string{
 	"on a day":            "words before a day behind which a sentence says what happens then: am 9. Mai geliefert",
 	"dating words":        "between the place and the day at the head of a letter, in small letters: Potsdam, den",
 	"references":          "words before a caption by which a paper speaks of another one: zur Rechnung 4711",
-	"name captions":       "what stands before a name under or behind another caption: Landlord, Name",
 	"code captions":       "words that make the caption of a name that of something else: Advertiser Code",
 	"data captions":       "words of captions that lead to no name: date, number",
 	"revisions":           "the second half of a caption over a number and its revision: Contract / Revision",

@@ -52,7 +52,7 @@ func (r *Page) textRight(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 
 var (
 	explains  = regexp.MustCompile(`^\((\S+\s){3,}\S+\)$`) // a caption: "Advertiser (legal name, as on file)"
-	named     = locale.NewPattern(`(?i)^{name captions}\W*$`)
+	named     = locale.NewPattern(`(?i)^{names}\W*$`)
 	otherEnds = locale.NewPattern(`(?i)^{code captions}\W*$`)
 	dataWord  = locale.NewPattern(`(?i){data captions}(\W|$)|#`)
 )
