@@ -27,7 +27,7 @@ var unitRM = regexp.MustCompile(`\d\tRM\t|/RM\b`)
 func hintsOf(l *layout.Text, x lands) value.Hints {
 	var h value.Hints
 	point, comma, dollar, clock, order := 0, 0, 0, 0, 0
-	years := map[int]int{}
+	years, short := map[int]int{}, map[int]int{} // by year: days, and the order of those that may be other numbers
 	for _, r := range l.Rows {
 		if d, _ := value.Counts(r.Text); d < 3 {
 			continue
@@ -39,8 +39,15 @@ func hintsOf(l *layout.Text, x lands) value.Hints {
 		dollar += len(value.DollarBefore.FindAllString(r.Text, -1))
 		clock += len(clockAMPM.FindAllString(r.Text, -1))
 		for _, d := range ds {
-			order += d.Order
-			years[value.Int(d.Value[:4])]++
+			switch year := value.Int(d.Value[:4]); {
+			case inLongerNumber(r.Text, d):
+			case strings.Contains(r.Text[d.Start:d.End], d.Value[:4]):
+				order += d.Order
+				years[year]++
+			default:
+				short[year] += d.Order
+				years[year]++
+			}
 		}
 		if len(ds) > 1 {
 			order += value.RangeOrder(r.Text, ds)
@@ -58,6 +65,11 @@ func hintsOf(l *layout.Text, x lands) value.Hints {
 			h.Year = y
 		}
 	}
+	for y, o := range short {
+		if len(years) == 1 || years[y] > 1 || years[y-1]+years[y+1] > 0 { // in a year of its own "04-25-77" is a bank's code
+			order += o
+		}
+	}
 	h.Currency, h.Money = currencyOf(l, x)
 	if h.Decimal == 0 && locale.Thousandths(h.Currency) {
 		h.Decimal = thousandthsMark(l)
@@ -69,6 +81,17 @@ func hintsOf(l *layout.Text, x lands) value.Hints {
 		}
 	}
 	return h
+}
+
+// inLongerNumber says whether what looks like a day goes on with its own mark and more digits, as the telephone number 02.25.77.99.96 does.
+func inLongerNumber(text string, d value.DateSpan) bool {
+	at := strings.IndexAny(text[d.Start:d.End], ".-")
+	if at < 0 || strings.Contains(text[d.Start:d.End], d.Value[:4]) {
+		return false
+	}
+	mark := text[d.Start+at]
+	return d.End+1 < len(text) && text[d.End] == mark && value.HasDigit(text[d.End+1:d.End+2]) ||
+		d.Start > 1 && text[d.Start-1] == mark && value.HasDigit(text[d.Start-2:d.Start-1])
 }
 
 // thousandthsMark gives the mark that stands before the last three digits of most amounts.
