@@ -1,6 +1,6 @@
 // Package doc is the domain of Recto: documents, their states, pages, fields,
 // results and document types. It owns the words everybody else speaks, imports
-// the standard library only, does no I/O and reads no clock.
+// the standard library and character sets only, does no I/O and reads no clock.
 package doc
 
 import (
