@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // HeadAddress joins the lines of the address at the top of the page.
@@ -33,7 +34,7 @@ func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
 		}
 		if c, ok := r.HeadRun(doc.FieldSpec{Type: doc.Address}, lines); ok {
 			c.WordConf = lines[0].Row.ConfOf(lines[0].At) // as the shipped models have learned it
-			c.Score = page.Clamp((addressBase + min(signsMost, perSign*float64(strength)) - perRowAbove*float64(i)) * (0.7 + 0.3*c.Conf))
+			c.Score = page.Clamp((weight.HeadAddress + min(weight.AddressSignsMost, weight.AddressSign*float64(strength)) - weight.RowAbove*float64(i)) * (0.7 + 0.3*c.Conf))
 			out = append(out, c)
 		}
 		i = last

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // aside is how a line begins that tells something beside the name: a branch in brackets, or
@@ -34,29 +35,29 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 		if d, n := value.Counts(text); n < 2 || d > n || n < 4 && l.kind == companyLine {
 			continue
 		}
-		s := headScore - perLineAbove*float64(seen)
+		s := weight.HeadLine - weight.LineAbove*float64(seen)
 		seen++
 		switch {
 		case l.kind == companyLine:
-			s += legalMore
+			s += weight.LegalForm
 		case Trade.MatchString(text):
-			s += tradeMore
+			s += weight.Trade
 		}
 		if i > first {
-			s -= underLess
+			s -= weight.UnderAddress
 		}
 		if i == first-1 {
-			s += overMore
+			s += weight.OverAddress
 		}
 		if i < within {
-			s -= partLess
+			s -= weight.NameGoesOn
 		}
 		if l.kind != companyLine && (aside.MatchString(text) || inAddress(head[i+1:], text)) {
-			s -= asideLess
+			s -= weight.NameAside
 		}
 		box := l.Row.BoxOf(at)
 		if tall := float64(box.H()) / float64(r.page.Layout.Heights[0]); tall > largeFrom {
-			s += min(tallMost, perTall*(tall-1))
+			s += min(weight.TallNameMost, weight.TallName*(tall-1))
 		}
 		whole, k := l, i+1
 		for ; k < len(head) && k <= first && whole.kind == plainLine; k++ {
@@ -66,12 +67,12 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 			}
 		}
 		if k > i+1 && whole.Text != l.Text && !inFull(head, whole.Text) && !inFull(head, text) {
-			out, within = append(out, r.joined(spec.Type, l, head[k-1], whole, at, page.Clamp(s+joinedMore))), max(within, k)
+			out, within = append(out, r.joined(spec.Type, l, head[k-1], whole, at, page.Clamp(s+weight.NameJoined))), max(within, k)
 		}
 		if last, name := r.stack(head, i); last > i && i <= first && !inFull(head, name) && !inFull(head, text) {
-			more := stackedMore
+			more := weight.NameStacked
 			if end, _ := TrimName(head[last]); Trade.MatchString(end) && onlyTrade(end) {
-				more = joinedMore
+				more = weight.NameJoined
 			}
 			out = append(out, r.joined(spec.Type, l, head[last], Line{Row: l.Row, At: l.At, Text: name}, at, page.Clamp(s+more)))
 		}
@@ -79,12 +80,12 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 		for _, c := range l.Row.Cells {
 			if c.To-c.From < l.At.To-l.At.From && value.HasLetters(l.Row.TextOf(c), 4) {
 				name, at := TrimName(lineAt(l.Row, c))
-				out = append(out, r.page.LineValue(spec.Type, l.Row, at, name, max(s-asideLess, anyCompany)))
+				out = append(out, r.page.LineValue(spec.Type, l.Row, at, name, max(s-weight.NameAside, weight.AnyCompany)))
 			}
 		}
 	}
 	out = append(out, r.companies(spec)...)
-	out = append(out, r.imprints(spec, imprintScore)...)
+	out = append(out, r.imprints(spec, weight.Imprint)...)
 	out = append(out, r.senders(spec)...)
 	return r.page.BestOfEach(out)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // An imprint is what the law asks for on the papers of a company: its name with the legal
@@ -38,7 +39,7 @@ func (r *Reader) senders(spec doc.FieldSpec) []page.Scored {
 	for _, p := range r.Parties().list {
 		inside := p.row > 0 && r.page.Layout.Rows[p.row-1].Page == p.page && addressScore(r.page.Layout.Rows[p.row-1].Text) >= 2 // of an address over several lines
 		if p.oneLine && !p.footer && !inside && p.page == 0 && value.HasLetters(p.Name.Text, 3) && value.HasDigit(p.street.Text) {
-			out = append(out, r.page.LineValue(spec.Type, p.Name.Row, p.Name.At, p.Name.Text, senderScore))
+			out = append(out, r.page.LineValue(spec.Type, p.Name.Row, p.Name.At, p.Name.Text, weight.SenderLine))
 		}
 	}
 	return out
@@ -56,7 +57,7 @@ func (r *Reader) imprints(spec doc.FieldSpec, score float64) []page.Scored {
 		for _, c := range rw.Cells {
 			s, text := score, rw.TextOf(c)
 			if m := operator.FindStringIndex(text); m != nil {
-				s += operatorMore
+				s += weight.Operator
 				c = rw.SpanAt(rw.Starts[c.From]+m[1], rw.Starts[c.From]+len(text))
 			} else if !low || !r.registerNear(i) || locale.Begins("partners", text) {
 				continue

@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // Domestic is the method of a country that is not printed but the sender's own.
@@ -29,9 +30,9 @@ func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, mine *party)
 		if p.page > 1 && p.page < len(r.page.Layout.Pages)-1 {
 			continue
 		}
-		score := otherBlock
+		score := weight.OtherBlock
 		if p == mine {
-			score = ownBlock
+			score = weight.OwnBlock
 		}
 		switch part {
 		case "name":
@@ -78,7 +79,7 @@ func (r *Reader) companies(spec doc.FieldSpec) []page.Scored {
 			}
 			name, at := TrimName(lineAt(rw, c))
 			if value.HasLetters(name, 4) && len(out) < maxAny {
-				out = append(out, r.page.LineValue(spec.Type, rw, at, name, anyCompany))
+				out = append(out, r.page.LineValue(spec.Type, rw, at, name, weight.AnyCompany))
 			}
 		}
 	}
@@ -95,7 +96,7 @@ func (r *Reader) accountHolders(spec doc.FieldSpec) []page.Scored {
 			at := rw.SpanAt(m[2], m[3])
 			at.To = min(at.To, rw.Cells[rw.Tokens[at.From].Cell].To)
 			name, at := TrimName(lineAt(rw, at))
-			out = append(out, r.page.LineValue(spec.Type, rw, at, name, holderScore))
+			out = append(out, r.page.LineValue(spec.Type, rw, at, name, weight.AccountHolder))
 		}
 	}
 	return out
@@ -109,7 +110,7 @@ func (r *Reader) sameCountry(spec doc.FieldSpec, role string, ps *parties, ranke
 	}
 	if i := r.page.FieldHinted("seller country"); i >= 0 {
 		if cs := r.Part(i, r.page.Fields[i], "seller", "country"); len(cs) > 0 && cs[0].Score >= page.MinScore {
-			c := r.page.LineValue(spec.Type, ps.Buyer.city.Row, ps.Buyer.city.At, ps.Buyer.city.Text, sellersCountry)
+			c := r.page.LineValue(spec.Type, ps.Buyer.city.Row, ps.Buyer.city.At, ps.Buyer.city.Text, weight.CountryOfSeller)
 			c.Value, c.Method = cs[0].Value, Domestic
 			return append([]page.Scored{c}, ranked...)
 		}

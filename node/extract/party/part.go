@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // Part answers one part of the seller's or buyer's address.
@@ -22,7 +23,7 @@ func (r *Reader) Part(i int, spec doc.FieldSpec, role, part string) []page.Score
 	}
 	ranked := append(r.page.Rank(i), r.otherValues(spec, role, part, p)...)
 	if role == "seller" && part == "name" {
-		ranked = append(ranked, r.imprints(spec, imprintAside)...)
+		ranked = append(ranked, r.imprints(spec, weight.ImprintOnLetter)...)
 	}
 	if p == nil {
 		if role == "seller" && part == "name" {
@@ -61,12 +62,12 @@ func (r *Reader) Part(i int, spec doc.FieldSpec, role, part string) []page.Score
 		}
 		return r.page.BestOfEach(ranked)
 	}
-	score := guessedScore
+	score := weight.AddressByPlace
 	switch {
 	case p.role == role:
-		score = captionedScore
+		score = weight.AddressCaptioned
 	case part == "name" && p.oneLine && !p.footer && value.LegalForm.MatchString(text):
-		score = windowScore
+		score = weight.NameInWindow
 	}
 	c := r.page.LineValue(spec.Type, at.Row, at.At, text, score)
 	if part == "street" && layout.SourceOf(r.page.Layout.Pages[at.Row.Page]) == doc.FromOCR {
@@ -76,7 +77,7 @@ func (r *Reader) Part(i int, spec doc.FieldSpec, role, part string) []page.Score
 		c.Raw, c.Value = at.Text, text
 	}
 	for k := range ranked {
-		ranked[k].Score = min(ranked[k].Score, labelledMost)
+		ranked[k].Score = min(ranked[k].Score, weight.PartCaptioned)
 	}
 	return r.page.BestOfEach(append(ranked, c))
 }
@@ -86,7 +87,7 @@ func (r *Reader) countryFromVAT(spec doc.FieldSpec, role string, ps *parties, ra
 	if k := r.page.FieldHinted(role + " vat"); k >= 0 {
 		if vs := r.partyVAT(k, role, ps); len(vs) > 0 && vs[0].Score >= page.MinScore && value.VATCountry(vs[0].Value) != "" {
 			v := vs[0]
-			v.Type, v.Value, v.Method, v.Score = spec.Type, value.VATCountry(v.Value), "prefix", vatCountry
+			v.Type, v.Value, v.Method, v.Score = spec.Type, value.VATCountry(v.Value), "prefix", weight.CountryOfTax
 			return r.page.BestOfEach(append(ranked, v))
 		}
 	}
@@ -104,7 +105,7 @@ func (r *Reader) countryFromIBAN(spec doc.FieldSpec, ranked []page.Scored) []pag
 	}
 	if as := r.page.Rank(i); len(as) > 0 && as[0].Score >= page.MinScore && len(as[0].Value) > 2 {
 		a := as[0]
-		a.Type, a.Value, a.Method, a.Score = spec.Type, a.Value[:2], "prefix", accountCountry
+		a.Type, a.Value, a.Method, a.Score = spec.Type, a.Value[:2], "prefix", weight.CountryOfAccount
 		return r.page.BestOfEach(append(ranked, a))
 	}
 	return ranked
@@ -133,13 +134,13 @@ func (r *Reader) partyVAT(i int, role string, ps *parties) []page.Scored {
 				c.Score = 0
 			}
 		case r.under(mine, c.Candidate):
-			c.Score += underMine
+			c.Score += weight.TaxUnderParty
 		case c.Value == others:
-			c.Score -= othersLess
+			c.Score -= weight.TaxOfOther
 		case role == "buyer" && others != "" && r.moveDown(ps, c):
-			c.Score += fartherDown
-		case role == "buyer" && (c.Relation == page.NoLabel || c.Strength < firmStrength):
-			c.Score -= unnamedLess
+			c.Score += weight.TaxFarDown
+		case role == "buyer" && (c.Relation == page.NoLabel || c.Strength < weight.TaxCaptioned):
+			c.Score -= weight.TaxUnnamed
 		}
 		c.Score = page.Clamp(c.Score)
 	}

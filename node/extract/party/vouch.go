@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // A page names its sender several times: at the head, at the foot, as the holder of the account, in web and mail
@@ -135,7 +136,7 @@ func (r *Reader) Vouched(ranked []page.Scored) []page.Scored {
 func (r *Reader) mostVouched(ranked []page.Scored) (best, most int) {
 	top := ranked[0]
 	most, topLegal := r.Witnesses(top.Value), value.LegalForm.MatchString(top.Value)
-	for k := 1; k < min(len(ranked), vouchedAmong) && ranked[k].Score >= outvotedFrom*top.Score; k++ {
+	for k := 1; k < min(len(ranked), vouchedAmong) && ranked[k].Score >= weight.OutvotedFrom*top.Score; k++ {
 		c := ranked[k]
 		legal := value.LegalForm.MatchString(c.Value)
 		if locale.Has("banks", c.Value) && !locale.Has("banks", top.Value) {
@@ -144,7 +145,7 @@ func (r *Reader) mostVouched(ranked []page.Scored) (best, most int) {
 		if topLegal && !legal {
 			continue // a brand has more places than the company behind it
 		}
-		fuller := best == 0 && c.Score >= vouchedFrom*top.Score && legal && !topLegal
+		fuller := best == 0 && c.Score >= weight.VouchedFrom*top.Score && legal && !topLegal
 		if n := r.Witnesses(c.Value); n > most+1 || fuller && n > max(most, 1) {
 			best, most = k, n
 		}

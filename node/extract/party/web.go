@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // Web and mail addresses have the name of the sender, and say where it begins and ends.
@@ -69,7 +70,7 @@ func (r *Reader) overAddress(name page.Scored) page.Scored {
 			continue
 		}
 		if text, at := TrimName(lineAt(rw, layout.Span{To: len(rw.Tokens)})); r.hasSite(text) {
-			c := r.page.LineValue(name.Type, rw, at, text, siteScore)
+			c := r.page.LineValue(name.Type, rw, at, text, weight.NameInSite)
 			if c.Method, c.Rule = name.Method, name.Rule; alikeParts(c.Value, name.Value) {
 				break
 			}

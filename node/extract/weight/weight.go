@@ -105,3 +105,74 @@ const (
 	Misleading = 0.75 // The score before memory loses this share at a vendor where it led to other values than the confirmed ones.
 	Torn       = 0.5  // Lines that are a confirmed value with pieces missing begin at this score: a stranger cannot judge them.
 )
+
+// A part of an address that was found by its postcode.
+const (
+	AddressCaptioned = 0.75 // A caption says whose the address is.
+	NameInWindow     = 0.7  // A name in full over the window of an envelope outranks any other company that the foot names.
+	AddressByPlace   = 0.55 // Only its place on the page says whose it is.
+	PartCaptioned    = 0.9  // A value under a caption of its own outranks the address only when it is sure.
+)
+
+// A name that stands elsewhere.
+const (
+	Imprint         = 0.85 // Beside words of a register a name outranks a line of the head.
+	ImprintOnLetter = 0.68 // On a letter it only outranks an address that nothing says to be the seller's.
+	Operator        = 0.05 // The page says who runs the place.
+	SenderLine      = 0.82 // A name before an address on one line is that of the sender.
+	NameInSite      = 0.8  // It stands over an address, and in a web address.
+	AccountHolder   = 0.65 // Who holds the account is mostly the seller.
+)
+
+// A line of the head as a name.
+const (
+	HeadLine     = 0.5  // Any line of the head may be the name.
+	LineAbove    = 0.03 // Each line over it that may be a name makes that less likely.
+	LegalForm    = 0.3  // It has a legal form.
+	Trade        = 0.15 // It has a word for a kind of business.
+	OverAddress  = 0.08 // It stands right over the address.
+	TallName     = 0.1  // Names are printed large: this much for each usual height of letters more.
+	TallNameMost = 0.12 // So are slogans, so that size gives no more than this.
+	NameJoined   = 0.34 // With the lines that end it a name outranks any of them alone.
+	NameStacked  = 0.12 // Short lines of its size under it are likely to be part of it.
+	UnderAddress = 0.2  // What stands under the address is seldom the name.
+	NameGoesOn   = 0.15 // A line that goes on with the one above is half a name.
+	NameAside    = 0.25 // It is a branch, an owner or a place, or only one cell of its line.
+)
+
+// Lines of the head as an address.
+const (
+	HeadAddress      = 0.45 // Any run of lines of the head that has a street or place may be the address.
+	AddressSign      = 0.05 // Each sign of an address, such as a postcode or house number, makes that likelier.
+	AddressSignsMost = 0.3  // A long run has many signs by chance, so that they give no more than this.
+	RowAbove         = 0.02 // Each row over it makes it less likely the seller's.
+)
+
+// A country that is not printed.
+const (
+	CountryOfTax     = 0.6  // A VAT number begins with its country.
+	CountryOfAccount = 0.5  // So does an IBAN, but firms bank abroad.
+	CountryOfSeller  = 0.45 // Most buyers are of the seller's country.
+)
+
+// Whose a VAT number is.
+const (
+	TaxUnderParty = 0.3  // It stands under the party's address.
+	TaxFarDown    = 0.15 // It stands far down the buyer's column.
+	TaxOfOther    = 0.4  // It is the other party's.
+	TaxUnnamed    = 0.45 // Where no caption says so, it is seldom the buyer's.
+	TaxCaptioned  = 0.5  // A caption says so when it is in the better half of the field's.
+)
+
+// What the rules would not answer with: it is offered to a scorer that has learned to tell better, and to a person.
+const (
+	OwnBlock   = 0.19 // Another line of the party's own block.
+	OtherBlock = 0.14 // The same part of another party.
+	AnyCompany = 0.12 // Any line of the document that names a company.
+)
+
+// Shares of the first name's score from which witnesses may put another one before it.
+const (
+	VouchedFrom  = 0.25 // A company that is named in full where the first is not.
+	OutvotedFrom = 0.1  // Anybody whom two more kinds of places name.
+)
