@@ -486,3 +486,18 @@ func TestTheLogHearsOfAFlood(t *testing.T) {
 		t.Errorf("%d of %d second deliveries were called duplicates", duplicates.Load(), many)
 	}
 }
+
+// A second delivery that overtakes the first on its way to the log is a duplicate all the same.
+func TestADeliveryThatOvertakesIsADuplicate(t *testing.T) {
+	t.Parallel()
+	d := newDoor(t)
+	d.telling.works.Store(true)
+	d.telling.waiting.Store(tellNow) // the first finds others waiting, and is queued
+	for _, want := range []bool{false, true} {
+		r, err := d.Submit(t.Context(), strings.NewReader("a document"), from("x"))
+		if err != nil || r.Duplicate != want {
+			t.Errorf("duplicate: %v, want %v; %v", r.Duplicate, want, err)
+		}
+		d.telling.waiting.Store(0)
+	}
+}

@@ -22,14 +22,15 @@ type telling struct {
 	waiting atomic.Int32
 	works   atomic.Bool // somebody tells the log of what waits
 	queue   chan doc.Arrival
-	ids     sync.Map // of documents on their way
+	ids     sync.Map // of documents on their way, each with an *atomic.Bool: a sender has heard that it is new
 }
 
 // tell brings a to the log, if that answers soon. A sender who goes away does
 // not interrupt it. A document that stays received is the sweeper's.
 func (in *Intake) tell(ctx context.Context, a doc.Arrival) (state doc.State, duplicate bool) {
 	t := &in.telling
-	_, duplicate = t.ids.LoadOrStore(a.ID, true)
+	entry, duplicate := t.ids.LoadOrStore(a.ID, new(atomic.Bool))
+	told, _ := entry.(*atomic.Bool) // a second delivery may reach the log before the first, which waits in the queue
 	now := t.waiting.Add(1) <= tellNow
 	defer t.waiting.Add(-1)
 	if !now && t.works.Load() {
@@ -45,7 +46,7 @@ func (in *Intake) tell(ctx context.Context, a doc.Arrival) (state doc.State, dup
 		select {
 		case t.queue <- a:
 			in.counts.late.Add(1)
-			return doc.StateReceived, false
+			return doc.StateReceived, told.Swap(true)
 		default: // the log is slower than what comes: wait for it
 		}
 	}
@@ -57,7 +58,7 @@ func (in *Intake) tell(ctx context.Context, a doc.Arrival) (state doc.State, dup
 	_, err := in.cfg.Log.Append(ctx, doc.First(a))
 	switch {
 	case err == nil:
-		return doc.StateQueued, false
+		return doc.StateQueued, told.Swap(true)
 	case doc.CodeOf(err) == doc.Conflict:
 		if first, ok := in.cfg.Log.Known(a.ID); ok {
 			return first.State, true
@@ -66,7 +67,7 @@ func (in *Intake) tell(ctx context.Context, a doc.Arrival) (state doc.State, dup
 	}
 	in.counts.late.Add(1)
 	in.leave(a, err)
-	return doc.StateReceived, false
+	return doc.StateReceived, told.Swap(true)
 }
 
 // leave leaves a document to the sweeper.
