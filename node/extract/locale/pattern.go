@@ -2,27 +2,27 @@ package locale
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// Pattern is a regular expression that is compiled when it is first used: a start of the
-// program does not pay for what it does not need.
-type Pattern struct{ get func() *regexp.Regexp }
+// Pattern is a regular expression that holds the words of some kinds.
+type Pattern struct{ *pattern.Pattern }
 
 // placeholder stands in a pattern for all words of a kind. RE2 gives braces around small letters no meaning.
-var placeholder = regexp.MustCompile(`\{-?[a-z][a-z ]{2,}-?\}`)
+var placeholder = pattern.New(`\{-?[a-z][a-z ]{2,}-?\}`)
 
 // NewPattern prepares a regular expression in which "{taxes}" stands for the words of that kind in
 // all countries and languages. A hyphen means what it does in a word: "{-taxes}" may end a longer one.
 // The expression and the kinds must be right, or it panics when used.
 func NewPattern(expr string) *Pattern {
-	return &Pattern{sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(placeholder.ReplaceAllStringFunc(expr, func(s string) string { return Any(Kind(s[1 : len(s)-1])) }))
+	return &Pattern{pattern.Lazy(func() string {
+		return placeholder.ReplaceAllStringFunc(expr, func(s string) string { return Any(Kind(s[1 : len(s)-1])) })
 	})}
 }
 
@@ -128,13 +128,17 @@ func moneySigns(of func(Currency) []string, write func(string) string) string {
 }
 
 // Words gives the words of a kind in all countries and languages.
-func Words(k Kind) []string {
-	var out []string
+func Words(k Kind) []string { return slices.Clone(allWords()[k]) }
+
+var allWords = sync.OnceValue(func() map[Kind][]string {
+	out := map[Kind][]string{}
 	for _, e := range All() {
-		out = append(out, e.Words[k]...)
+		for k, words := range e.Words {
+			out[k] = append(out[k], words...)
+		}
 	}
 	return out
-}
+})
 
 // OneOf writes words as one regular expression, in brackets, that is to be used without regard to capitals.
 func OneOf(words []string) string {
@@ -149,27 +153,11 @@ func OneOf(words []string) string {
 	return anyOf(all)
 }
 
-// Regexp gives the compiled expression.
-func (p *Pattern) Regexp() *regexp.Regexp { return p.get() }
-
-// The methods are those of regexp.Regexp.
-
-func (p *Pattern) FindStringSubmatch(s string) []string   { return p.get().FindStringSubmatch(s) }
-func (p *Pattern) FindStringSubmatchIndex(s string) []int { return p.get().FindStringSubmatchIndex(s) }
-func (p *Pattern) FindAllString(s string, n int) []string { return p.get().FindAllString(s, n) }
-func (p *Pattern) FindAllStringIndex(s string, n int) [][]int {
-	return p.get().FindAllStringIndex(s, n)
-}
-func (p *Pattern) FindAllStringSubmatch(s string, n int) [][]string {
-	return p.get().FindAllStringSubmatch(s, n)
-}
-func (p *Pattern) FindAllStringSubmatchIndex(s string, n int) [][]int {
-	return p.get().FindAllStringSubmatchIndex(s, n)
-}
-func (p *Pattern) ReplaceAllString(s, with string) string { return p.get().ReplaceAllString(s, with) }
-
 // MatchString says whether the expression is found in s.
-func (p *Pattern) MatchString(s string) bool { return p.FindStringIndex(s) != nil }
+func (p *Pattern) MatchString(s string) bool {
+	wide := func(r rune) bool { return r >= utf8.RuneSelf }
+	return p.Pattern.MatchString(s) && (!strings.ContainsFunc(s, wide) || p.FindStringIndex(s) != nil)
+}
 
 // FindString gives the text that FindStringIndex finds; "" for none.
 func (p *Pattern) FindString(s string) string {
@@ -182,11 +170,11 @@ func (p *Pattern) FindString(s string) string {
 // FindStringIndex gives where the expression is first found. To package regexp a word ends before a letter that is not of ASCII, so that
 // the tax HST would stand in "Frühstück".
 func (p *Pattern) FindStringIndex(s string) []int {
-	at := p.get().FindStringIndex(s)
+	at := p.Pattern.FindStringIndex(s)
 	if at == nil || !withinWord(s, at[0]) {
 		return at
 	}
-	for _, at := range p.get().FindAllStringIndex(s, -1) {
+	for _, at := range p.Pattern.FindAllStringIndex(s, -1) {
 		if !withinWord(s, at[0]) {
 			return at
 		}

@@ -1,0 +1,74 @@
+package pattern
+
+import (
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+)
+
+// alike wants of a pattern the answers of package regexp.
+func alike(t *testing.T, p *Pattern, re *regexp.Regexp, s string) {
+	t.Helper()
+	if p.MatchString(s) != re.MatchString(s) || p.ReplaceAllString(s, "<$0>") != re.ReplaceAllString(s, "<$0>") ||
+		!slices.Equal(p.FindStringSubmatchIndex(s), re.FindStringSubmatchIndex(s)) || !slices.Equal(p.Split(s, -1), re.Split(s, -1)) {
+		t.Errorf("%q in %q: found %v, and by regexp %v", re, s, p.MatchString(s), re.MatchString(s))
+	}
+}
+
+func madeOf(r *rand.Rand, parts []string, most int) string {
+	var b strings.Builder
+	for range r.IntN(most + 1) {
+		b.WriteString(parts[r.IntN(len(parts))])
+	}
+	return b.String()
+}
+
+func TestAnswersAreThoseOfRegexp(t *testing.T) {
+	t.Parallel()
+	r := rand.New(rand.NewPCG(1, 2))
+	parts := strings.Fields(`a k ü ß 1 \d \s \pL \W [^a] . (?s:.) \x{fffd} \x80 \b \B ^ $ (?m:^) (?m:$) (?i) (?i) ( ) (a|ü) (?:k|) | * + ? *? {2} {0,2}`)
+	letters := []string{"a", "A", "k", "K", "\u212a", "ü", "Ü", "ß", "1", " ", "\n", "_", "\xff", "\u0080", "\x00"}
+	for range 5000 {
+		expr := madeOf(r, parts, 6)
+		re, err := regexp.Compile(expr)
+		if err != nil {
+			continue
+		}
+		p := New(expr)
+		for range 30 {
+			alike(t, p, re, madeOf(r, letters, 6))
+		}
+	}
+}
+
+// The expression has a state for each of the 65,536 ways in which a text can end.
+func TestSieveStaysSmallAndIsShared(t *testing.T) {
+	t.Parallel()
+	const expr = `a[ab]{16}c`
+	p, re := New(expr), regexp.MustCompile(expr)
+	var wg sync.WaitGroup
+	for n := range uint64(4) {
+		wg.Go(func() {
+			r := rand.New(rand.NewPCG(n, 2))
+			for range 100 {
+				alike(t, p, re, madeOf(r, []string{"a", "b"}, 500)+"c")
+			}
+		})
+	}
+	wg.Wait()
+	if n := len(p.sieve().states); n*stateSize > 2*mostBytes {
+		t.Errorf("%d states are kept", n)
+	}
+}
+
+func FuzzPattern(f *testing.F) {
+	f.Add(`(?i)\b(?:mwst|ust)\b.*?(\d+) ?%$`, "inkl. MwSt 19 %")
+	f.Fuzz(func(t *testing.T, expr, s string) {
+		if re, err := regexp.Compile(expr); err == nil {
+			alike(t, New(expr), re, s)
+		}
+	})
+}
