@@ -118,14 +118,9 @@ func (c *copied) instrument(o options) error {
 	}
 	c.put(f.Name.End(), `; import rulesOff "github.com/recto-edge/recto/lab/rules/off"`)
 	c.put(f.FileEnd, "\nvar _ = rulesOff.Goes\n")
-	for _, i := range f.Imports {
-		if i.Path.Value == `"regexp"` && !o.time {
-			c.put(i.Pos(), `regexp "github.com/recto-edge/recto/lab/rules/again" //`)
-		}
-	}
 	for _, d := range f.Decls {
 		fn, ok := d.(*ast.FuncDecl)
-		if !ok || fn.Body == nil || fn.Name.Name == "init" || o.kind == aWeight || o.kind == someWords {
+		if !ok || fn.Body == nil || fn.Name.Name == "init" || o.kind == aWeight || o.kind == someWords || f.Name.Name == "pattern" {
 			continue
 		}
 		c.named(fn.Type.Results)

@@ -55,7 +55,7 @@ func main() {
 	flag.StringVar(&o.kind, "kind", "", "leave out only these: file, function, branch, condition, weight or words")
 	flag.StringVar(&o.only, "only", "", "only parts whose file and text match this pattern; files are named from node/extract on")
 	flag.BoolVar(&o.worth, "worth", false, "count what each part is worth by itself, which takes long; else find those that can go together")
-	flag.BoolVar(&o.time, "time", false, "with -worth, time each part too; far slower, since patterns then remember nothing, as in the product")
+	flag.BoolVar(&o.time, "time", false, "with -worth, time each part too, which takes three times as long")
 	flag.BoolVar(&o.fit, "fit", false, "fit the weights with countries and suppliers left out, and count what each is worth")
 	flag.BoolVar(&o.write, "write", false, "with -fit, write the fitted weights into "+weightFile)
 	flag.IntVar(&o.limit, "limit", 0, "read only the first N papers of each set")

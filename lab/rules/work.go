@@ -43,7 +43,7 @@ func work(ctx context.Context, o options) error {
 	if err := json.Unmarshal(b, &rules); err != nil {
 		return err
 	}
-	debug.SetGCPercent(300) // all papers stay in memory, with what patterns found in them
+	debug.SetGCPercent(300) // all papers stay in memory
 	l, err := openLibrary(ctx, o)
 	if err != nil {
 		return err
@@ -118,49 +118,6 @@ func (l *library) without(p *paper, parts []Rule) answer {
 		off.Leave(r.First, r.Last, false)
 	}
 	return a
-}
-
-// needless finds parts that can go together: with all of them left out, every paper is answered as before. Of two that do the
-// same, one stays.
-func (l *library) needless(rules []Rule) error {
-	debug.SetMaxStack(4 << 30)
-	come, needed := map[int]int{}, map[int]bool{} // by the first number
-	for i, p := range l.papers {
-		var parts []Rule
-		for _, r := range rules {
-			if p.comesTo(r) {
-				come[r.First]++
-				if !needed[r.First] {
-					parts = append(parts, r)
-				}
-			}
-		}
-		same := func(parts []Rule) bool { return l.without(p, parts).Said == p.first.Said }
-		for len(parts) > 0 && !same(parts) {
-			from, to := 0, len(parts) // without those before from all is as it was, and without those before to no more
-			for to-from > 1 {
-				if mid := (from + to) / 2; same(parts[:mid]) {
-					from = mid
-				} else {
-					to = mid
-				}
-			}
-			needed[parts[from].First] = true
-			parts = slices.Delete(parts, from, to)
-		}
-		fmt.Fprintf(os.Stderr, "%d of %d papers, %d parts are needed\n", i+1, len(l.papers), len(needed))
-	}
-	out := bufio.NewWriter(os.Stdout)
-	fmt.Fprintf(out, "%6s %6s  %s\n", "lines", "come", "parts without which all papers are answered alike")
-	n, lines := 0, 0
-	for _, r := range rules {
-		if !needed[r.First] && come[r.First] > 0 {
-			fmt.Fprintf(out, "%6d %6d  %s\n", r.Lines, come[r.First], r)
-			n, lines = n+1, lines+r.Lines
-		}
-	}
-	fmt.Fprintf(out, "\n%d of %d parts, %d lines. Papers come to %d; others may stand for papers that no set has.\n", n, len(rules), lines, len(come))
-	return out.Flush()
 }
 
 // compare prints how all sets are read, and writes what is answered.
