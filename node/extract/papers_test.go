@@ -1,9 +1,11 @@
 package extract_test
 
 import (
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -12,6 +14,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/papertest"
+	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -31,99 +36,171 @@ func TestPapers(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			p := paperOf(t, string(b))
-			reading := p.reading()
-			fs := fields.Pick(reading, p.typ)
-			if strings.HasPrefix(file, "locale/") { // whole papers, by whose words the type is recognised, too
-				if v := kind.Classify(reading, types.Shipped()); v.Type != p.typ.Name {
-					t.Errorf("taken for %+v", v)
-				}
-			}
-			for _, f := range fs {
-				onPage(t, reading, f)
-				for _, cell := range slices.Concat(f.Rows...) {
-					onPage(t, reading, cell)
-				}
-			}
-			for name, want := range p.right {
-				spec, ok := p.typ.Field(name)
-				if !ok {
-					t.Errorf("%s: the type %s has no such field", name, p.typ.Name)
-				}
-				f := doc.Field{}
-				if i := slices.IndexFunc(fs, func(f doc.Field) bool { return f.Name == name }); i >= 0 {
-					f = fs[i]
-				}
-				if spec.Type == doc.Table {
-					if d := cmp.Diff(want, rowsOf(f, want[0])); d != "" {
-						t.Errorf("%s (-right +read):\n%s", name, d)
+			var p paper
+			line := 1
+			for text := range strings.SplitSeq(string(b), "\n===\n") {
+				p = p.next(t, text)
+				t.Run("line-"+strconv.Itoa(line), func(t *testing.T) {
+					p.test(t)
+					if strings.HasPrefix(file, "locale/") { // whole papers, by whose words the type is recognised, too
+						if v := kind.Classify(p.reading, types.Shipped()); v.Type != p.typ.Name {
+							t.Errorf("taken for %+v", v)
+						}
 					}
-				} else if spec.Repeated {
-					if read := doc.JoinValues((&doc.Result{Fields: fs}).Values(name)); read != doc.JoinValues(want) {
-						t.Errorf("%s is read as %q, right is %q", name, read, want)
-					}
-				} else if value.CompareForm(spec.Type, f.Value) != value.CompareForm(spec.Type, want[0]) {
-					t.Errorf("%s is read as %q, right is %q", name, f.Value, want[0])
-				}
+				})
+				line += strings.Count(text, "\n") + 2
 			}
 		})
 	}
 }
 
-// onPage wants a value's place on a page, where words are.
-func onPage(t *testing.T, r doc.Reading, f doc.Field) {
-	t.Helper()
-	if f.Confidence < 0 || f.Confidence > 1 || f.Source == "" || f.Method == "" {
-		t.Errorf("%s: confidence %v, source %q, method %q", f.Name, f.Confidence, f.Source, f.Method)
-	}
-	if f.Box == nil {
-		return
-	}
-	if f.Page < 1 || f.Page > len(r.Pages) || !slices.ContainsFunc(r.Pages[f.Page-1].Words, func(w doc.Word) bool { return w.Box.Overlaps(*f.Box) }) {
-		t.Errorf("%s: no word stands at %v of page %d", f.Name, *f.Box, f.Page)
-	}
-}
-
-// paper is a text file: why it is there, the type, what is right, and behind a line of dashes the pages as
-// they look. Two blanks or more part columns, and what stands under three points stands at the page's foot.
+// paper is a document, who reads it as what, and what is right.
 type paper struct {
-	typ   doc.Type
-	right map[string][]string // a value, or those of a repeated field; of a table its columns, then its rows
-	pages []string
+	typ       doc.Type
+	companies []site.Company
+	suppliers []site.Supplier
+	reading   doc.Reading
+	// right holds a value, or those of a repeated field; of a table its columns, then its rows. Its keys
+	// are the names of fields, alone or with a blank and what else is said of them.
+	right map[string][]string
 }
 
-func paperOf(t *testing.T, text string) paper {
+// next parses the paper that follows p in its file. It has p's type, unless it names another, and p's site.
+func (p paper) next(t *testing.T, text string) paper {
 	t.Helper()
 	parts := strings.Split(text, "\n---\n")
-	p := paper{right: map[string][]string{}, pages: parts[1:]}
+	p.reading, p.right = papertest.Pages(parts[1:]...), map[string][]string{}
 	last := ""
 	for line := range strings.Lines(parts[0]) {
 		line = strings.TrimSpace(line)
 		name, says, ok := strings.Cut(line, ":")
+		says = strings.TrimSpace(says)
 		switch {
 		case line == "" || line[0] == '#':
 		case line[0] == '|':
 			p.right[last] = append(p.right[last], cells(line))
-		case ok && name == "type":
-			i := slices.IndexFunc(types.Shipped(), func(x doc.Type) bool { return x.Name == strings.TrimSpace(says) })
-			if i < 0 {
-				t.Fatalf("there is no type %s", says)
-			}
-			p.typ = types.Shipped()[i]
-		case ok:
-			last = name
-			if says = strings.TrimSpace(says); strings.HasPrefix(says, "|") {
+		case !ok:
+			t.Fatalf("%q: want a name, a colon and what is right", line)
+		case name == "type" && says == "own":
+			p.typ = doc.Type{Name: says}
+		case name == "type" && !strings.HasPrefix(says, `"`): // in quotes it is the value of a field of that name
+			p.typ = papertest.Type(t, says)
+		case name == "own field":
+			p.typ.Fields = with(t, p.typ.Fields, says)
+		case name == "own check":
+			p.typ.Checks = append(slices.Clip(p.typ.Checks), says)
+		case name == "our company":
+			p.companies = with(t, p.companies, says)
+		case name == "our supplier":
+			p.suppliers = with(t, p.suppliers, says)
+		case name == "large letters":
+			p.change(t, says, func(w *doc.Word) { w.Box[1], w.Box[3] = w.Box[1]-5, w.Box[3]+5 })
+		case name == "unsure words":
+			p.change(t, says, func(w *doc.Word) { w.Confidence = 0.8 })
+		default:
+			if last = name; strings.HasPrefix(says, "|") {
 				says = cells(says)
 			}
 			p.right[name] = append(p.right[name], says)
-		default:
-			t.Fatalf("%q: want a name, a colon and what is right", line)
 		}
 	}
-	if len(p.pages) == 0 || len(p.right) == 0 {
+	if len(parts) == 1 || len(p.right) == 0 && !p.typ.OpenKeys {
 		t.Fatal("want what is right, a line of three dashes, and the page")
 	}
 	return p
+}
+
+// with gives a list with one more, which is written in JSON.
+func with[T any](t *testing.T, list []T, text string) []T {
+	t.Helper()
+	var one T
+	d := json.NewDecoder(strings.NewReader(text))
+	d.DisallowUnknownFields()
+	if err := d.Decode(&one); err != nil {
+		t.Fatalf("%s: %v", text, err)
+	}
+	return append(slices.Clip(list), one)
+}
+
+// change changes the words of a text where it stands first.
+func (p paper) change(t *testing.T, text string, change func(*doc.Word)) {
+	t.Helper()
+	want := strings.Fields(text)
+	for _, page := range p.reading.Pages {
+		for i := range len(page.Words) - len(want) + 1 {
+			if ws := page.Words[i : i+len(want)]; slices.EqualFunc(ws, want, func(w doc.Word, s string) bool { return w.Text == s }) {
+				for k := range ws {
+					change(&ws[k])
+				}
+				return
+			}
+		}
+	}
+	t.Fatalf("%q stands on no page", text)
+}
+
+func (p paper) test(t *testing.T) {
+	var at *site.Site
+	if len(p.companies)+len(p.suppliers) > 0 {
+		at = site.New(p.companies, p.suppliers)
+	}
+	fs, sender := fields.PickAt(p.reading, p.typ, lesson.Knowledge{}, at)
+	for _, f := range fs {
+		papertest.OnPage(t, p.reading, f)
+		if _, ok := p.typ.Field(f.Name); !ok && (p.right[f.Name] == nil || f.Confidence > 0.5 || f.Box == nil) {
+			t.Errorf("%+v: a pair of key and value must be listed as right, have a place, and not be sure", f)
+		}
+	}
+	for key, want := range p.right {
+		name, about, _ := strings.Cut(key, " ")
+		spec, ok := p.typ.Field(name)
+		f := papertest.Field(fs, name)
+		switch {
+		case key == "sender proven":
+			same(t, key, map[bool]string{true: "yes", false: "no"}[sender.Proven], want[0])
+		case !ok && !p.typ.OpenKeys:
+			t.Errorf("%s: the type %s has no such field", name, p.typ.Name)
+		case about == "checks":
+			hasChecks(t, f, name, want[0])
+		case about == "printed":
+			same(t, key, f.Raw, want[0])
+		case about == "page":
+			same(t, key, strconv.Itoa(f.Page), want[0])
+		case about != "":
+			t.Errorf("%s: behind a field's name may stand checks, printed or page", key)
+		case spec.Type == doc.Table:
+			if d := cmp.Diff(want, rowsOf(f, want[0])); d != "" {
+				t.Errorf("%s (-right +read):\n%s", name, d)
+			}
+		case spec.Repeated:
+			same(t, name, doc.JoinValues((&doc.Result{Fields: fs}).Values(name)), doc.JoinValues(want))
+		case strings.HasPrefix(want[0], `"`):
+			same(t, name, f.Value, strings.Trim(want[0], `"`))
+		case value.CompareForm(spec.Type, f.Value) != value.CompareForm(spec.Type, want[0]):
+			same(t, name, f.Value, want[0])
+		}
+	}
+}
+
+func same(t *testing.T, what, read, right string) {
+	t.Helper()
+	if read != right {
+		t.Errorf("%s is read as %q, right is %q", what, read, right)
+	}
+}
+
+// hasChecks wants of a field what a list such as "sum, not proven, failed product" says.
+func hasChecks(t *testing.T, f doc.Field, name, list string) {
+	t.Helper()
+	has := slices.Clone(f.Checks)
+	for _, c := range f.FailedChecks {
+		has = append(has, "failed", "failed "+c)
+	}
+	for want := range strings.SplitSeq(list, ", ") {
+		if check, not := strings.CutPrefix(want, "not "); slices.Contains(has, check) == not {
+			t.Errorf("%s is read as %q with the checks %q, right is %q", name, f.Value, has, want)
+		}
+	}
 }
 
 // cells writes a row of a table in one way.
@@ -141,49 +218,9 @@ func rowsOf(f doc.Field, columns string) []string {
 	for _, row := range f.Rows {
 		var line []string
 		for name := range strings.SplitSeq(columns, " | ") {
-			i := slices.IndexFunc(row, func(c doc.Field) bool { return c.Name == name })
-			if i < 0 {
-				line = append(line, "")
-			} else {
-				line = append(line, row[i].Value)
-			}
+			line = append(line, papertest.Field(row, name).Value)
 		}
 		out = append(out, strings.Join(line, " | "))
 	}
 	return out
-}
-
-const foot = 36 // the first line of the page's foot
-
-// reading sets the pages: a letter is 10 pixels wide and 20 high, a line 30.
-func (p paper) reading() doc.Reading {
-	var r doc.Reading
-	for i, text := range p.pages {
-		page := doc.Page{Number: i + 1, Width: 1240, Height: 1754, Source: doc.FromOCR}
-		lines, y := 0, -1
-		for line := range strings.SplitSeq(strings.Trim(text, "\n"), "\n") {
-			if y++; line == "..." {
-				y = foot - 1
-				continue
-			}
-			at, apart := 0, 2
-			for w := range strings.SplitSeq(line, " ") {
-				size := len([]rune(w))
-				if size == 0 {
-					apart++
-					at++
-					continue
-				}
-				if apart > 1 {
-					lines++
-				}
-				x := 40 + 10*at
-				page.Words = append(page.Words, doc.Word{Text: w, Confidence: 1, Line: lines, Box: doc.Box{x, 40 + 30*y, x + 10*size, 60 + 30*y}})
-				page.Width = max(page.Width, x+10*size+40)
-				at, apart = at+size+1, 1
-			}
-		}
-		r.Pages = append(r.Pages, page)
-	}
-	return r
 }

@@ -50,21 +50,6 @@ func TestTypesOfOnesOwn(t *testing.T) {
 	}
 }
 
-// TestText_EndsAtTheNextCaption: also where its colon stands apart, and a bullet of a picture font is no part of a name.
-func TestText_EndsAtTheNextCaption(t *testing.T) {
-	t.Parallel()
-	got := fields.Pick(sheet(`
-Freight note
-
-Customer      Harbour Foods `+"\uf0b2"+` Ltd
-              12 Quay Street, Dover
-              Phone no. : 04-233456
-              Terms : cash`), doc.Type{Name: "freight", Fields: []doc.FieldSpec{{Name: "customer", Type: doc.Text, Labels: []string{"Customer"}}}})
-	if f := get(got, "customer"); f.Value != "Harbour Foods Ltd 12 Quay Street, Dover" {
-		t.Errorf("%q", f.Value)
-	}
-}
-
 // wanted gives the values of a field, or the rows of a table, each as one text.
 func wanted(t *testing.T, raw json.RawMessage) (out []string) {
 	t.Helper()

@@ -1,20 +1,17 @@
 package fields
 
 import (
-	"slices"
-	"strings"
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/extract/papertest"
 )
 
 // TestDayProven: a day is the document's where its place says so better than that of any other does.
 func TestDayProven(t *testing.T) {
 	t.Parallel()
-	all := types.Shipped()
-	receipt := all[slices.IndexFunc(all, func(x doc.Type) bool { return x.Name == "receipt" })]
+	receipt := papertest.Type(t, "receipt")
 	for name, c := range map[string]struct {
 		lines           [2]string
 		proven, doubted bool
@@ -30,15 +27,7 @@ func TestDayProven(t *testing.T) {
 		"one that cannot be":           {[2]string{"Date 31/02/2026", "14/03/2026"}, false, true},
 		"one of which a digit is lost": {[2]string{"13/01/201", "14/03/2026"}, false, true},
 	} {
-		p := doc.Page{Number: 1, Width: 600, Height: 400, Source: doc.FromOCR}
-		for y, line := range c.lines {
-			x := 20
-			for _, w := range strings.Fields(line) {
-				p.Words = append(p.Words, doc.Word{Text: w, Box: doc.Box{x, 40 + 40*y, x + 10*len(w), 60 + 40*y}, Confidence: 1, Line: y})
-				x += 10 * (len(w) + 1)
-			}
-		}
-		r := newReader(lesson.New(doc.Reading{Pages: []doc.Page{p}}, receipt))
+		r := newReader(lesson.New(papertest.Lines(c.lines[:]...), receipt))
 		if proven, doubted := r.dayProven(receipt, nil, doc.Field{Name: "date", Value: "2026-03-14"}); proven != c.proven || doubted != c.doubted {
 			t.Errorf("%s: proven %v, doubted %v", name, proven, doubted)
 		}

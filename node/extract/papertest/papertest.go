@@ -1,0 +1,105 @@
+// Package papertest sets text as the pages of a reading, for tests of the reading rules.
+package papertest
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/types"
+)
+
+const (
+	foot   = 36 // the first line of a page's foot
+	column = 30 // letters from one cell of Lines to the next
+)
+
+// Pages sets each text as it looks: a letter is 10 pixels wide and 20 high, a line 30. Two blanks or more part
+// columns, and what follows a line of three points stands at the foot.
+func Pages(texts ...string) doc.Reading {
+	var r doc.Reading
+	for i, text := range texts {
+		page := doc.Page{Number: i + 1, Width: 1240, Height: 1754, Source: doc.FromOCR}
+		lines, y := 0, -1
+		for line := range strings.SplitSeq(strings.Trim(text, "\n"), "\n") {
+			if y++; line == "..." {
+				y = foot - 1
+				continue
+			}
+			at, apart := 0, 2
+			for w := range strings.SplitSeq(line, " ") {
+				size := utf8.RuneCountInString(w)
+				if size == 0 {
+					apart++
+					at++
+					continue
+				}
+				if apart > 1 {
+					lines++
+				}
+				x := 40 + 10*at
+				page.Words = append(page.Words, doc.Word{Text: w, Confidence: 1, Line: lines, Box: doc.Box{x, 40 + 30*y, x + 10*size, 60 + 30*y}})
+				page.Width = max(page.Width, x+10*size+40)
+				at, apart = at+size+1, 1
+			}
+		}
+		r.Pages = append(r.Pages, page)
+	}
+	return r
+}
+
+// Lines sets one page of lines in which "|" begins the next column.
+func Lines(lines ...string) doc.Reading {
+	set := make([]string, len(lines))
+	for i, line := range lines {
+		for k, cell := range strings.Split(line, "|") {
+			if k > 0 {
+				set[i] += strings.Repeat(" ", max(2, column*k-utf8.RuneCountInString(set[i])))
+			}
+			set[i] = strings.TrimRight(set[i]+strings.TrimSpace(cell), " ")
+		}
+	}
+	return Pages(strings.Join(set, "\n"))
+}
+
+// Type gives a shipped type.
+func Type(t testing.TB, name string) doc.Type {
+	t.Helper()
+	all := types.Shipped()
+	i := slices.IndexFunc(all, func(x doc.Type) bool { return x.Name == name })
+	if i < 0 {
+		t.Fatalf("there is no type %s", name)
+	}
+	return all[i]
+}
+
+// Field gives the first field of a name, or an empty one.
+func Field(fs []doc.Field, name string) doc.Field {
+	if i := slices.IndexFunc(fs, func(f doc.Field) bool { return f.Name == name }); i >= 0 {
+		return fs[i]
+	}
+	return doc.Field{}
+}
+
+// OnPage wants of a field and its cells that they say how they were found, and that their places lie on a page, where words are.
+func OnPage(t testing.TB, r doc.Reading, f doc.Field) {
+	t.Helper()
+	for _, cell := range slices.Concat(f.Rows...) {
+		OnPage(t, r, cell)
+	}
+	if f.Confidence < 0 || f.Confidence > 1 || f.Source == "" || f.Method == "" {
+		t.Errorf("%s: confidence %v, source %q, method %q", f.Name, f.Confidence, f.Source, f.Method)
+	}
+	if f.Box == nil {
+		return
+	}
+	if f.Page < 1 || f.Page > len(r.Pages) {
+		t.Fatalf("%s: page %d of %d", f.Name, f.Page, len(r.Pages))
+	}
+	p, b := r.Pages[f.Page-1], *f.Box
+	if b.Empty() || b[0] < 0 || b[1] < 0 || b[2] > p.Width || b[3] > p.Height || !slices.ContainsFunc(p.Words, func(w doc.Word) bool { return w.Box.Overlaps(b) }) {
+		t.Errorf("%s: no word stands at %v of page %d", f.Name, b, f.Page)
+	}
+}
