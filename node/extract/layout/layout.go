@@ -6,13 +6,11 @@
 package layout
 
 import (
-	"regexp"
+	"cmp"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -59,24 +57,17 @@ func Of(r doc.Reading) *Text {
 			l.Rows = append(l.Rows, rw)
 		}
 		for _, w := range rowsOf(level, h, SourceOf(p) == doc.FromText) {
-			if len(w) > 0 {
-				add(newRow(i, w, h))
-			}
+			add(newRow(i, w, h))
 		}
-		for _, q := range edge {
-			add(q.row(i, h))
+		for _, w := range edge {
+			add(uprightRow(i, w, h))
 		}
 	}
 	return l
 }
 
 // SourceOf says whether the words of a page were recognised or come from its text layer.
-func SourceOf(p doc.Page) doc.Source {
-	if p.Source == "" {
-		return doc.FromOCR
-	}
-	return p.Source
-}
+func SourceOf(p doc.Page) doc.Source { return cmp.Or(p.Source, doc.FromOCR) }
 
 func medianHeight(words []doc.Word) int {
 	hs := make([]int, 0, len(words))
@@ -89,64 +80,7 @@ func medianHeight(words []doc.Word) int {
 		return 20
 	}
 	slices.Sort(hs)
-	return max(hs[len(hs)/2], 1)
-}
-
-// segment is a run of words of one text line without a wide gap.
-type segment struct {
-	words []doc.Word
-	box   doc.Box
-}
-
-// sameLine says whether both are of one line of the source.
-func (s segment) sameLine(o segment) bool { return s.words[0].Line == o.words[0].Line }
-
-// rowsOf joins segments that stand side by side, following the slope of a
-// crooked page: each segment is compared with the nearest one of a row, not
-// with the row as a whole. lined says that the source knows which words are one line, as a text
-// layer does: these stay together. Lines of OCR are pieces of print, and say less.
-func rowsOf(words []doc.Word, h int, lined bool) [][]doc.Word {
-	segs := segmentsOf(words, h)
-	slices.SortStableFunc(segs, func(a, b segment) int { return a.box[0] - b.box[0] })
-	page := slopesOf(words, h)
-	type open struct {
-		segs []segment
-		y    int
-	}
-	var rows []*open
-	for _, s := range segs {
-		var best *open
-		x, y := middle(s.box)
-		fall := page.at(y)
-		most, off, own := rowOverlap, int64(0), false
-		for _, r := range rows {
-			last := r.segs[len(r.segs)-1]
-			if s.box[0] < last.box[2]-h {
-				continue
-			}
-			from, _ := middle(last.box)
-			beside := lowered(last.box, fall, x-from)
-			o := Overlap(beside, s.box)
-			same := lined && o > rowOverlap && slices.ContainsFunc(r.segs, s.sameLine)
-			d := value.Abs(int64(beside[1] + beside[3] - s.box[1] - s.box[3]))
-			if same && !own || same == own && (o > most || o == most && d < off) { // what is written by hand reaches over several rows
-				best, most, off, own = r, o, d, same
-			}
-		}
-		if best == nil {
-			rows = append(rows, &open{[]segment{s}, s.box[1] + s.box[3]})
-			continue
-		}
-		best.segs = append(best.segs, s)
-	}
-	slices.SortStableFunc(rows, func(a, b *open) int { return a.y - b.y })
-	out := make([][]doc.Word, len(rows))
-	for i, r := range rows {
-		for _, s := range r.segs {
-			out[i] = append(out[i], s.words...)
-		}
-	}
-	return besideBoth(out, h)
+	return hs[len(hs)/2]
 }
 
 // Overlap is the share of the lower box's height that both have in common.
@@ -159,124 +93,14 @@ func Overlap(a, b doc.Box) float64 {
 	return float64(common) / float64(least)
 }
 
-func segmentsOf(words []doc.Word, h int) []segment {
-	byLine := map[int][]doc.Word{}
-	var order []int
-	for _, w := range words {
-		if strings.TrimSpace(w.Text) == "" {
-			continue
-		}
-		if _, ok := byLine[w.Line]; !ok {
-			order = append(order, w.Line)
-		}
-		byLine[w.Line] = append(byLine[w.Line], w)
-	}
-	var out []segment
-	for _, n := range order {
-		line := byLine[n]
-		slices.SortStableFunc(line, func(a, b doc.Word) int { return a.Box[0] - b.Box[0] })
-		var cur segment
-		for _, w := range line {
-			if len(cur.words) > 0 && (w.Box[0]-cur.box[2] > 2*h || Overlap(cur.words[len(cur.words)-1].Box, w.Box) < wordOverlap) {
-				out = append(out, cur)
-				cur = segment{}
-			}
-			cur.words = append(cur.words, w)
-			cur.box = cur.box.Union(w.Box)
-		}
-		if len(cur.words) > 0 {
-			out = append(out, cur)
-		}
-	}
-	return out
-}
+// InColumn says whether one box stands over or under a part of the other.
+func InColumn(a, b doc.Box) bool { return a[0] < b[2] && b[0] < a[2] }
 
-func newRow(page int, words []doc.Word, h int) *Row {
-	slices.SortStableFunc(words, func(a, b doc.Word) int { return a.Box[0] - b.Box[0] })
-	r := &Row{Page: page}
-	var b strings.Builder
-	end := 0
-	for i, w := range words {
-		gap := w.Box[0] - end
-		wide := i > 0 && gap > max(h, w.Box.H())*blank(words[i-1].Text)/10
-		for j, t := range splitWord(w) {
-			if len(r.Tokens) == 0 || wide && j == 0 {
-				r.Cells = append(r.Cells, Span{len(r.Tokens), len(r.Tokens)})
-				if len(r.Tokens) > 0 {
-					b.WriteByte('\t')
-				}
-			} else {
-				b.WriteByte(' ')
-			}
-			t.Cell = len(r.Cells) - 1
-			r.Starts = append(r.Starts, b.Len())
-			b.WriteString(t.Text)
-			r.Tokens = append(r.Tokens, t)
-			r.Cells[t.Cell].To = len(r.Tokens)
-			r.Box = r.Box.Union(t.Box)
-		}
-		end = w.Box[2]
-	}
-	r.Text = b.String()
-	return r
-}
+// Overlaps says whether both have a token in common.
+func (s Span) Overlaps(o Span) bool { return s.From < o.To && o.From < s.To }
 
-// blank is how wide the gap behind a word may be within a cell, in tenths of the height of letters:
-// with letters of one width, as typewriters have, a comma leaves more room than it takes.
-func blank(word string) int {
-	if strings.HasSuffix(word, ",") {
-		return 16
-	}
-	return 12
-}
-
-// gluedAmount is a word with an amount behind it that has its sign.
-var gluedAmount = locale.NewPattern(`^(\p{L}{3,}?)(?:{money signs}|\p{Sc})\d[\d,.]*[.,]\d\d$`)
-
-// gluedRate is a word with a rate in brackets behind it: "GST(6%)".
-var gluedRate = regexp.MustCompile(`^(\p{L}{2,})\(@?\d{1,2}([.,]\d+)?%\)`)
-
-// splitWord cuts a word behind a colon, an equals sign or a hash, so that
-// "DATE:11/01/2019" is a label and a value, and before an amount with a sign, as in
-// "TotalRM21.85", or a rate in brackets. Times and ratios stay whole.
-func splitWord(w doc.Word) []Token {
-	rs := []rune(w.Text)
-	var out []Token
-	from := 0
-	put := func(to int) {
-		if to <= from {
-			return
-		}
-		width := w.Box.W()
-		box := doc.Box{w.Box[0] + width*from/len(rs), w.Box[1], w.Box[0] + width*to/len(rs), w.Box[3]}
-		text := string(rs[from:to])
-		out = append(out, Token{Text: text, Squash: value.Squash(text), Box: box, Conf: w.Confidence})
-		from = to
-	}
-	for i, r := range rs {
-		if i == 0 || i == len(rs)-1 {
-			continue
-		}
-		letterBefore := unicode.IsLetter(rs[i-1]) || rs[i-1] == '.' || rs[i-1] == ')' || rs[i-1] == '%'
-		switch {
-		case (r == ':' || r == '=' || r == '：') && (letterBefore || !value.IsDigit(rs[i+1])):
-			if i+2 < len(rs) && rs[i+1] == '/' && rs[i+2] == '/' {
-				continue // http://
-			}
-			put(i + 1)
-		case r == '#' && letterBefore:
-			put(i + 1)
-		}
-	}
-	if m := gluedAmount.FindStringSubmatch(string(rs[from:])); m != nil {
-		put(from + len([]rune(m[1])))
-	}
-	if m := gluedRate.FindStringSubmatch(string(rs[from:])); m != nil {
-		put(from + len([]rune(m[1])))
-	}
-	put(len(rs))
-	return out
-}
+// Within says whether all tokens of s are of o.
+func (s Span) Within(o Span) bool { return o.From <= s.From && s.To <= o.To }
 
 // With is the span from the first to the last token of both.
 func (s Span) With(o Span) Span { return Span{min(s.From, o.From), max(s.To, o.To)} }
@@ -316,7 +140,7 @@ func (r *Row) CertainWords(s Span) map[string]bool {
 	out := map[string]bool{}
 	for _, t := range r.Tokens[s.From:s.To] {
 		if t.Conf >= value.CertainWord {
-			out[value.Squash(t.Text)] = true
+			out[t.Squash] = true
 		}
 	}
 	return out
@@ -324,20 +148,20 @@ func (r *Row) CertainWords(s Span) map[string]bool {
 
 // SpanAt gives the tokens that bytes [start, end) of the row's text touch.
 func (r *Row) SpanAt(start, end int) Span {
-	s := Span{-1, 0}
+	var s Span
 	for i, at := range r.Starts {
 		if at < end && at+len(r.Tokens[i].Text) > start {
-			if s.From < 0 {
+			if s.To == 0 {
 				s.From = i
 			}
 			s.To = i + 1
 		}
 	}
-	if s.From < 0 {
-		return Span{}
-	}
 	return s
 }
+
+// CellOf gives the cell of token i.
+func (r *Row) CellOf(i int) Span { return r.Cells[r.Tokens[i].Cell] }
 
 // Below gives the rows of the same page under r, nearest first, at most n.
 func (l *Text) Below(r *Row, n int) []*Row {
@@ -355,15 +179,19 @@ func (l *Text) TextOver(r *Row, c Span) string {
 	}
 	above, b := l.Rows[r.Index-1], r.BoxOf(c)
 	for _, o := range above.Cells {
-		if x := above.BoxOf(o); x[0] < b[2] && x[2] > b[0] {
+		if InColumn(above.BoxOf(o), b) {
 			return above.TextOf(o)
 		}
 	}
 	return ""
 }
 
-// Shares of their height that things side by side have in common.
-const (
-	rowOverlap  = 0.5 // pieces of one row: no other row can have more
-	wordOverlap = 0.3 // words that the reader gave to one line: less will do
-)
+// Piece is a cell or part of one with its text.
+type Piece struct {
+	Row  *Row
+	At   Span
+	Text string
+}
+
+// Whole says whether a piece is a cell of its own, not a part of running text.
+func (p Piece) Whole() bool { return p.Row.CellOf(p.At.From) == p.At }

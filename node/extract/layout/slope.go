@@ -14,32 +14,26 @@ const (
 	slopeNear  = 3 // lines above and below a place that are asked
 )
 
-// slope is by how many pixels the line at y falls in one pixel to the right.
-type slope struct{ y, fall float64 }
+// slope is by how many pixels the line of the source at y falls in one pixel to the right, from its first to its last word.
+type slope struct {
+	y, fall, long float64
+	high          int // of its first word
+}
 
 // slopes is what the lines of a page say, top to bottom: on a crooked or curved page a label
 // and its amount are off by half a line soon.
 type slopes []slope
 
-// slopesOf takes the slopes of the lines of the source that are long enough to tell.
-func slopesOf(words []doc.Word, h int) slopes {
-	first, last := map[int]doc.Word{}, map[int]doc.Word{}
-	for _, w := range words {
-		if f, ok := first[w.Line]; !ok || w.Box[0] < f.Box[0] {
-			first[w.Line] = w
-		}
-		if l, ok := last[w.Line]; !ok || w.Box[0] > l.Box[0] {
-			last[w.Line] = w
-		}
-	}
+// slopesOf takes the slopes of the lines of the source, without those that are too short to tell.
+func slopesOf(words []doc.Word, short func(slope) bool) slopes {
 	var out slopes
-	for n, f := range first {
-		ax, ay := middle(f.Box)
-		bx, by := middle(last[n].Box)
-		if bx-ax >= float64(slopeOver*h) {
-			out = append(out, slope{ay, (by - ay) / (bx - ax)})
-		}
+	for _, line := range linesOf(words) {
+		first := slices.MinFunc(line, leftToRight).Box
+		ax, ay := middle(first)
+		bx, by := middle(slices.MaxFunc(line, leftToRight).Box)
+		out = append(out, slope{ay, (by - ay) / (bx - ax), bx - ax, first.H()})
 	}
+	out = slices.DeleteFunc(out, short)
 	slices.SortFunc(out, func(a, b slope) int { return cmp.Or(cmp.Compare(a.y, b.y), cmp.Compare(a.fall, b.fall)) })
 	return out
 }

@@ -35,6 +35,7 @@ type turn struct {
 // Straight gives a reading with level lines that are written from left to right.
 func Straight(r doc.Reading) (doc.Reading, Turn) {
 	t := Turn{map[int]turn{}}
+	r.Pages = slices.Clone(r.Pages)
 	for i, p := range r.Pages {
 		fall, mirrored := skew(p.Words), leftwards(p.Words)
 		if SourceOf(p) == doc.FromText || math.Abs(fall) < leastSkew || math.Abs(fall) > mostSkew {
@@ -42,9 +43,6 @@ func Straight(r doc.Reading) (doc.Reading, Turn) {
 		}
 		if fall == 0 && !mirrored {
 			continue
-		}
-		if len(t.pages) == 0 {
-			r.Pages = slices.Clone(r.Pages)
 		}
 		angle := math.Atan(fall)
 		by := turn{math.Sin(angle), math.Cos(angle), float64(p.Width) / 2, float64(p.Height) / 2, mirrored}
@@ -63,9 +61,6 @@ func Straight(r doc.Reading) (doc.Reading, Turn) {
 
 // Back gives fields that were found on level pages their place on the real ones.
 func (t Turn) Back(fs []doc.Field) []doc.Field {
-	if len(t.pages) == 0 {
-		return fs
-	}
 	for i := range fs {
 		if by, ok := t.pages[fs[i].Page]; ok && fs[i].Box != nil {
 			box := by.back(*fs[i].Box)
@@ -80,29 +75,15 @@ func (t Turn) Back(fs []doc.Field) []doc.Field {
 
 // skew is by how many pixels the lines of a page fall in one pixel to the right: the middle of what they say, where they agree.
 func skew(words []doc.Word) float64 {
-	first, last := map[int]doc.Word{}, map[int]doc.Word{}
-	for _, w := range words {
-		if f, ok := first[w.Line]; !ok || w.Box[0] < f.Box[0] {
-			first[w.Line] = w
-		}
-		if l, ok := last[w.Line]; !ok || w.Box[0] > l.Box[0] {
-			last[w.Line] = w
-		}
-	}
-	type line struct{ fall, long float64 }
-	var lines []line
-	all := 0.0
-	for n, f := range first {
-		ax, ay := middle(f.Box)
-		bx, by := middle(last[n].Box)
-		if long := bx - ax; long > float64(skewOver*f.Box.H()) {
-			lines, all = append(lines, line{(by - ay) / long, long}), all+long
-		}
-	}
+	lines := slopesOf(words, func(s slope) bool { return s.long <= float64(skewOver*s.high) })
 	if len(lines) < skewLines {
 		return 0
 	}
-	slices.SortFunc(lines, func(a, b line) int { return cmp.Or(cmp.Compare(a.fall, b.fall), cmp.Compare(a.long, b.long)) })
+	slices.SortFunc(lines, func(a, b slope) int { return cmp.Compare(a.fall, b.fall) })
+	all := 0.0
+	for _, l := range lines {
+		all += l.long
+	}
 	at := func(share float64) float64 { // long lines tell more than short ones
 		sum := 0.0
 		for _, l := range lines {
@@ -120,15 +101,10 @@ func skew(words []doc.Word) float64 {
 
 // level gives the box of a word as it is on the page turned back. The box around a crooked word is higher than its letters.
 func (t turn) level(b doc.Box) doc.Box {
-	if t.sin == 0 {
-		return t.mirror(b)
-	}
 	s, c := math.Abs(t.sin), t.cos
 	w, h := float64(b.W()), float64(b.H())
-	wide, high := (w*c-h*s)/(c*c-s*s), (h*c-w*s)/(c*c-s*s)
-	if least := min(w, h) / 3; wide < least || high < least { // of small words rounding is a large part
-		wide, high = max(wide, least), max(high, least)
-	}
+	least := min(w, h) / 3 // of small words rounding is a large part
+	wide, high := max(least, (w*c-h*s)/(c*c-s*s)), max(least, (h*c-w*s)/(c*c-s*s))
 	x, y := middle(b)
 	x, y = x-t.x, y-t.y
 	return t.mirror(around(t.x+x*t.cos+y*t.sin, t.y+y*t.cos-x*t.sin, wide, high))
@@ -136,9 +112,7 @@ func (t turn) level(b doc.Box) doc.Box {
 
 // back gives the box on the real page around one on the level page.
 func (t turn) back(b doc.Box) doc.Box {
-	if b = t.mirror(b); t.sin == 0 {
-		return b
-	}
+	b = t.mirror(b)
 	s := math.Abs(t.sin)
 	w, h := float64(b.W()), float64(b.H())
 	x, y := middle(b)

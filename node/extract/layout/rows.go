@@ -1,0 +1,170 @@
+package layout
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// Shares of their height that things side by side have in common.
+const (
+	rowOverlap  = 0.5 // pieces of one row: no other row can have more
+	wordOverlap = 0.3 // words that the reader gave to one line: less will do
+)
+
+// segment is a run of words of one text line without a wide gap.
+type segment struct {
+	words []doc.Word
+	box   doc.Box
+}
+
+// sameLine says whether both are of one line of the source.
+func (s segment) sameLine(o segment) bool { return s.words[0].Line == o.words[0].Line }
+
+// rowsOf joins segments that stand side by side, following the slope of a
+// crooked page: each segment is compared with the nearest one of a row, not
+// with the row as a whole. lined says that the source knows which words are one line, as a text
+// layer does: these stay together. Lines of OCR are pieces of print, and say less.
+func rowsOf(words []doc.Word, h int, lined bool) [][]doc.Word {
+	segs := segmentsOf(words, h)
+	slices.SortStableFunc(segs, func(a, b segment) int { return a.box[0] - b.box[0] })
+	page := slopesOf(words, func(s slope) bool { return s.long < float64(slopeOver*h) })
+	var rows [][]segment
+	for _, s := range segs {
+		x, y := middle(s.box)
+		fall := page.at(y)
+		best, most, off, own := len(rows), rowOverlap, 0, false
+		for i, r := range rows {
+			last := r[len(r)-1]
+			if s.box[0] < last.box[2]-h {
+				continue
+			}
+			from, _ := middle(last.box)
+			beside := lowered(last.box, fall, x-from)
+			o := Overlap(beside, s.box)
+			same := lined && o > rowOverlap && slices.ContainsFunc(r, s.sameLine)
+			d := value.Abs(beside[1] + beside[3] - s.box[1] - s.box[3])
+			if same && !own || same == own && (o > most || o == most && d < off) { // what is written by hand reaches over several rows
+				best, most, off, own = i, o, d, same
+			}
+		}
+		if best == len(rows) {
+			rows = append(rows, nil)
+		}
+		rows[best] = append(rows[best], s)
+	}
+	slices.SortStableFunc(rows, func(a, b []segment) int { return a[0].box[1] + a[0].box[3] - b[0].box[1] - b[0].box[3] })
+	out := make([][]doc.Word, len(rows))
+	for i, r := range rows {
+		for _, s := range r {
+			out[i] = append(out[i], s.words...)
+		}
+	}
+	return besideBoth(out, h)
+}
+
+// linesOf gives the words by the lines of the source, in the order in which these begin.
+func linesOf(words []doc.Word) (lines [][]doc.Word) {
+	at := map[int]int{}
+	for _, w := range words {
+		if _, ok := at[w.Line]; !ok {
+			at[w.Line], lines = len(lines), append(lines, nil)
+		}
+		lines[at[w.Line]] = append(lines[at[w.Line]], w)
+	}
+	return lines
+}
+
+func leftToRight(a, b doc.Word) int { return a.Box[0] - b.Box[0] }
+
+func segmentsOf(words []doc.Word, h int) []segment {
+	var out []segment
+	for _, line := range linesOf(slices.DeleteFunc(slices.Clone(words), func(w doc.Word) bool { return strings.TrimSpace(w.Text) == "" })) {
+		slices.SortStableFunc(line, leftToRight)
+		for i, w := range line {
+			if i == 0 || w.Box[0]-out[len(out)-1].box[2] > 2*h || Overlap(line[i-1].Box, w.Box) < wordOverlap {
+				out = append(out, segment{})
+			}
+			s := &out[len(out)-1]
+			s.words, s.box = append(s.words, w), s.box.Union(w.Box)
+		}
+	}
+	return out
+}
+
+func newRow(page int, words []doc.Word, h int) *Row {
+	slices.SortStableFunc(words, leftToRight)
+	r := &Row{Page: page}
+	var b strings.Builder
+	for i, w := range words {
+		wide := i > 0 && w.Box[0]-words[i-1].Box[2] > max(h, w.Box.H())*blank(words[i-1].Text)/10
+		for j, t := range splitWord(w) {
+			switch {
+			case len(r.Tokens) == 0:
+				r.Cells = []Span{{}}
+			case wide && j == 0:
+				r.Cells = append(r.Cells, Span{From: len(r.Tokens)})
+				b.WriteByte('\t')
+			default:
+				b.WriteByte(' ')
+			}
+			t.Cell = len(r.Cells) - 1
+			r.Starts = append(r.Starts, b.Len())
+			b.WriteString(t.Text)
+			r.Tokens = append(r.Tokens, t)
+			r.Cells[t.Cell].To = len(r.Tokens)
+			r.Box = r.Box.Union(t.Box)
+		}
+	}
+	r.Text = b.String()
+	return r
+}
+
+// blank is how wide the gap behind a word may be within a cell, in tenths of the height of letters:
+// with letters of one width, as typewriters have, a comma leaves more room than it takes.
+func blank(word string) int {
+	if strings.HasSuffix(word, ",") {
+		return 16
+	}
+	return 12
+}
+
+// glued is a word with an amount behind it that has its sign, or with a rate in brackets: "GST(6%)".
+var glued = locale.NewPattern(`^(\p{L}{3,}?)(?:{money signs}|\p{Sc})\d[\d,.]*[.,]\d\d$|^(\p{L}{2,})\(@?\d{1,2}(?:[.,]\d+)?%\)`)
+
+// splitWord cuts a word behind a colon, an equals sign or a hash, so that
+// "DATE:11/01/2019" is a label and a value, and before an amount with a sign, as in
+// "TotalRM21.85", or a rate in brackets. Times and ratios stay whole.
+func splitWord(w doc.Word) []Token {
+	rs := []rune(w.Text)
+	var out []Token
+	from := 0
+	put := func(to int) {
+		if to <= from {
+			return
+		}
+		width := w.Box.W()
+		box := doc.Box{w.Box[0] + width*from/len(rs), w.Box[1], w.Box[0] + width*to/len(rs), w.Box[3]}
+		text := string(rs[from:to])
+		out = append(out, Token{Text: text, Squash: value.Squash(text), Box: box, Conf: w.Confidence})
+		from = to
+	}
+	for i := 1; i < len(rs)-1; i++ {
+		letterBefore := unicode.IsLetter(rs[i-1]) || strings.ContainsRune(".)%", rs[i-1])
+		colon := strings.ContainsRune(":=：", rs[i]) && !strings.HasPrefix(string(rs[i+1:min(i+3, len(rs))]), "//") // not of http://
+		if colon && !value.IsDigit(rs[i+1]) || letterBefore && (colon || rs[i] == '#') {
+			put(i + 1)
+		}
+	}
+	if value.HasDigit(w.Text) {
+		if m := glued.FindStringSubmatch(string(rs[from:])); m != nil {
+			put(from + len([]rune(m[1]+m[2])))
+		}
+	}
+	put(len(rs))
+	return out
+}
