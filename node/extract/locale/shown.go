@@ -4,53 +4,62 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"unicode"
 )
 
-// marks are what tells a country on a page.
+// marks are what tells a country on a page; nil for nothing.
 type marks struct {
 	country         *Entry
-	shows, suggests *regexp.Regexp // nil for nothing
-	words           *regexp.Regexp // those of shows alone
+	shows, suggests *regexp.Regexp // words
+	address         *regexp.Regexp // its IBANs, with or without blanks, and a region with a postcode behind it: "TX 78701"
 }
 
-var known = sync.OnceValue(func() []marks {
-	var out []marks
+var known = sync.OnceValue(func() (out []marks) {
+	place := strings.NewReplacer("n", ` ?\d`, "a", ` ?[A-Z]`, "c", ` ?[\dA-Z]`)
 	for _, e := range All() {
 		if e.listed {
 			continue // its words are looked up one by one
 		}
-		m := marks{country: e}
-		shows := append(accountForm(e), regionForm(e)...)
-		if len(e.Shows) > 0 {
-			m.words = regexp.MustCompile(`(?i)` + OneOf(e.Shows))
-			shows = append(shows, `(?i:`+OneOf(e.Shows)+`)`)
+		m := marks{country: e, shows: wordsForm(e.Shows), suggests: wordsForm(e.Suggests)}
+		var forms []string
+		if e.IBAN != "" {
+			forms = append(forms, e.Code+`\d\d`+place.Replace(AccountPlaces(e.Code)[len("DE00"):]))
 		}
-		if len(shows) > 0 {
-			m.shows = regexp.MustCompile(strings.Join(shows, `|`))
+		if slices.Contains(e.Place.Lines, "town region postcode") {
+			forms = append(forms, `(?:`+strings.Join(e.Place.Regions, `|`)+`)\b,?\s+(?:`+e.Place.Postcode+`)`)
 		}
-		if len(e.Suggests) > 0 {
-			m.suggests = regexp.MustCompile(`(?i)` + OneOf(e.Suggests))
+		if forms != nil {
+			m.address = regexp.MustCompile(`\b(?:` + strings.Join(forms, `|`) + `)\b`)
 		}
-		if m.shows != nil || m.suggests != nil {
-			out = append(out, m)
-		}
+		out = append(out, m)
 	}
 	return out
 })
 
-// accountForm gives the form in which the country's IBANs are printed, with or without blanks.
-func accountForm(e *Entry) []string {
-	if e.IBAN == "" {
+func wordsForm(words []string) *regexp.Regexp {
+	if len(words) == 0 {
 		return nil
 	}
-	form := `\b` + e.Code + `\d\d`
-	for _, p := range regexp.MustCompile(`([nac])(\d+)`).FindAllStringSubmatch(e.IBAN, -1) {
-		form += `(?: ?` + map[string]string{"n": `\d`, "a": `[A-Z]`, "c": `[\dA-Z]`}[p[1]] + `){` + p[2] + `}`
+	return regexp.MustCompile(`(?i)` + OneOf(words))
+}
+
+func has(form *regexp.Regexp, line string) bool { return form != nil && form.MatchString(line) }
+
+// AccountPlaces gives what stands at each place of a country's IBANs: n a digit, a a letter, c either; "" where that is not known.
+func AccountPlaces(country string) string {
+	e := Country(country)
+	if e == nil || e.IBAN == "" {
+		return ""
 	}
-	return []string{form + `\b`}
+	places, kinds := "aann", strings.FieldsFunc(e.IBAN, unicode.IsDigit)
+	for i, count := range strings.FieldsFunc(e.IBAN, unicode.IsLetter) {
+		n, _ := strconv.Atoi(count)
+		places += strings.Repeat(kinds[i], n)
+	}
+	return places
 }
 
 // How one reaches somebody tells the country: a telephone number with its prefix, a web or mail address.
@@ -97,14 +106,6 @@ func Reached(line string) []*Entry {
 	return out
 }
 
-// regionForm gives the form of a region with a postcode behind it: "TX 78701".
-func regionForm(e *Entry) []string {
-	if !slices.Contains(e.Place.Lines, "town region postcode") {
-		return nil
-	}
-	return []string{`\b(?:` + strings.Join(e.Place.Regions, `|`) + `)\b,?\s+(?:` + e.Place.Postcode + `)\b`}
-}
-
 // single holds the countries of world.json by the words that they show or suggest.
 var single = sync.OnceValue(func() (out struct{ shows, suggests map[string]*Entry }) {
 	out.shows, out.suggests = map[string]*Entry{}, map[string]*Entry{}
@@ -125,7 +126,7 @@ var single = sync.OnceValue(func() (out struct{ shows, suggests map[string]*Entr
 // Shown gives the countries of which a line has what only their own papers show, and those for which
 // it has a word that is common there.
 func Shown(line string) (shown, suggested []*Entry) {
-	for w := range strings.FieldsFuncSeq(line, func(r rune) bool { return !unicode.IsLetter(r) }) {
+	for w := range strings.FieldsFuncSeq(line, noLetter) {
 		if e := single().shows[w]; e != nil {
 			shown = append(shown, e)
 		}
@@ -134,10 +135,10 @@ func Shown(line string) (shown, suggested []*Entry) {
 		}
 	}
 	for _, m := range known() {
-		if m.shows != nil && m.shows.MatchString(line) {
+		if has(m.shows, line) || has(m.address, line) {
 			shown = append(shown, m.country)
 		}
-		if m.suggests != nil && m.suggests.MatchString(line) {
+		if has(m.suggests, line) {
 			suggested = append(suggested, m.country)
 		}
 	}
@@ -149,28 +150,29 @@ func Shown(line string) (shown, suggested []*Entry) {
 func OwnMarks(line, currency string) []string {
 	var out []string
 	for _, m := range known() {
-		if m.shows == nil || len(m.country.Currencies) == 0 || m.country.Currencies[0].Code != currency {
+		if m.country.Money() != currency {
 			continue
 		}
-		rest := line
-		if m.words != nil {
-			for _, w := range m.words.FindAllString(line, -1) {
-				out = append(out, strings.ToLower(strings.Map(letterOnly, w)))
+		if m.shows != nil {
+			for _, w := range m.shows.FindAllString(line, -1) {
+				out = append(out, strings.ToLower(strings.Join(strings.FieldsFunc(w, noLetter), "")))
 			}
-			rest = m.words.ReplaceAllString(line, " ")
 		}
-		if m.shows.MatchString(rest) {
+		if has(m.address, line) {
 			out = append(out, "address")
 		}
 	}
 	return out
 }
 
-func letterOnly(r rune) rune {
-	if unicode.IsLetter(r) {
-		return r
+func noLetter(r rune) bool { return !unicode.IsLetter(r) }
+
+// Money gives the code of the currency with which people in the country pay today; "" for a language.
+func (e *Entry) Money() string {
+	if len(e.Currencies) == 0 {
+		return ""
 	}
-	return -1
+	return e.Currencies[0].Code
 }
 
 // EitherOrder says whether people in the country write dates with the day first and with the month first.
@@ -180,7 +182,7 @@ func (e *Entry) EitherOrder() bool { return e.Code == "CA" }
 func DayFirst(currency string) bool {
 	some := false
 	for _, e := range All() {
-		if len(e.Currencies) > 0 && e.Currencies[0].Code == currency {
+		if currency != "" && e.Money() == currency {
 			if e.MonthFirst || e.EitherOrder() {
 				return false
 			}
