@@ -1,7 +1,10 @@
 package page
 
 import (
+	"slices"
+
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -9,12 +12,6 @@ import (
 // Hotels and others who keep an account for a guest list what was charged on which day, what
 // was paid, and what is still owed: nothing, mostly. The total is what was charged then, and
 // the document is of the day of the last entry.
-
-// owed are words for what is left to be paid.
-var owed = locale.NewPattern(`(?i){balances}`)
-
-// ledger are words that an account has and a list of deliveries or of hours has not.
-var ledger = locale.NewPattern(`(?i){debits}|{payments}`)
 
 // leastEntries is of how many days the entries are that make a list of dates an account.
 const leastEntries = 3
@@ -27,39 +24,28 @@ type account struct {
 }
 
 // findAccount reads the account of the document, where it has one.
-func (r *Page) findAccount() account {
+func (r *Page) findAccount(amounts []amount) account {
 	a := account{days: map[string]int{}, rows: map[int]bool{}}
-	times := map[int64]int{}
-	cleared, kept := false, false
-	last, n := "", 0
-	for _, rw := range r.Layout.Rows {
-		kept = kept || owed.MatchString(rw.Text) || ledger.MatchString(rw.Text)
-	}
+	last := ""
 	for _, c := range r.Candidates {
-		rw := r.Layout.Rows[c.Row]
-		switch {
-		case c.Type == doc.Money && c.Decimals == 2:
-			m, _ := value.Minor(c.Value)
-			times[value.Abs(m)]++
-			cleared = cleared || m == 0 && owed.MatchString(rw.Text)
-		case c.Type == doc.Date && c.At.From == 0 && len(rw.Cells) > 1 && c.Value >= last:
-			if c.Value > last {
-				n++
-			}
+		if c.Type == doc.Date && c.At.From == 0 && len(r.Layout.Rows[c.Row].Cells) > 1 && c.Value >= last {
 			last, a.days[c.Value], a.rows[c.Row] = c.Value, -1, true
 		}
 	}
-	if n < leastEntries || !kept {
-		clear(a.days)
-		clear(a.rows)
-	} else {
-		a.days[last] = 1
+	a.days[last] = 1
+	if len(a.days) < leastEntries || !slices.ContainsFunc(r.Layout.Rows, func(rw *layout.Row) bool { // a list of deliveries or of hours has no such words
+		return locale.Has("balances", rw.Text) || locale.Has("debits", rw.Text) || locale.Has("payments", rw.Text)
+	}) {
+		a = account{}
 	}
-	if cleared {
-		for m, k := range times {
-			if k > 1 {
-				a.settled = max(a.settled, m)
+	if slices.ContainsFunc(amounts, func(m amount) bool { return m.n == 0 && locale.Has("balances", r.Layout.Rows[m.row].Text) }) {
+		seen := map[int64]bool{}
+		for _, m := range amounts {
+			n := value.Abs(m.n)
+			if seen[n] {
+				a.settled = max(a.settled, n)
 			}
+			seen[n] = true
 		}
 	}
 	return a
@@ -83,7 +69,7 @@ func (a account) says(n int64) int {
 func (r *Page) charged(spec doc.FieldSpec) []Scored {
 	var out []Scored
 	for _, c := range r.Candidates {
-		if n, ok := value.Minor(c.Value); ok && c.Type == doc.Money && n < 0 && -n == r.account.settled {
+		if c.Type == doc.Money && r.account.settled > 0 && c.Minor() == -r.account.settled {
 			c.Value = value.Negate(c.Value)
 			out = append(out, r.Score(spec, c, r.FeaturesOf(c)))
 		}

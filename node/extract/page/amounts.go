@@ -7,40 +7,50 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // moneyOn finds the amounts of a row.
 func moneyOn(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 	var out []Candidate
+	add := func(start, end int, meant string) {
+		a, ok := value.ParseMoney(meant, h)
+		if aside.MatchString(r.Text[start:]) {
+			a.Value = strings.TrimPrefix(a.Value, "-")
+		}
+		if c := CandidateAt(r, doc.Money, start, end, a.Value); ok && !OverlapsAny(c.At, dates) {
+			c.Currency, c.Decimals = a.Currency, a.Decimals
+			out = append(out, c)
+		}
+	}
 	text := value.WithoutGlued(r.Text, h.Currency)
 	for _, m := range value.AmountSpans(text) {
 		start, end := m[0], m[1]
 		if start >= end || !value.StandsAlone(text, start, end) {
 			continue
 		}
-		if strings.Contains(r.Text[start:end], " ") && !value.SpacedAmount(r.Text[start:end]) {
+		raw := r.Text[start:end]
+		number := value.DigitsOnly(raw) && (len(raw) > 7 || len(raw) > 1 && raw[0] == '0') // of something, not an amount
+		if number || strings.Contains(raw, " ") && !value.SpacedAmount(raw) {
 			continue
 		}
-		c := CandidateAt(r, doc.Money, start, end, "")
-		if OverlapsAny(c.At, dates) {
-			continue
+		if rest, ok := strings.CutPrefix(raw, "S"); ok && h.DollarSigns && !strings.HasPrefix(rest, "$") { // "S8.20"
+			raw = "$" + rest
 		}
-		a, ok := value.ParseMoney(value.MisreadSign(r.Text[start:end], h), h)
-		if !ok {
-			continue
-		}
-		if a.Decimals == 0 && a.Currency == "" && value.DigitsOnly(c.Raw) && (len(c.Raw) > 7 || len(c.Raw) > 1 && c.Raw[0] == '0') {
-			continue // a number of something, not an amount
-		}
-		c.Value, c.Currency, c.Decimals = a.Value, a.Currency, a.Decimals
-		if aside.MatchString(r.Text[start:]) {
-			c.Value = strings.TrimPrefix(c.Value, "-")
-		}
-		out = append(out, c)
+		add(start, end, raw)
 	}
-	return append(out, misreadMarks(r, h, dates)...)
+	for i, cell := range r.Cells { // "RM10:05" at the end of a cell, and "Total|110-00" where it fills one
+		last := r.Tokens[cell.To-1].Text
+		if m := misreadMark.FindStringSubmatch(last); m != nil && (m[1] != "" || i > 0 && cell.To-cell.From == 1) {
+			add(r.Starts[cell.To-1], r.Starts[cell.To-1]+len(last), m[1]+m[2]+"."+m[3])
+		}
+	}
+	return out
 }
+
+// misreadMark is an amount whose mark was read as another: with a sign before it any, without one a dash.
+var misreadMark = locale.NewPattern(`^(?:((?:{money signs}|\p{Sc})\s?\d{1,6})[-:]|(\d{1,6})-)(\d{2})$`)
 
 // aside is an amount in brackets behind which a sentence goes on: they are no minus.
 var aside = regexp.MustCompile(`^\([^()-]+\) \p{Ll}{2}`)
@@ -64,34 +74,12 @@ func taxedInBrackets(amounts, rates []Candidate) []Candidate {
 // hundredths of a percent that make a whole.
 const hundredths = 10000
 
-// misreadMarks finds amounts that fill a cell and whose mark was misread: "RM10:05",
-// and "Total|110-00" where words stand before it.
-func misreadMarks(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
-	var out []Candidate
-	for i, cell := range r.Cells {
-		last := cell.To - 1
-		m := value.MisreadMark.FindStringSubmatch(r.Tokens[last].Text)
-		if m == nil || m[1] == "" && (i == 0 || cell.To-cell.From > 1) {
-			continue
-		}
-		c := CandidateAt(r, doc.Money, r.Starts[last], r.Starts[last]+len(r.Tokens[last].Text), "")
-		if a, ok := value.ParseMoney(m[1]+m[2]+"."+m[3], h); ok && !OverlapsAny(c.At, dates) {
-			c.Value, c.Currency, c.Decimals = a.Value, a.Currency, a.Decimals
-			out = append(out, c)
-		}
-	}
-	return out
-}
-
 // Totals gives the amounts of the document that stand behind the label of one of its sums.
 func (r *Page) Totals() []Candidate {
 	var out []Candidate
 	for _, m := range r.Matches {
-		if r.Fields[m.Field].Type != doc.Money {
-			continue
-		}
-		for _, c := range r.OnRow(m.Row.Index, doc.Money) {
-			if c.At.From >= m.At.To {
+		for _, c := range r.ByRow[m.Row.Index] {
+			if r.Fields[m.Field].Type == doc.Money && c.Type == doc.Money && c.At.From >= m.At.To {
 				out = append(out, c)
 			}
 		}
@@ -103,9 +91,7 @@ func (r *Page) Totals() []Candidate {
 func (r *Page) LabelledAmounts() map[int64]bool {
 	out := map[int64]bool{}
 	for _, c := range r.Totals() {
-		if n, ok := value.Minor(c.Value); ok {
-			out[n] = true
-		}
+		out[c.Minor()] = true
 	}
 	return out
 }
@@ -113,8 +99,8 @@ func (r *Page) LabelledAmounts() map[int64]bool {
 // AmountsOn counts the amounts with decimals on a row.
 func (r *Page) AmountsOn(rw *layout.Row) int {
 	n := 0
-	for _, c := range r.OnRow(rw.Index, doc.Money) {
-		if c.Decimals > 0 {
+	for _, c := range r.ByRow[rw.Index] {
+		if c.Type == doc.Money && c.Decimals > 0 {
 			n++
 		}
 	}
@@ -134,8 +120,8 @@ func (r *Page) AmountsAround(rw *layout.Row, n int) []Candidate {
 
 // LastAmount gives the last place where an amount stands.
 func (r *Page) LastAmount(n int64) *Candidate {
-	for i := len(r.Candidates) - 1; i >= 0; i-- {
-		if v, ok := r.Candidates[i].withCents(); ok && v == n {
+	for i, c := range slices.Backward(r.Candidates) {
+		if c.hasCents() && c.Minor() == n {
 			return &r.Candidates[i]
 		}
 	}

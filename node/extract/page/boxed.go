@@ -35,12 +35,20 @@ func (r *Page) amongCaptions(m LabelMatch) bool {
 // under gives the text that begins right under a span, on the next row; "" for none.
 func (r *Page) under(rw *layout.Row, at layout.Span) string {
 	h := r.Layout.Heights[rw.Page]
-	for _, b := range r.Layout.Below(rw, 1) {
-		if cell, ok := cellAt(b, rw.BoxOf(at)[0], h-1); ok && b.Box[1]-rw.Box[3] < Reach*h {
-			return b.TextOf(cell)
-		}
+	if c := r.linesUnder(rw, rw.BoxOf(at)[0], h-1, 1); c != nil && r.Layout.Rows[c[0].Row].Box[1]-rw.Box[3] < Reach*h {
+		return c[0].Raw
 	}
 	return ""
+}
+
+// linesUnder gives the cells of the next n rows that begin at x, give or take slack pixels.
+func (r *Page) linesUnder(rw *layout.Row, x, slack, n int) (lines []Candidate) {
+	for _, b := range r.Layout.Below(rw, n) {
+		if at, ok := cellAt(b, x, slack); ok {
+			lines = append(lines, textAt(b, at))
+		}
+	}
+	return lines
 }
 
 // overFigure says whether a caption and what stands beside it are both over something, and only what is under the caption has a
@@ -59,21 +67,17 @@ func (r *Page) box(m LabelMatch) (lines []Candidate) {
 	if m.At.To < cell.To || cell.To == len(m.Row.Tokens) || strings.HasSuffix(m.Row.Tokens[cell.To-1].Text, ":") {
 		return nil
 	}
-	next := m.Row.BoxOf(m.Row.Cells[m.Row.Tokens[cell.To].Cell])
+	next := m.Row.BoxOf(m.Row.CellOf(cell.To))
 	last, h := m.Row.BoxOf(m.At), r.Layout.Heights[m.Row.Page]
-	left, number := last[0], false
-	for _, b := range r.Layout.Below(m.Row, boxRows) {
-		at, ok := cellAt(b, left, h-1)
-		if !ok {
-			continue // of another box
-		}
-		box, text := b.BoxOf(at), b.TextOf(at)
-		if float64(box[1]-last[3]) > boxLine*float64(h) || strings.HasSuffix(text, ":") || slices.ContainsFunc(r.OnLabels(b), func(o LabelMatch) bool { return o.At.From == at.From }) {
+	number := false
+	for _, c := range r.linesUnder(m.Row, last[0], h-1, boxRows) {
+		b := r.Layout.Rows[c.Row]
+		if float64(c.Box[1]-last[3]) > boxLine*float64(h) || strings.HasSuffix(c.Raw, ":") || slices.ContainsFunc(r.OnLabels(b), func(o LabelMatch) bool { return o.At.From == c.At.From }) {
 			break
 		}
-		beside := slices.ContainsFunc(b.Cells[b.Tokens[at.From].Cell+1:], func(c layout.Span) bool { return b.BoxOf(c)[0] < next[2] })
-		number = number || !beside && value.HasDigit(text)
-		last, lines = box, append(lines, Candidate{Raw: text, Page: b.Page, Row: b.Index, Box: box, Conf: b.ConfOf(at), At: at})
+		beside := c.At.To < len(b.Tokens) && b.Tokens[c.At.To].Box[0] < next[2]
+		number = number || !beside && value.HasDigit(c.Raw)
+		last, lines = c.Box, append(lines, c)
 	}
 	if !number {
 		return nil
@@ -83,7 +87,7 @@ func (r *Page) box(m LabelMatch) (lines []Candidate) {
 
 // boxed gives the text of a box for a field whose caption heads it. Of a name and an address with one caption the first line is
 // the name.
-func (r *Page) boxed(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
+func (r *Page) boxed(m LabelMatch, spec doc.FieldSpec) (c Candidate, ok bool) {
 	lines := r.box(m)
 	if len(lines) == 0 || spec.Type != doc.Address && spec.Type != doc.Name {
 		return Candidate{}, false
@@ -95,14 +99,11 @@ func (r *Page) boxed(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 	case named && len(lines) > 1:
 		lines = lines[1:]
 	}
-	out := lines[0]
-	out.Type = spec.Type
-	parts := []string{out.Raw}
+	c = lines[0]
 	for _, l := range lines[1:] {
-		parts, out.Box, out.Conf = append(parts, l.Raw), out.Box.Union(l.Box), min(out.Conf, l.Conf)
+		c = c.and("\n", l)
 	}
-	out.Raw = strings.Join(parts, "\n")
-	v, ok := value.Canonical(spec.Type, out.Raw, r.Hints)
-	out.Value = v
-	return out, ok
+	c.Type = spec.Type
+	c.Value, ok = value.Canonical(spec.Type, c.Raw, r.Hints)
+	return c, ok
 }

@@ -21,7 +21,6 @@ const (
 
 var (
 	wholePart = regexp.MustCompile(`^[-–−]?(?:\p{Sc})?\d{1,3}(?:[.,'’]?\d{3})*$`)
-	centsPart = regexp.MustCompile(`^\d{2}$`)
 	moneyPart = regexp.MustCompile(`^(?:\p{Sc}|[A-Z]{3}|[Ee]uro?)$`)
 )
 
@@ -47,7 +46,11 @@ func joinCents(r doc.Reading) doc.Reading {
 
 // centsMark gives what the page has, or would have, between an amount and its cents: not its mark of thousands.
 func centsMark(printed, words []doc.Word, at []int) string {
-	points, commas := countCents(printed)
+	var n marks
+	for _, w := range printed {
+		n.count(w.Text)
+	}
+	points, commas := n.cents['.'], n.cents[',']
 	for _, k := range at {
 		points += strings.Count(words[k].Text, ",")
 		commas += strings.Count(words[k].Text, ".")
@@ -61,35 +64,30 @@ func centsMark(printed, words []doc.Word, at []int) string {
 // lowered gives a copy of words in which raised cents stand behind their amount: being higher, they
 // are taken for a line of their own.
 func lowered(ws []doc.Word) []doc.Word {
-	behind, moved := map[int]doc.Word{}, map[int]bool{}
+	behind, moved := map[int][]doc.Word{}, map[int]bool{}
 	for i, b := range ws {
-		if !centsPart.MatchString(b.Text) {
+		if !isCents(b) {
 			continue
 		}
 		to := slices.IndexFunc(ws, func(a doc.Word) bool {
 			gap := b.Box[0] - a.Box[2]
 			return a.Line != b.Line && gap >= -1 && 2*gap <= a.Box.H() && isRaised(a, b) && b.Box[3] > a.Box[1] && wholePart.MatchString(a.Text)
 		})
-		if _, taken := behind[to]; to < 0 || taken || moved[to] {
-			continue
-		}
-		if _, whole := behind[i]; !whole {
+		if to >= 0 && behind[to] == nil && behind[i] == nil && !moved[to] {
 			b.Line = ws[to].Line
-			behind[to], moved[i] = b, true
+			behind[to], moved[i] = []doc.Word{b}, true
 		}
 	}
 	out := make([]doc.Word, 0, len(ws))
 	for i, w := range ws {
-		if moved[i] {
-			continue
-		}
-		out = append(out, w)
-		if b, ok := behind[i]; ok {
-			out = append(out, b)
+		if !moved[i] {
+			out = append(append(out, w), behind[i]...)
 		}
 	}
 	return out
 }
+
+func isCents(w doc.Word) bool { return len(w.Text) == 2 && value.DigitsOnly(w.Text) }
 
 // isRaised says whether b is smaller than a and ends above its foot.
 func isRaised(a, b doc.Word) bool {
@@ -102,23 +100,19 @@ func centsApart(ws []doc.Word) (at []int, raised bool) {
 		gap := b.Box[0] - a.Box[2]
 		return a.Line == b.Line && gap >= -1 && gap <= centsGap*a.Box.H() && b.Box[1] < a.Box[3] && b.Box[3] > a.Box[1]
 	}
-	money := 0
+	money := false
 	for i := 0; i+1 < len(ws); i++ {
 		a, b := ws[i], ws[i+1]
-		if !centsPart.MatchString(b.Text) || !wholePart.MatchString(a.Text) || !near(a, b) || i > 0 && near(ws[i-1], a) && value.HasDigit(ws[i-1].Text) {
+		if !isCents(b) || !wholePart.MatchString(a.Text) || !near(a, b) || i > 0 && near(ws[i-1], a) && value.HasDigit(ws[i-1].Text) {
 			continue
 		}
 		sign := i+2 < len(ws) && near(b, ws[i+2])
 		if sign && !moneyPart.MatchString(ws[i+2].Text) {
 			continue // a telephone, a street, a date
 		}
-		up := isRaised(a, b)
-		if sign || up {
-			money++
-		}
-		at, raised = append(at, i), raised || up
+		at, money, raised = append(at, i), money || sign, raised || isRaised(a, b)
 	}
-	if money == 0 && !columnAddsUp(ws, at) {
+	if !money && !raised && !columnAddsUp(ws, at) {
 		return nil, false
 	}
 	return at, raised
@@ -131,11 +125,11 @@ func columnAddsUp(ws []doc.Word, at []int) bool {
 	zero := false
 	for _, k := range at {
 		b := ws[k+1]
-		if edge := b.Box[2] - ws[at[0]+1].Box[2]; 2*max(edge, -edge) > b.Box.H() {
+		if 2*value.Abs(b.Box[2]-ws[at[0]+1].Box[2]) > b.Box.H() {
 			return false
 		}
 		zero = zero || b.Text[0] == '0'
-		n, _ := strconv.ParseInt(strings.Join(strings.FieldsFunc(ws[k].Text+b.Text, func(r rune) bool { return !value.IsDigit(r) }), ""), 10, 64)
+		n, _ := strconv.ParseInt(value.Squash(ws[k].Text+b.Text), 10, 64)
 		sums = append(sums, n)
 	}
 	for i, a := range sums {
@@ -146,16 +140,4 @@ func columnAddsUp(ws []doc.Word, at []int) bool {
 		}
 	}
 	return false
-}
-
-func countCents(ws []doc.Word) (points, commas int) {
-	for _, w := range ws {
-		if pointCents.MatchString(w.Text) {
-			points++
-		}
-		if commaCents.MatchString(w.Text) {
-			commas++
-		}
-	}
-	return points, commas
 }

@@ -67,10 +67,6 @@ func ruleScore(spec doc.FieldSpec, c Candidate, f Features) float64 {
 		}
 	case doc.Email:
 		s = max(s, weight.OwnForm)
-	default:
-		if f.Relation == NoLabel {
-			return 0
-		}
 	}
 	return AsRead(s, f.WordConf)
 }
@@ -87,12 +83,7 @@ func LabelScore(f Features) float64 {
 	if f.Relation == Below {
 		s -= weight.Below
 	}
-	s -= min(weight.GapMost, weight.Gap*f.Gap)
-	s -= weight.Between * float64(min(f.Between, mostCounted))
-	if f.PageIndex > 0 && f.PageIndex < f.Pages-1 {
-		s -= weight.MiddlePage
-	}
-	return s
+	return s - min(weight.GapMost, weight.Gap*f.Gap) - weight.Between*float64(min(f.Between, mostCounted))
 }
 
 func moneyScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 {
@@ -142,15 +133,15 @@ func moneyScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 
 }
 
 func dateScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 {
-	if f.Relation == NoLabel {
-		switch {
-		case spec.Hint == "first" && f.First:
-			s = weight.FirstDate
-		case spec.Hint == "first", spec.Hint == "range-start" && c.Range == 1, spec.Hint == "range-end" && c.Range == 2:
-			s = weight.AnyDate
-		default:
-			return 0
-		}
+	own, end := spec.Hint == "first", rangeEnd(spec)
+	switch {
+	case f.Relation != NoLabel:
+	case own && f.First:
+		s = weight.FirstDate
+	case own, end != 0 && c.Range == end:
+		s = weight.AnyDate
+	default:
+		return 0
 	}
 	switch {
 	case f.Cents < 2, f.Cents == 2 && (c.Value < "1995" || c.Value > "2035"):
@@ -161,28 +152,40 @@ func dateScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 {
 	if f.Clock {
 		s += weight.Clock
 	}
-	if spec.Hint == "first" && f.Dated {
+	switch {
+	case own:
+		return ownDayScore(f, s)
+	case end == 0 || c.Range == 0:
+		return s
+	case c.Range == end:
+		return s + weight.RangeEnd
+	}
+	return s - weight.RangeEnd
+}
+
+// rangeEnd says which date of a range a field is, as Candidate.Range counts them; 0 for neither.
+func rangeEnd(spec doc.FieldSpec) int {
+	switch {
+	case spec.Hint == "range-start":
+		return 1
+	case spec.Hint == "range-end":
+		return 2
+	}
+	return 0
+}
+
+// ownDayScore adds what says that a day is that of the document itself.
+func ownDayScore(f Features, s float64) float64 {
+	if f.Dated {
 		s = max(s, weight.Witnessed) + weight.Dated
 	}
-	if spec.Hint == "first" && f.BesideID {
+	if f.BesideID {
 		s = max(s, weight.Witnessed) + weight.BesideID
 	}
-	if spec.Hint == "first" && f.Entry != 0 {
-		if f.Relation == Below {
-			s = weight.AnyDate // the head of the column says so of all entries
-		}
-		s += weight.LastEntry * float64(f.Entry)
+	if f.Entry != 0 && f.Relation == Below {
+		s = weight.AnyDate // the head of the column says so of all entries
 	}
-	switch {
-	case spec.Hint == "range-start" && c.Range == 1, spec.Hint == "range-end" && c.Range == 2:
-		s += weight.RangeEnd
-	case spec.Hint == "range-start" && c.Range == 2, spec.Hint == "range-end" && c.Range == 1:
-		s -= weight.RangeEnd
-	}
-	if spec.Hint == "first" {
-		s += weight.Again * f.again()
-	}
-	return s
+	return s + weight.LastEntry*float64(f.Entry) + weight.Again*f.again()
 }
 
 // mostCounted is how many repetitions of a value count, and how many values between it and its label.

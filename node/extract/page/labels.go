@@ -2,6 +2,7 @@ package page
 
 import (
 	"cmp"
+	"math/bits"
 	"slices"
 	"strings"
 
@@ -30,10 +31,7 @@ type LabelMatch struct {
 }
 
 // cell gives the cell in which the label begins.
-func (m LabelMatch) cell() layout.Span { return cellOf(m.Row, m.At.From) }
-
-// cellOf gives the cell of token i.
-func cellOf(rw *layout.Row, i int) layout.Span { return rw.Cells[rw.Tokens[i].Cell] }
+func (m LabelMatch) cell() layout.Span { return m.Row.CellOf(m.At.From) }
 
 // LabelsOf collects the labels of specs. A label that begins with "!" is a
 // phrase that contains a label of the field without being one ("total qty").
@@ -42,15 +40,12 @@ func LabelsOf(specs []doc.FieldSpec) []Label {
 	for i, f := range specs {
 		rank := 0
 		for _, s := range f.Labels {
-			if IsTerm(s) && f.Hint != "prose" {
-				continue // only sentences define it
-			}
 			if strings.HasPrefix(s, "!") {
 				out = append(out, Label{Field: -1, Form: value.Squash(s)})
-				continue
+			} else if !IsTerm(s) || f.Hint == "prose" { // only sentences define a term
+				out = append(out, Label{Field: i, Form: value.Squash(s), Rank: rank, Of: len(f.Labels)})
+				rank++
 			}
-			out = append(out, Label{Field: i, Form: value.Squash(s), Rank: rank, Of: len(f.Labels)})
-			rank++
 		}
 	}
 	return slices.DeleteFunc(out, func(l Label) bool { return l.Form == "" })
@@ -59,20 +54,31 @@ func LabelsOf(specs []doc.FieldSpec) []Label {
 // LabelIndex finds labels by their form, exactly or with a few wrong characters.
 type LabelIndex struct {
 	Exact  map[string][]Label
-	length map[int][]Label    // for fuzzy comparison: forms of a length
-	faint  map[string][]Label // by what faint print leaves of the form, see fainted
+	length map[int][]fuzzy // the labels that may be misread, by the length of their form
 	most   int
+}
+
+// fuzzy is a label with its letters.
+type fuzzy struct {
+	Label
+	letters uint64
+}
+
+// lettersOf gives a bit for each shape of letters in a form, which tells most forms apart without counting how they differ.
+func lettersOf(form string) (set uint64) {
+	for i := range len(form) {
+		set |= 1 << (value.Shape(rune(form[i])) % 64)
+	}
+	return set
 }
 
 // IndexLabels makes captions ready to be looked for.
 func IndexLabels(ls []Label) *LabelIndex {
-	x := &LabelIndex{Exact: map[string][]Label{}, length: map[int][]Label{}, faint: map[string][]Label{}}
+	x := &LabelIndex{Exact: make(map[string][]Label, len(ls)), length: map[int][]fuzzy{}}
 	for _, l := range ls {
 		x.Exact[l.Form] = append(x.Exact[l.Form], l)
 		if len(l.Form) >= leastFuzzy {
-			x.length[len(l.Form)] = append(x.length[len(l.Form)], l)
-			f := fainted(l.Form)
-			x.faint[f] = append(x.faint[f], l)
+			x.length[len(l.Form)] = append(x.length[len(l.Form)], fuzzy{l, lettersOf(l.Form)})
 		}
 		x.most = max(x.most, len(l.Form))
 	}
@@ -87,48 +93,48 @@ func (x *LabelIndex) find(s string) (found []Label, sim float64) {
 	if d, _ := value.Counts(s); len(s) < leastFuzzy || d > len(s)/4 { // "vat 19" is no misread "vat id"
 		return nil, 0
 	}
-	limit := 1 + len(s)/9
+	limit, letters := 1+len(s)/9, lettersOf(s)
 	best := limit + 1
 	for n := len(s) - limit; n <= len(s)+limit; n++ {
 		for _, l := range x.length[n] {
-			if !value.Confusable(l.Form[0], s[0]) && !value.Confusable(l.Form[len(l.Form)-1], s[len(s)-1]) {
+			if bits.OnesCount64(l.letters^letters) > 2*limit || !alike(l.Form[0], s[0]) && !alike(l.Form[n-1], s[len(s)-1]) {
 				continue
 			}
 			switch d := value.Distance(s, l.Form, limit); {
 			case d > limit:
 			case d < best:
-				best, found = d, append(found[:0:0], l)
+				best, found = d, []Label{l.Label}
 			case d == best:
-				found = append(found, l)
+				found = append(found, l.Label)
 			}
 		}
 	}
-	if found == nil {
-		return x.faint[fainted(s)], weight.FaintCaption
+	if found != nil {
+		return found, 1 - float64(best)/float64(len(s))
 	}
-	return found, 1 - float64(best)/float64(len(s))
+	for _, l := range x.length[len(s)] {
+		if fainted(l.Form, s) {
+			found = append(found, l.Label)
+		}
+	}
+	return found, weight.FaintCaption
 }
+
+func alike(a, b byte) bool { return value.Shape(rune(a)) == value.Shape(rune(b)) }
 
 // leastFuzzy is how many letters a label has at least that may be misread.
 const leastFuzzy = 5
 
-// fainted gives what is left of a form where the upper edge of the print is lost: T reads as
+// fainted says whether two forms of one length are the same where the upper edge of the print is lost: T reads as
 // I, O as U, R as K, beside what OCR confuses anyway. "TUIAL" is "TOTAL" then.
-func fainted(form string) string {
-	left := []byte(form)
-	for i := range left {
-		switch c := value.Shape(left[i]); c {
-		case 't':
-			left[i] = value.Shape('i')
-		case 'o':
-			left[i] = 'u'
-		case 'r':
-			left[i] = 'k'
-		default:
-			left[i] = c
+func fainted(a, b string) bool {
+	left := func(c byte) rune { return value.Swap(value.Shape(rune(c)), "tor", "luk") }
+	for i := range len(a) {
+		if left(a[i]) != left(b[i]) {
+			return false
 		}
 	}
-	return string(left)
+	return true
 }
 
 // Matches finds where labels stand on rows. A label inside a longer one does not
@@ -140,8 +146,8 @@ func (x *LabelIndex) Matches(rows []*layout.Row) []LabelMatch {
 		if i > 0 && rows[i-1].Page == r.Page {
 			over = x.overLines(rows[i-1], r)
 		}
-		out = append(append(out, over...), slices.DeleteFunc(x.inRow(r), func(m LabelMatch) bool {
-			return slices.ContainsFunc(over, func(o LabelMatch) bool { return o.At.From <= m.At.From && m.At.To <= o.At.To })
+		out = append(append(out, over...), slices.DeleteFunc(x.within(r, layout.Span{To: len(r.Tokens)}), func(m LabelMatch) bool {
+			return slices.ContainsFunc(over, func(o LabelMatch) bool { return m.At.Within(o.At) })
 		})...)
 	}
 	return out
@@ -165,7 +171,7 @@ func (x *LabelIndex) overLines(upper, lower *layout.Row) []LabelMatch {
 		below := lower.BoxOf(b)
 		for _, a := range upper.Cells {
 			above := upper.BoxOf(a)
-			if a.To-a.From > stackedWords || above[0] >= below[2] || above[2] <= below[0] || below[1]-above[3] > below.H() {
+			if a.To-a.From > stackedWords || !layout.InColumn(above, below) || below[1]-above[3] > below.H() {
 				continue
 			}
 			head, tail := value.Squash(upper.TextOf(a)), value.Squash(lower.TextOf(b))
@@ -182,34 +188,29 @@ func (x *LabelIndex) overLines(upper, lower *layout.Row) []LabelMatch {
 	return out
 }
 
-func (x *LabelIndex) inRow(r *layout.Row) []LabelMatch {
+// within finds the labels among some tokens of a row.
+func (x *LabelIndex) within(r *layout.Row, at layout.Span) []LabelMatch {
 	var all []LabelMatch
-	for i := range r.Tokens {
+	for i := at.From; i < at.To; i++ {
 		if r.Tokens[i].Squash == "" {
 			continue
 		}
 		s, ended := "", false // a sentence did
-		for j := i; j < len(r.Tokens) && j < i+7; j++ {
+		for j := i; j < min(at.To, i+7); j++ {
 			ended = ended || j > i && len(r.Tokens[j-1].Squash) > mostShort && strings.HasSuffix(r.Tokens[j-1].Text, ".")
-			if j > i && r.Tokens[j].Cell != r.Tokens[i].Cell && !near(r, j) {
+			t := r.Tokens[j]
+			apart := t.Cell != r.Tokens[i].Cell
+			if s += t.Squash; len(s) > x.most+2 || apart && t.Box[0]-r.Tokens[j-1].Box[2] >= 2*t.Box.H() {
 				break
 			}
-			s += r.Tokens[j].Squash
-			if len(s) > x.most+2 {
-				break
-			}
-			if j > i && r.Tokens[j].Squash == "" {
+			if t.Squash == "" {
 				continue
 			}
 			ls, sim := x.find(s)
-			if sim < 1 && (ended || r.Tokens[j].Cell != r.Tokens[i].Cell) {
-				continue // two labels side by side only come near a third
-			}
 			for _, l := range ls {
-				if sim < 1 && endsOtherwise(l.Form, s, r.Tokens[j].Squash) {
-					continue
+				if sim == 1 || !ended && !apart && !endsOtherwise(l.Form, s, t.Squash) { // two labels side by side only come near a third
+					all = append(all, LabelMatch{Label: l, Row: r, At: layout.Span{From: i, To: j + 1}, Sim: sim, Edge: endsLabel(r, j)})
 				}
-				all = append(all, LabelMatch{Label: l, Row: r, At: layout.Span{From: i, To: j + 1}, Sim: sim, Edge: endsLabel(r, j)})
 			}
 		}
 	}
@@ -224,7 +225,7 @@ func (x *LabelIndex) inRow(r *layout.Row) []LabelMatch {
 			m.At.From = from
 		}
 		covered := slices.ContainsFunc(out, func(o LabelMatch) bool {
-			return m.At.From < o.At.To && o.At.From < m.At.To && (m.At != o.At || m.Sim < o.Sim)
+			return m.At.Overlaps(o.At) && (m.At != o.At || m.Sim < o.Sim)
 		})
 		if !covered {
 			out = append(out, m)
@@ -232,7 +233,7 @@ func (x *LabelIndex) inRow(r *layout.Row) []LabelMatch {
 	}
 	return slices.DeleteFunc(out, func(m LabelMatch) bool {
 		return m.Field < 0 || slices.ContainsFunc(all, func(o LabelMatch) bool { // a phrase counts though a longer label takes its first word
-			return o.Field < 0 && o.Sim == 1 && o.At != m.At && o.At.From <= m.At.From && m.At.To <= o.At.To
+			return o.Field < 0 && o.Sim == 1 && o.At != m.At && m.At.Within(o.At)
 		})
 	})
 }
@@ -250,7 +251,7 @@ const mostShort = 5
 // firstHalf gives where a caption in two languages begins of which token i begins the second:
 // "Nº de factura / Invoice no".
 func firstHalf(r *layout.Row, i int) int {
-	from := cellOf(r, i).From
+	from := r.CellOf(i).From
 	if i-from < 2 || i-from > mostHalf || r.Tokens[i-1].Text != "/" || value.HasDigit(r.TextOf(layout.Span{From: from, To: i})) {
 		return i
 	}
@@ -260,46 +261,15 @@ func firstHalf(r *layout.Row, i int) int {
 // mostHalf is how many words such a half has at most, with the stroke behind it.
 const mostHalf = 5
 
-// near says whether token j, though it begins a cell, stands close to the one before.
-func near(r *layout.Row, j int) bool {
-	return r.Tokens[j].Box[0]-r.Tokens[j-1].Box[2] < 2*r.Tokens[j].Box.H()
-}
-
 func endsLabel(r *layout.Row, j int) bool {
 	t := r.Tokens[j].Text
-	if strings.HasSuffix(t, ":") || strings.HasSuffix(t, "：") || strings.HasSuffix(t, "#") {
-		return true
-	}
-	if j+1 >= len(r.Tokens) || r.Tokens[j+1].Cell != r.Tokens[j].Cell {
-		return true
-	}
-	return strings.HasPrefix(r.Tokens[j+1].Text, ":") || r.Tokens[j+1].Text == "#" || explains.MatchString(r.TextOf(layout.Span{From: j + 1, To: cellOf(r, j).To}))
+	rest := layout.Span{From: j + 1, To: r.CellOf(j).To}
+	return strings.TrimRight(t, ":：#") != t || rest.From == rest.To ||
+		strings.HasPrefix(r.Tokens[j+1].Text, ":") || r.Tokens[j+1].Text == "#" || explains(r.TextOf(rest))
 }
 
 // OnLabels gives the labels that stand on a row.
 func (r *Page) OnLabels(rw *layout.Row) []LabelMatch { return r.rowLabels[rw.Index] }
-
-// Labelled gives the features of c as the value of the label at m.
-func (r *Page) Labelled(m LabelMatch, c Candidate, rel Relation, between int) Features {
-	f := r.FeaturesOf(c)
-	f.Relation, f.Label, f.LabelLen, f.Edge, f.Between = rel, m.Sim, len(m.Form), m.Edge, between
-	f.Strength = 1 - float64(m.Rank)/float64(max(m.Of, 1))
-	if s, ok := r.strength[r.Fields[m.Field].Name][m.Form]; ok {
-		f.Strength = s
-	}
-	if c.Type != doc.Money && c.Type != doc.Date {
-		f.Strength = weight.OrderAside + (1-weight.OrderAside)*f.Strength
-	}
-	lb := m.Row.BoxOf(m.At)
-	h := float64(max(r.Layout.Heights[c.Page], 1))
-	if rel == RightOf {
-		f.Edge = f.Edge || c.At.From == m.At.To
-		f.Gap = float64(max(0, c.Box[0]-lb[2])) / h
-	} else {
-		f.Gap = float64(max(0, c.Box[1]-lb[3])) / h
-	}
-	return f
-}
 
 // InCells finds labels within the cells of a row: a head's labels do not run over
 // the gap to the next column. What is a label letter by letter is not taken for a
@@ -308,26 +278,20 @@ func (x *LabelIndex) InCells(rw *layout.Row) []LabelMatch {
 	var out []LabelMatch
 	exactly := &LabelIndex{Exact: x.Exact, most: x.most}
 	for _, c := range rw.Cells {
-		one := &layout.Row{Tokens: rw.Tokens[c.From:c.To], Cells: []layout.Span{{From: 0, To: c.To - c.From}}}
-		one.Tokens = slices.Clone(one.Tokens)
-		for i := range one.Tokens {
-			one.Tokens[i].Cell = 0
-		}
-		found := exactly.inRow(one)
-		for _, m := range x.inRow(one) {
-			if m.Sim < 1 && !slices.ContainsFunc(found, func(o LabelMatch) bool { return o.Sim == 1 && m.At.From < o.At.To && o.At.From < m.At.To }) {
+		found := exactly.within(rw, c)
+		for _, m := range x.within(rw, c) {
+			if m.Sim < 1 && !slices.ContainsFunc(found, func(o LabelMatch) bool { return o.Sim == 1 && m.At.Overlaps(o.At) }) {
 				found = append(found, m)
 			}
 		}
-		for _, m := range found {
-			if m.At.From > 0 && WithOrWithout.MatchString(one.Tokens[m.At.From-1].Text) {
-				continue // "price excl. VAT" is a price
-			}
-			m.Row, m.At = rw, layout.Span{From: m.At.From + c.From, To: m.At.To + c.From}
-			out = append(out, m)
-		}
+		out = append(out, slices.DeleteFunc(found, LabelMatch.qualifying)...)
 	}
 	return out
+}
+
+// qualifying says whether the label follows a word for with or without in its cell: "price excl. VAT" is a price.
+func (m LabelMatch) qualifying() bool {
+	return m.At.From > m.cell().From && locale.Is("with or without", m.Row.Tokens[m.At.From-1].Text)
 }
 
 // WithOrWithout is said of a tax that a price has or has not.

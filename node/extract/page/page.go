@@ -10,11 +10,14 @@
 package page
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/ticks"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -45,10 +48,9 @@ type Page struct {
 	first     map[doc.FieldType]int // row of the first and last candidate of a type
 	last      map[doc.FieldType]int
 	account   account
-	lands     lands
+	origin    origin
 	patterns  map[string]*regexp.Regexp     // see patternsOf
 	strength  map[string]map[string]float64 // of captions by field and form, as corrections say; nil: by their order
-	pageRows  [][2]int                      // first and last row of each page
 }
 
 // New finds the typed candidates and the labels of a reading.
@@ -57,15 +59,8 @@ func New(reading doc.Reading, t doc.Type, strength map[string]map[string]float64
 		reading = ticks.Among(reading)
 	}
 	l := layout.Of(joinCents(reading))
-	x := lands{}
-	return written(l, x, hintsOf(l, x), t, strength, wide)
-}
-
-// Written is the page as somebody writes dates and amounts who is known.
-func (r *Page) Written(h value.Hints) *Page {
-	w := written(r.Layout, r.lands, h, r.Type, r.strength, r.Wide)
-	w.Site = r.Site
-	return w
+	o := originOf(l)
+	return (&Page{Layout: l, Type: t, Wide: wide, origin: o, strength: strength}).Written(o.hints())
 }
 
 // At is the page as a document that came to a site.
@@ -75,18 +70,27 @@ func (r *Page) At(s *site.Site) *Page {
 	return &at
 }
 
-func written(l *layout.Text, x lands, h value.Hints, t doc.Type, strength map[string]map[string]float64, wide bool) *Page {
-	r := &Page{
-		strength: strength, lands: x, Wide: wide, Layout: l, Hints: h, Fields: t.Fields, Type: t, patterns: patternsOf(t), pageRows: rowsOfPages(l),
-		Repeats: map[string]int{}, first: map[doc.FieldType]int{}, last: map[doc.FieldType]int{},
+// Written is the page as somebody writes dates and amounts who is known.
+func (r *Page) Written(h value.Hints) *Page {
+	w := &Page{
+		Layout: r.Layout, Hints: h, Type: r.Type, Fields: r.Type.Fields, Site: r.Site, Wide: r.Wide, origin: r.origin, strength: r.strength,
+		patterns: patternsOf(r.Type), labels: IndexLabels(LabelsOf(r.Type.Fields)),
 	}
-	r.Candidates = withoutSuggested(withoutConverted(l, candidatesOf(l, r.Hints), r.Hints.Currency))
-	if slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool { return f.Type == doc.Duration }) { // they are not looked for in vain
-		for _, rw := range l.Rows {
-			r.Candidates = append(r.Candidates, durationsOn(rw)...)
+	w.findCandidates()
+	w.findLabels()
+	return w
+}
+
+// findCandidates finds the typed candidates, and what they say about each other.
+func (r *Page) findCandidates() {
+	r.Candidates = withoutSuggested(r.withoutConverted(candidatesOf(r.Layout, r.Hints)))
+	if slices.ContainsFunc(r.Fields, func(f doc.FieldSpec) bool { return f.Type == doc.Duration }) { // they are not looked for in vain
+		for _, rw := range r.Layout.Rows {
+			r.Candidates = append(r.Candidates, foundOn(rw, doc.Duration, value.Find(doc.Duration, strings.ReplaceAll(rw.Text, "\t", " "), r.Hints))...)
 		}
 	}
-	r.ByRow = make([][]Candidate, len(l.Rows))
+	r.ByRow = make([][]Candidate, len(r.Layout.Rows))
+	r.Repeats, r.first, r.last = map[string]int{}, map[doc.FieldType]int{}, map[doc.FieldType]int{}
 	for _, c := range r.Candidates {
 		r.ByRow[c.Row] = append(r.ByRow[c.Row], c)
 		r.Repeats[string(c.Type)+c.Value]++
@@ -94,31 +98,32 @@ func written(l *layout.Text, x lands, h value.Hints, t doc.Type, strength map[st
 			r.first[c.Type] = c.Row
 		}
 		r.last[c.Type] = c.Row
-		if n, ok := c.withCents(); ok {
-			r.Largest = max(r.Largest, value.Abs(n)) // of a credit note all may be negative
+	}
+	amounts := withCents(r.Candidates)
+	for _, a := range amounts {
+		r.Largest = max(r.Largest, value.Abs(a.n)) // of a credit note all may be negative
+	}
+	r.rounded, r.Tender, r.account = r.roundings(amounts), r.tendered(amounts, 0), r.findAccount(amounts)
+	if r.TenderRounded = r.Tender; r.TenderRounded == nil {
+		r.TenderRounded = r.tendered(amounts, MaxTwin)
+	}
+}
+
+// findLabels finds where the captions of the fields stand.
+func (r *Page) findLabels() {
+	found, boxes := r.labels.Matches(r.Layout.Rows), hasBoxes(r.Type)
+	r.rowLabels = make([][]LabelMatch, len(r.Layout.Rows))
+	for _, m := range found {
+		if !(locale.Is("bare number marks", m.Form) && !ownNumber(m) || otherNumber(m) || qualifies(m, found) || boxes && r.isOption(m)) {
+			r.Matches, r.rowLabels[m.Row.Index] = append(r.Matches, m), append(r.rowLabels[m.Row.Index], m)
 		}
 	}
-	r.rounded, r.Tender = r.roundings(), r.tendered(0)
-	if r.TenderRounded = r.Tender; r.TenderRounded == nil {
-		r.TenderRounded = r.tendered(MaxTwin)
-	}
-	r.account = r.findAccount()
-	r.labels = IndexLabels(LabelsOf(t.Fields))
-	found := r.labels.Matches(l.Rows)
-	r.Matches = slices.DeleteFunc(slices.Clone(found), func(m LabelMatch) bool {
-		return bareMark.MatchString(m.Form) && !ownNumber(m) || otherNumber(m) || qualifies(m, found) || hasBoxes(t) && r.isOption(m)
-	})
-	r.rowLabels = make([][]LabelMatch, len(l.Rows))
-	for _, m := range r.Matches {
-		r.rowLabels[m.Row.Index] = append(r.rowLabels[m.Row.Index], m)
-	}
-	return r
 }
 
 // hasBoxes says whether a document of type t may have boxes to tick that its fields ask for.
 func hasBoxes(t doc.Type) bool {
 	return t.OpenKeys || slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool {
-		return f.Type == doc.Choice || f.Type == doc.YesNo || f.Type == doc.Text && f.Hint == "" || f.Type == doc.Table && f.Hint == ""
+		return f.Type == doc.Choice || f.Type == doc.YesNo || (f.Type == doc.Text || f.Type == doc.Table) && f.Hint == ""
 	})
 }
 
@@ -142,21 +147,6 @@ func patternsOf(t doc.Type) map[string]*regexp.Regexp {
 	return out
 }
 
-// rowsOfPages gives the first and the last row of each page; -1 where it has none.
-func rowsOfPages(l *layout.Text) [][2]int {
-	out := make([][2]int, len(l.Pages))
-	for i := range out {
-		out[i] = [2]int{-1, -1}
-	}
-	for i, rw := range l.Rows {
-		if out[rw.Page][0] < 0 {
-			out[rw.Page][0] = i
-		}
-		out[rw.Page][1] = i
-	}
-	return out
-}
-
 // Widened is r with candidates also where the rules see none.
 func (r *Page) Widened() *Page {
 	w := *r
@@ -166,16 +156,17 @@ func (r *Page) Widened() *Page {
 
 // RowsOfPage gives the first and the last row of a page; -1 where it has none.
 func (r *Page) RowsOfPage(page int) (first, last int) {
-	return r.pageRows[page][0], r.pageRows[page][1]
+	onPage := func(rw *layout.Row, page int) int { return rw.Page - page }
+	first, some := slices.BinarySearchFunc(r.Layout.Rows, page, onPage)
+	if !some {
+		return -1, -1
+	}
+	next, _ := slices.BinarySearchFunc(r.Layout.Rows, page+1, onPage)
+	return first, next - 1
 }
 
 // PageNumber gives the number of page i of the reading, 1 for the first.
-func (r *Page) PageNumber(i int) int {
-	if n := r.Layout.Pages[i].Number; n > 0 {
-		return n
-	}
-	return i + 1
-}
+func (r *Page) PageNumber(i int) int { return cmp.Or(r.Layout.Pages[i].Number, i+1) }
 
 // Extent is the page's size, or that of its words when the page has none.
 func (r *Page) Extent(p doc.Page) (w, h int) {

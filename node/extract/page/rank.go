@@ -59,7 +59,7 @@ var datedPlace = locale.NewPattern(`^\p{Lu}[\p{L}.\-]+(?:[ /]\p{L}[\p{L}.\-]*){0
 // in its cell, as in "Potsdam, den 11.09.2026".
 func (r *Page) Placed(c Candidate) bool {
 	rw := r.Layout.Rows[c.Row]
-	cell := cellOf(rw, c.At.From)
+	cell := rw.CellOf(c.At.From)
 	if c.At.To != cell.To {
 		return false
 	}
@@ -67,8 +67,9 @@ func (r *Page) Placed(c Candidate) bool {
 		_, height := r.Extent(r.Layout.Pages[c.Page])
 		return len(rw.Cells) == 1 && c.Page == 0 && c.Box[3] < height*2/5
 	}
-	if slices.ContainsFunc(r.OnLabels(rw), func(m LabelMatch) bool { return m.At.From >= cell.From && m.At.To <= c.At.From }) {
+	before := layout.Span{From: cell.From, To: c.At.From}
+	if slices.ContainsFunc(r.OnLabels(rw), func(m LabelMatch) bool { return m.At.Within(before) }) {
 		return false
 	}
-	return datedPlace.MatchString(rw.TextOf(layout.Span{From: cell.From, To: c.At.From}) + " ")
+	return datedPlace.MatchString(rw.TextOf(before) + " ")
 }

@@ -5,26 +5,20 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-var roundingWord = locale.NewPattern(`(?i){rounding}`)
-
 // maxRounding is the most that a till rounds by, in hundredths.
 const maxRounding = 50
 
 // roundings finds the amounts that are the sum of another amount and of what a
 // line of the page says was rounded: where a till prints both, the rounded one
 // is what was paid.
-func (r *Page) roundings() map[int64]bool {
+func (r *Page) roundings(all []amount) map[int64]bool {
 	out := map[int64]bool{}
 	amounts := map[int64]bool{}
-	for _, c := range r.Candidates {
-		n, ok := c.withCents()
-		if !ok {
-			continue
-		}
-		amounts[n] = true
-		rw := r.Layout.Rows[c.Row]
-		if n != 0 && value.Abs(n) <= maxRounding && (roundingWord.MatchString(rw.Text) || roundingWord.MatchString(r.Layout.TextOver(rw, cellOf(rw, c.At.From)))) {
-			r.RoundedBy = append(r.RoundedBy, n)
+	for _, a := range all {
+		amounts[a.n] = true
+		rw := r.Layout.Rows[a.row]
+		if a.n != 0 && value.Abs(a.n) <= maxRounding && locale.Has("rounding", rw.Text+"\t"+r.Layout.TextOver(rw, rw.CellOf(a.at))) {
+			r.RoundedBy = append(r.RoundedBy, a.n)
 		}
 	}
 	for _, d := range r.RoundedBy {

@@ -9,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // Scored is a candidate with what a scorer said about it for one field.
@@ -81,8 +82,9 @@ func (r *Page) LineValue(ft doc.FieldType, rw *layout.Row, at layout.Span, text 
 			read = value.RepairAddress(text, rw.CertainWords(at))
 		}
 	}
-	v, _ := value.Canonical(ft, read, r.Hints)
-	c := Candidate{Type: ft, Raw: text, Value: v, Page: rw.Page, Row: rw.Index, Box: rw.BoxOf(at), Conf: rw.ConfOf(at), At: at}
+	c := textAt(rw, at)
+	c.Type, c.Raw = ft, text
+	c.Value, _ = value.Canonical(ft, read, r.Hints)
 	return Scored{Candidate: c, Features: r.FeaturesOf(c), Score: AsRead(score, c.Conf), Method: "layout"}
 }
 
@@ -119,7 +121,7 @@ func EachValue(spec doc.FieldSpec, ranked []Scored) [][]Scored {
 			continue
 		}
 		same := slices.IndexFunc(chosen, func(o Scored) bool {
-			return shortFor(form(c), form(o)) || o.Row == c.Row && o.At.From < c.At.To && c.At.From < o.At.To
+			return shortFor(form(c), form(o)) || o.Row == c.Row && o.At.Overlaps(c.At)
 		})
 		switch {
 		case same < 0:
@@ -147,7 +149,7 @@ func shortFor(a, b string) bool {
 func Respelled(c Scored) bool {
 	switch c.Type {
 	case doc.Name, doc.Address, doc.Text:
-		return value.Squash(value.Fold(c.Value)) != value.Squash(value.Fold(c.Raw))
+		return value.Squash(value.Compact(c.Value)) != value.Squash(value.Compact(c.Raw))
 	}
 	return false
 }
@@ -181,3 +183,25 @@ const datedAbove = 0.6
 
 // clock is what may be a time of day.
 var clock = regexp.MustCompile(`\d\s?[:.]\s?\d{2}`)
+
+// Labelled gives the features of c as the value of the label at m.
+func (r *Page) Labelled(m LabelMatch, c Candidate, rel Relation, between int) Features {
+	f := r.FeaturesOf(c)
+	f.Relation, f.Label, f.LabelLen, f.Edge, f.Between = rel, m.Sim, len(m.Form), m.Edge, between
+	f.Strength = 1 - float64(m.Rank)/float64(max(m.Of, 1))
+	if s, ok := r.strength[r.Fields[m.Field].Name][m.Form]; ok {
+		f.Strength = s
+	}
+	if c.Type != doc.Money && c.Type != doc.Date {
+		f.Strength = weight.OrderAside + (1-weight.OrderAside)*f.Strength
+	}
+	lb := m.Row.BoxOf(m.At)
+	h := float64(max(r.Layout.Heights[c.Page], 1))
+	if rel == RightOf {
+		f.Edge = f.Edge || c.At.From == m.At.To
+		f.Gap = float64(max(0, c.Box[0]-lb[2])) / h
+	} else {
+		f.Gap = float64(max(0, c.Box[1]-lb[3])) / h
+	}
+	return f
+}

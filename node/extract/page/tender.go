@@ -22,28 +22,18 @@ const (
 //
 // What was to be paid may be off by so many cents. By more than none, three amounts meet
 // by chance often enough that only a scorer that learned may use it.
-func (r *Page) tendered(off int64) map[int64]int {
-	type printed struct {
-		n   int64
-		row int
-	}
-	var ps []printed
-	var zeros []int // rows that say 0.00
-	for _, c := range r.Candidates {
-		n, ok := c.withCents()
-		switch {
-		case !ok:
-		case n == 0:
-			zeros = append(zeros, c.Row)
-		default:
-			ps = append(ps, printed{value.Abs(n), c.Row}) // change is often printed with a minus
+func (r *Page) tendered(all []amount, off int64) map[int64]int {
+	var ps []amount
+	for _, a := range all {
+		if a.n = value.Abs(a.n); a.n > 0 { // change is often printed with a minus
+			ps = append(ps, a)
 		}
 	}
-	none := func(given, change printed) bool { // a zero between them is the change
-		return slices.ContainsFunc(zeros, func(row int) bool { return row > given.row && row < change.row })
-	}
-	beside := func(k int, n int64) bool {
-		return slices.Contains(ps[:k], printed{n, ps[k].row}) || slices.Contains(ps[k+1:], printed{n, ps[k].row})
+	// On one row with what is due the change is a basis or its tax, and a zero before it is the change itself.
+	noChange := func(given, change amount) bool {
+		return slices.ContainsFunc(all, func(a amount) bool {
+			return a.n == 0 && a.row > given.row && a.row < change.row || a.row == change.row && a.at != change.at && value.Abs(a.n) == given.n-change.n
+		})
 	}
 	most := int64(0) // of the amounts under the change: nobody hands over less than what is to be paid
 	for k := len(ps) - 1; k > 1; k-- {
@@ -57,8 +47,8 @@ func (r *Page) tendered(off int64) map[int64]int {
 		for i := k - 1; i >= max(0, k-changeAfter); i-- {
 			given := ps[i]
 			due := given.n - change.n
-			if due <= 0 || most > given.n || given.row == change.row || change.row-given.row > changeRows || beside(k, due) || none(given, change) {
-				continue // on one row they are a basis and its tax
+			if due <= 0 || most > given.n || given.row == change.row || change.row-given.row > changeRows || noChange(given, change) {
+				continue
 			}
 			for j := i - 1; j >= max(0, k-tenderWithin); j-- {
 				if value.Abs(ps[j].n-due) <= off && ps[j].row != given.row && ps[j].n != given.n {

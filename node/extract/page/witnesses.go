@@ -18,34 +18,29 @@ func (r *Page) MoneyProven(currency string) bool {
 	shared := false            // a sign of this currency and others, as "$"
 	marks := map[string]bool{} // of the first kind: two different ones bear each other out
 	said := map[string]bool{}  // in full
-	for _, rw := range r.Layout.Rows {
-		if exchange.MatchString(rw.Text) || converted.MatchString(rw.Text) || inMiddle(r.Layout, rw) {
+	for _, rw := range r.origin {
+		if rw.exchange != nil || rw.inMiddle || locale.Has("converted", rw.Text) {
 			continue
 		}
-		count := func(kind int, countries []*locale.Entry) {
-			mine := slices.ContainsFunc(countries, func(e *locale.Entry) bool { return len(e.Currencies) > 0 && e.Currencies[0].Code == currency })
-			own[kind] = own[kind] || mine
-			against[kind] = against[kind] || !mine && len(countries) > 0
-		}
-		for _, c := range value.FindCurrencies(rw.Text, value.Hints{}) {
-			others := value.SharedSign(rw.Text[c.Start:c.End])
-			if len(others) == 0 {
-				own[0], against[0] = own[0] || c.Value == currency, against[0] || c.Value != currency
-				continue
+		for _, s := range rw.signs {
+			if len(s.shared) == 0 {
+				own[0], against[0] = own[0] || s.Value == currency, against[0] || s.Value != currency
 			}
-			shared = shared || c.Value == currency || slices.Contains(others, currency)
+			shared = shared || len(s.shared) > 0 && s.mayMean(currency)
 		}
-		for _, c := range value.CurrencyNamed(rw.Text) {
+		for _, c := range rw.named {
 			said[c.Value] = true
 		}
-		shown, suggested := r.lands.on(rw)
-		count(1, shown)
-		for _, m := range locale.OwnMarks(rw.Text, currency) {
-			marks[m] = true
+		shown, suggested := rw.countries()
+		for k, countries := range [kinds][]*locale.Entry{1: shown, locale.Reached(rw.Text), value.TaxedIn(rw.Text), suggested} {
+			mine := slices.ContainsFunc(countries, func(e *locale.Entry) bool { return e.Money() == currency })
+			own[k], against[k] = own[k] || mine, against[k] || !mine && len(countries) > 0
 		}
-		count(2, locale.Reached(rw.Text))
-		count(3, value.TaxedIn(rw.Text))
-		count(4, suggested)
+		if len(shown) > 0 {
+			for _, m := range locale.OwnMarks(rw.Text, currency) {
+				marks[m] = true
+			}
+		}
 	}
 	if len(said) > 0 {
 		return len(said) == 1 && said[currency]
@@ -69,18 +64,14 @@ const leastSigns = 2
 // AmountsSay says whether a page has signs or codes that only this currency has, and none of another.
 func (r *Page) AmountsSay(currency string) bool {
 	said := 0
-	for _, rw := range r.Layout.Rows {
-		cs := value.FindCurrencies(rw.Text, value.Hints{})
-		if slices.ContainsFunc(cs, func(c value.Found) bool {
-			return c.Value != currency || len(value.SharedSign(rw.Text[c.Start:c.End])) > 0
-		}) {
-			return false
-		}
-		if len(cs) > 0 {
-			said++
-			if layout.SourceOf(r.Layout.Pages[rw.Page]) == doc.FromText || slices.ContainsFunc(cs, func(c value.Found) bool { // a code says more than a sign
-				return value.HasLetters(rw.Text[c.Start:c.End], 3) && rw.ConfOf(rw.SpanAt(c.Start, c.End)) >= value.CertainWord
-			}) {
+	for _, rw := range r.origin {
+		said += min(1, len(rw.signs))
+		for _, s := range rw.signs {
+			if s.Value != currency || len(s.shared) > 0 {
+				return false
+			}
+			code := value.HasLetters(rw.Text[s.Start:s.End], 3) && rw.ConfOf(rw.SpanAt(s.Start, s.End)) >= value.CertainWord // it says more than a sign
+			if code || layout.SourceOf(r.Layout.Pages[rw.Page]) == doc.FromText {
 				said = leastSigns
 			}
 		}

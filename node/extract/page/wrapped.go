@@ -2,6 +2,7 @@ package page
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -14,54 +15,43 @@ import (
 // variants judges a value and, for names and short texts, the other forms in
 // which it may be meant: with the lines that it runs on to, and without a code in
 // brackets behind it.
-func (r *Page) variants(m LabelMatch, spec doc.FieldSpec, c Candidate, f Features) []Scored {
+func (r *Page) variants(m LabelMatch, spec doc.FieldSpec, c Candidate, f Features) (out []Scored) {
+	add := func(c Candidate, more float64) {
+		s := r.Score(spec, c, f)
+		s.Score = Clamp(s.Score + more)
+		out = append(out, s)
+	}
 	c.Value = firstOfTwo(m, spec, c.Value)
-	out := []Scored{r.Score(spec, c, f)}
-	if spec.Type != doc.Name && spec.Type != doc.Text {
+	add(c, 0)
+	if !isWords(spec) {
 		return out
 	}
-	if long, sure := r.runsOn(m, spec, c); long.Value != "" {
-		s := r.Score(spec, long, f)
-		if s.Score -= weight.Variant; sure {
-			s.Score += weight.Unfinished
-		}
-		s.Score = Clamp(s.Score)
-		out = append(out, s)
+	switch long := r.runsOn(m, spec, c); {
+	case long.Raw == c.Raw:
+	case unfinished.MatchString(c.Raw) || strings.Count(c.Raw, "(") > strings.Count(c.Raw, ")") && !codeBehind.MatchString(c.Raw):
+		add(long, weight.Unfinished-weight.Variant)
+	default:
+		add(long, -weight.Variant)
 	}
 	if loc := codeBehind.FindStringIndex(c.Value); loc != nil && loc[0] > 3 {
-		bare := c
-		bare.Value = strings.TrimSpace(c.Value[:loc[0]])
-		s := r.Score(spec, bare, f)
-		s.Score = Clamp(s.Score - weight.Variant)
-		out = append(out, s)
+		c.Value = c.Value[:loc[0]]
+		add(c, -weight.Variant)
 	}
 	return out
 }
 
-var (
-	revisionNamed = locale.NewPattern(`(?i)/\s*{revisions}`)
-	revisionTail  = regexp.MustCompile(`/[A-Z]{0,3}\d{0,3}$`)
-	productNamed  = locale.NewPattern(`(?i)/\s*{products}`)
-	productTail   = regexp.MustCompile(`\s/\s[^/]+$`)
-)
+var revision = regexp.MustCompile(`/[A-Z]{0,3}\d{0,3}$`)
 
 // firstOfTwo cuts off the second thing where a caption says that two are printed: "Contract / Revision"
 // over "4711 / 3", "Advertiser / Product" beside "Ash Motors / Trucks".
 func firstOfTwo(m LabelMatch, spec doc.FieldSpec, value string) string {
-	second, tail := revisionNamed, revisionTail
-	if spec.Type != doc.Identifier {
-		second, tail = productNamed, productTail
+	second, cut := locale.Kind("products"), strings.LastIndex(value, " / ")
+	if spec.Type == doc.Identifier {
+		second, cut = "revisions", len(value)-len(revision.FindString(value))
 	}
-	cut := tail.FindStringIndex(value)
-	if cut == nil || cut[0] == 0 {
-		return value
-	}
-	caption := m.Row.TextOf(layout.Span{From: m.At.From, To: cellOf(m.Row, m.At.To-1).To})
-	if i := strings.Index(caption, ":"); i > 0 {
-		caption = caption[:i] // the value is in the same cell
-	}
-	if second.MatchString(caption) {
-		return value[:cut[0]]
+	caption, _, _ := strings.Cut(m.Row.TextOf(layout.Span{From: m.At.From, To: m.Row.CellOf(m.At.To - 1).To}), ":") // the value may be in the same cell
+	if cut > 0 && slices.ContainsFunc(strings.Split(caption, "/")[1:], func(half string) bool { return locale.Begins(second, half) }) {
+		return value[:cut]
 	}
 	return value
 }
@@ -74,51 +64,29 @@ var (
 	unfinished = locale.NewPattern(`(?i)([,&/+\-–]|{joining words})$`)
 )
 
-// runsOn joins the lines right under a value that begin where it begins and
-// belong to no other label; sure says that the value's own line is unfinished.
-func (r *Page) runsOn(m LabelMatch, spec doc.FieldSpec, c Candidate) (long Candidate, sure bool) {
-	last, left := c.Box, c.Box[0]
-	h := max(last.H(), 1)
-	raw := c.Raw
-	sure = unfinished.MatchString(strings.TrimSpace(raw)) || strings.Count(raw, "(") > strings.Count(raw, ")") && !codeBehind.MatchString(raw)
-	lines := 0
-	for _, b := range r.Layout.Below(r.Layout.Rows[c.Row], maxWrap+2) {
-		at, ok := cellAt(b, left, h/2)
-		if b.Box[1]-last[3] > h || lines == maxWrap {
+// runsOn joins a value with the lines right under it that begin where it begins and belong to no other label.
+func (r *Page) runsOn(m LabelMatch, spec doc.FieldSpec, c Candidate) Candidate {
+	last, h := c.Box, max(c.Box.H(), 1)
+	for i, l := range r.linesUnder(r.Layout.Rows[c.Row], c.Box[0], h/2, maxWrap+2) {
+		b, gap := r.Layout.Rows[l.Row], l.Box[1]-last[3]
+		apart := gap > h*9/10 || gap < -h/2 || l.Box.H() > last.H()*3/2
+		labelled := r.beforeLabel(b, l.At.From, l.At.To) != l.At.To || strings.Contains(l.Raw, ":") || r.labelAt(m, b, l.At)
+		if i == maxWrap || apart || labelled || !value.HasLetters(l.Raw, 2) {
 			break
 		}
-		if !ok {
-			continue
-		}
-		box := b.BoxOf(at)
-		if gap := box[1] - last[3]; gap > h*9/10 || gap < -h/2 || box.H() > last.H()*3/2 {
-			break
-		}
-		text := b.TextOf(at)
-		if r.beforeLabel(b, at.From, at.To) != at.To || strings.Contains(text, ":") || r.labelAt(m, b, at) {
-			break
-		}
-		if _, l := value.Counts(text); l < 2 {
-			break
-		}
-		raw, last, lines = raw+" "+text, box, lines+1
-		c.Box, c.Conf = c.Box.Union(box), min(c.Conf, b.ConfOf(at))
-		if !unfinished.MatchString(text) {
+		c, last = c.and(" ", l), l.Box
+		if !unfinished.MatchString(l.Raw) {
 			break
 		}
 	}
-	if lines == 0 {
-		return Candidate{}, false
-	}
-	c.Raw = raw
-	c.Value, _ = value.Canonical(spec.Type, raw, r.Hints)
-	return c, sure
+	c.Value, _ = value.Canonical(spec.Type, c.Raw, r.Hints)
+	return c
 }
 
 // cellAt gives the cell of a row that begins at x, give or take slack pixels.
 func cellAt(rw *layout.Row, x, slack int) (layout.Span, bool) {
 	for _, c := range rw.Cells {
-		if b := rw.BoxOf(c); value.Abs(int64(b[0]-x)) <= int64(slack) {
+		if value.Abs(rw.BoxOf(c)[0]-x) <= slack {
 			return c, true
 		}
 	}
@@ -128,11 +96,6 @@ func cellAt(rw *layout.Row, x, slack int) (layout.Span, bool) {
 // labelAt says whether something stands before a span that may be its own label:
 // one of the type, or what begins where the label m does.
 func (r *Page) labelAt(m LabelMatch, rw *layout.Row, at layout.Span) bool {
-	for _, o := range r.OnLabels(rw) {
-		if o.At.To <= at.From {
-			return true
-		}
-	}
 	c, ok := cellAt(rw, m.Row.BoxOf(m.At)[0], m.Row.Box.H())
-	return ok && c.To <= at.From
+	return ok && c.To <= at.From || slices.ContainsFunc(r.OnLabels(rw), func(o LabelMatch) bool { return o.At.To <= at.From })
 }

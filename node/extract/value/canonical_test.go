@@ -62,7 +62,7 @@ func TestCanonicalCodes(t *testing.T) {
 		{doc.IBAN, "CH9300762011623852957", "CH9300762011623852957"}, {doc.IBAN, "DE88 2008 0000 0970 3757 01", ""}, {doc.IBAN, "DE8820080000097037570", ""}, {doc.IBAN, "hello", ""},
 		{doc.IBAN, "GB82 WE5T 1234 5G98 7654 32", "GB82WEST12345698765432"}, {doc.IBAN, "DE02 1203 0000 0002 0205 1", "DE02120300000000202051"}, {doc.IBAN, "DE021203000000000202051", "DE02120300000000202051"}, {doc.IBAN, "NL91 A8NA 0417 l643 OO", "NL91ABNA0417164300"},
 		{doc.VATID, "DE 136 695 976", "DE136695976"}, {doc.VATID, "ATU 13585627", "ATU13585627"}, {doc.VATID, "FR 11 123 456 782", "FR11123456782"}, {doc.VATID, "IT-00743110157", "IT00743110157"},
-		{doc.VATID, "DE l36695976", "DE136695976"}, {doc.VATID, "NL 8043.11.654.B01", "NL804311654B01"}, {doc.VATID, "CHE-123.456.788 MWST", "CHE123456788MWST"}, {doc.VATID, "DE12345678", ""}, {doc.VATID, "XX123456789", ""},
+		{doc.VATID, "DE l36695976", "DE136695976"}, {doc.VATID, "ATU13S85627", "ATU13585627"}, {doc.VATID, "RO 12345 SI", ""}, {doc.VATID, "NL 8043.11.654.B01", "NL804311654B01"}, {doc.VATID, "CHE-123.456.788 MWST", "CHE123456788MWST"}, {doc.VATID, "DE12345678", ""}, {doc.VATID, "XX123456789", ""},
 		{doc.Identifier, " re-2017 / 505 ", "RE-2017/505"}, {doc.Identifier, "#4711.", "4711"}, {doc.Identifier, "(380)", "380"}, {doc.Identifier, ":", ""},
 		{doc.Email, "Mail: R.Brown@GlobalGoods.co.uk", "r.brown@globalgoods.co.uk"}, {doc.Email, "no at sign", ""},
 		{doc.Phone, "+44 161 496 0101", "+441614960101"}, {doc.Phone, "+49 (0)40-300618-0", "+49403006180"}, {doc.Phone, "0049 40 300618", "+4940300618"}, {doc.Phone, "07-3507405", "073507405"}, {doc.Phone, "12", ""},
@@ -158,7 +158,7 @@ func TestDurations(t *testing.T) {
 // TestPricesAreNoDays: Mac is March in Malay, and Set September in Italian.
 func TestPricesAreNoDays(t *testing.T) {
 	t.Parallel()
-	for _, s := range []string{"Big Mac 12.90", "2 Mac 12.90", "Bohrer Set 18,90", "Set 18,90 A", "Filet Mai 20.95"} {
+	for _, s := range []string{"Big Mac 12.90", "2 Mac 12.90", "Bohrer Set 18,90", "Set 18,90 A", "Filet Mai 20.95", "08.30 - 12.30 Uhr", "12.05 -12.05"} {
 		if ds := FindDates(s, Hints{}); len(ds) > 0 {
 			t.Errorf("%q: %+v", s, ds)
 		}

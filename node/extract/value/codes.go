@@ -1,26 +1,51 @@
 package value
 
 import (
+	"cmp"
 	"regexp"
+	"slices"
 	"strings"
-	"sync"
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
-var (
-	// IBANLike finds what may be an IBAN: Canonical says whether it is one.
-	IBANLike = regexp.MustCompile(`[A-Z]{2}\s?[\dOIlS]{2}(?:\s?[A-Z0-9OIlS]{2,4}){3,8}(?:\s?[A-Z0-9]{1,3})?`)
-	// VATLike finds what may be a VAT number.
-	VATLike = regexp.MustCompile(`\b(?:ATU|CHE|[A-Z]{2})[ .\-]?[A-Z0-9](?:[ .\-]?[A-Z0-9]){6,12}`) // not into the next cell
-)
+// codeForms find what may be a value of a type: Canonical says whether it is one.
+var codeForms = map[doc.FieldType]finder{
+	doc.IBAN:  regexp.MustCompile(`[A-Z]{2}\s?[\dOIlS]{2}(?:\s?[A-Z0-9OIlS]{2,4}){3,8}(?:\s?[A-Z0-9]{1,3})?`),
+	doc.VATID: regexp.MustCompile(`\b(?:ATU|CHE|[A-Z]{2})[ .\-]?[A-Z0-9](?:[ .\-]?[A-Z0-9]){6,12}`), // not into the next cell
+	doc.Email: EmailForm,
+	doc.Phone: phoneForm,
+}
+
+// FindCodes finds the IBANs, VAT numbers, mail addresses or telephone numbers of a text. What is none may have run over the
+// beginning of one, as in "UID ATU13585627", so that the search goes on with the next word then.
+func FindCodes(ft doc.FieldType, s string, h Hints) []Found {
+	var out []Found
+	for m := findFrom(codeForms[ft], s, 0); m != nil; {
+		start, end := m[0], m[1]
+		v, ok := Canonical(ft, s[start:end], h)
+		ok = ok && !(ft == doc.VATID && end < len(s) && s[end] >= 'a' && s[end] <= 'z') // "IE6388047V Partners"
+		for !ok && (ft == doc.IBAN || ft == doc.VATID) {                                // the match may have run into the next word
+			if end = start + strings.LastIndexAny(s[start:end], " \t-."); end <= start+6 {
+				break
+			}
+			v, ok = Canonical(ft, s[start:end], h)
+		}
+		if ok {
+			out = append(out, Found{v, start, end})
+		} else if end = start + 1 + strings.IndexAny(s[start:], " \t"); end == start {
+			break
+		}
+		m = findFrom(codeForms[ft], s, end)
+	}
+	return out
+}
 
 // Compact gives the letters and digits of s in upper case, without blanks.
-func Compact(s string) string {
-	return strings.ReplaceAll(Fold(s), " ", "")
-}
+func Compact(s string) string { return strings.Map(alnumOnly, strings.ToUpper(norm.NFKC.String(s))) }
 
 // CanonicalIdentifier drops blanks and what stands around an identifier; marks
 // inside it stay, for they are part of how the sender writes it.
@@ -36,41 +61,23 @@ func CanonicalIdentifier(s string) (string, bool) {
 	return t, true
 }
 
-var ibanForm = regexp.MustCompile(`^[A-Z]{2}\d{2}[A-Z0-9]{11,30}$`)
+// ibanForm is what a text begins with that was meant as an IBAN.
+var ibanForm = regexp.MustCompile(`^[A-Z]{2}\d{2}[A-Z0-9]{8,30}`)
+
+// leastIBAN is the length of the shortest IBANs, those of Norway.
+const leastIBAN = 15
+
+// MeantAsIBAN gives the account with which a text begins, whether its check digits hold or not; "" for none.
+func MeantAsIBAN(s string) string {
+	v := ibanForm.FindString(Compact(s))
+	if n := IBANLength(v[:min(2, len(v))]); n > 0 && n < len(v) {
+		return v[:n] // the next word stood close
+	}
+	return v
+}
 
 // IBANLength is the length of a country's IBANs; 0 where it is not known.
-func IBANLength(country string) int {
-	n := 0
-	for _, p := range ibanParts(country) {
-		n += p.count
-	}
-	if n > 0 {
-		n += len("DE00")
-	}
-	return n
-}
-
-// ibanPart is a part of an IBAN behind the check digits: digits (n), letters (a) or either (c).
-type ibanPart struct {
-	kind  byte
-	count int
-}
-
-func ibanParts(country string) []ibanPart {
-	e := locale.Country(country)
-	if e == nil {
-		return nil
-	}
-	var out []ibanPart
-	for _, c := range e.IBAN {
-		if IsDigit(c) {
-			out[len(out)-1].count = out[len(out)-1].count*10 + int(c-'0')
-		} else {
-			out = append(out, ibanPart{kind: byte(c)})
-		}
-	}
-	return out
-}
+func IBANLength(country string) int { return len(locale.AccountPlaces(country)) }
 
 // canonicalIBAN gives an IBAN without blanks when its length and its check
 // digits (ISO 7064, modulo 97) hold. Letters that OCR put where only a digit can
@@ -81,25 +88,16 @@ func canonicalIBAN(s string) (string, bool) {
 	if len(t) < 13 || len(t) > 36 {
 		return "", false
 	}
-	if IBANHolds(t) {
-		return t, true
-	}
-	t = ibanShaped(t)
-	if IBANHolds(t) {
-		return t, true
-	}
-	if n := IBANLength(t[:2]); n > 0 && n != len(t) && Abs(n-len(t)) <= 3 {
-		if at := strings.Index(t, "00000"); at > 3 {
-			end := at
-			for end < len(t) && t[end] == '0' {
-				end++
-			}
-			if zeros := end - at + n - len(t); zeros > 3 {
-				if v := ibanShaped(t[:at] + strings.Repeat("0", zeros) + t[end:]); IBANHolds(v) {
-					return v, true
-				}
-			}
+	shaped := ibanShaped(t)
+	tries := []string{t, shaped}
+	if at, missing := strings.Index(shaped, "00000"), IBANLength(shaped[:2])-len(t); at > 3 && Abs(missing) <= 3 {
+		rest := strings.TrimLeft(shaped[at:], "0")
+		if zeros := len(t) - at - len(rest) + missing; zeros > 3 {
+			tries = append(tries, ibanShaped(shaped[:at]+strings.Repeat("0", zeros)+rest))
 		}
+	}
+	if i := slices.IndexFunc(tries, IBANHolds); i >= 0 {
+		return tries[i], true
 	}
 	return "", false
 }
@@ -108,42 +106,22 @@ func canonicalIBAN(s string) (string, bool) {
 // has at its place.
 func ibanShaped(t string) string {
 	b := []byte(t)
-	for i := 0; i < 4; i++ {
-		b[i] = asPart(b[i], "aann"[i])
-	}
-	at := 4
-	for _, p := range ibanParts(string(b[:2])) {
-		for n := p.count; n > 0 && at < len(b); n-- {
-			b[at] = asPart(b[at], p.kind)
-			at++
+	b[0], b[1] = byte(asCapital(rune(b[0]))), byte(asCapital(rune(b[1])))
+	places := cmp.Or(locale.AccountPlaces(string(b[:2])), "aann")
+	for i := range min(len(b), len(places)) {
+		switch c := rune(b[i]); places[i] {
+		case 'n':
+			b[i] = byte(AsDigit(Swap(c, "LG", "16")))
+		case 'a':
+			b[i] = byte(asCapital(c))
 		}
 	}
 	return string(b)
 }
 
-// asPart reads a character as a digit or letter that OCR takes it for.
-func asPart(c, kind byte) byte {
-	switch d, ok := DigitOf(rune(c)); {
-	case kind == 'n' && c == 'L':
-		return '1'
-	case kind == 'n' && c == 'G':
-		return '6'
-	case kind == 'n' && ok:
-		return d
-	case kind == 'a':
-		if i := strings.IndexByte("0158", c); i >= 0 {
-			return "OISB"[i]
-		}
-	}
-	return c
-}
-
 // IBANHolds says whether an IBAN has the length of its country and its check digits hold.
 func IBANHolds(t string) bool {
-	if !ibanForm.MatchString(t) {
-		return false
-	}
-	if n := IBANLength(t[:2]); n > 0 && n != len(t) {
+	if len(t) < leastIBAN || MeantAsIBAN(t) != t || len(t) < IBANLength(t[:2]) {
 		return false
 	}
 	rest := 0
@@ -165,49 +143,31 @@ func canonicalEmail(s string) (string, bool) {
 	return strings.ToLower(m), m != ""
 }
 
-// PhoneForm finds what may be a telephone number.
-var PhoneForm = regexp.MustCompile(`(?:\+|00)?\s?\(?\d[\d\s()./\-–]{5,22}\d`)
+// phoneForm finds what may be a telephone number.
+var phoneForm = regexp.MustCompile(`(?:\+|00)?\s?\(?\d[\d\s()./\-–]{5,22}\d`)
 
 // canonicalPhone keeps the digits of a telephone number and the plus before it.
 func canonicalPhone(s string) (string, bool) {
-	t := Tidy(s)
-	m := PhoneForm.FindString(t)
-	if m == "" {
-		return "", false
-	}
-	m = strings.Replace(m, "(0)", "", 1)
-	plus := strings.HasPrefix(strings.TrimSpace(m), "+")
-	var b strings.Builder
-	for _, r := range m {
-		if IsDigit(r) {
-			b.WriteRune(r)
-		}
-	}
-	v := b.String()
-	if strings.HasPrefix(v, "00") && !plus {
-		v, plus = v[2:], true
+	m := strings.Replace(phoneForm.FindString(Tidy(s)), "(0)", "", 1)
+	v, plus := strings.Map(alnumOnly, m), ""
+	if strings.HasPrefix(m, "+") {
+		plus = "+"
+	} else if strings.HasPrefix(v, "00") {
+		v, plus = v[2:], "+"
 	}
 	if len(v) < 6 || len(v) > 15 {
 		return "", false
 	}
-	if plus {
-		v = "+" + v
-	}
-	return v, true
+	return plus + v, true
 }
 
 // countries maps names of countries, in the form of Squash, to their codes.
-var countries = sync.OnceValue(func() map[string]string {
-	out := map[string]string{}
-	for _, e := range locale.All() {
-		if e.Code == "" {
-			continue // a language
-		}
-		for _, name := range append([]string{e.Name}, e.Names...) {
-			out[Squash(name)] = e.Code
+var countries = table(func(e *locale.Entry, to map[string]string) {
+	for _, name := range append([]string{e.Name}, e.Names...) {
+		if e.Code != "" { // no language
+			to[Squash(name)] = e.Code
 		}
 	}
-	return out
 })
 
 // CanonicalCountry gives the code of a country by its code or its name in any language.

@@ -1,42 +1,52 @@
 package value
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
-// currencies is what stands for currencies in print.
-type currencies struct {
-	codes  map[string]bool
-	signs  map[string]string   // in capitals, with the code of the currency
-	shared map[string][]string // signs that several have, with all their codes
-	beside map[string]bool     // codes that mean something else unless an amount is right beside them
-	word   map[string]bool     // codes that mean something else there too
-	mils   map[string]bool     // currencies with thousandths
-}
-
-var known = sync.OnceValue(func() currencies {
-	out := currencies{map[string]bool{}, map[string]string{}, map[string][]string{}, map[string]bool{}, map[string]bool{}, map[string]bool{}}
-	for _, e := range locale.All() {
-		for _, c := range e.Currencies {
-			out.codes[c.Code] = true
-			out.beside[c.Code], out.word[c.Code], out.mils[c.Code] = c.Beside, c.Word, c.Places == 3
-			for _, s := range c.Signs {
-				out.signs[strings.ToUpper(s)] = c.Code
-			}
-			for _, s := range c.Shared {
-				if s = strings.ToUpper(s); !slices.Contains(out.shared[s], c.Code) { // several countries have the same francs
-					out.shared[s] = append(out.shared[s], c.Code)
-				}
+// What stands for currencies in print.
+var (
+	currencies = currencyTable(func(c locale.Currency, to map[string]locale.Currency) { to[c.Code] = c })
+	// signs are in capitals, with the code of the currency.
+	signs = currencyTable(func(c locale.Currency, to map[string]string) {
+		for _, s := range c.Signs {
+			to[strings.ToUpper(s)] = c.Code
+		}
+	})
+	// sharedSigns are those that several have, with all their codes.
+	sharedSigns = currencyTable(func(c locale.Currency, to map[string][]string) {
+		for _, s := range c.Shared {
+			if s = strings.ToUpper(s); !slices.Contains(to[s], c.Code) { // several countries have the same francs
+				to[s] = append(to[s], c.Code)
 			}
 		}
-	}
-	return out
-})
+	})
+	// currencyNames find the names of a currency in full.
+	currencyNames = currencyTable(func(c locale.Currency, to map[string]*regexp.Regexp) {
+		if len(c.Names) > 0 {
+			to[c.Code] = regexp.MustCompile(`(?i)` + locale.OneOf(c.Names))
+		}
+	})
+	// gluedSigns find the letters that are the sign of a currency right before a digit.
+	gluedSigns = currencyTable(func(c locale.Currency, to map[string]*regexp.Regexp) {
+		if len(c.Glued) > 0 {
+			to[c.Code] = regexp.MustCompile(`(^|[\s(-])(?:` + strings.Join(c.Glued, "|") + `)(\d)`)
+		}
+	})
+)
+
+func currencyTable[V any](add func(locale.Currency, map[string]V)) func() map[string]V {
+	return table(func(e *locale.Entry, to map[string]V) {
+		for _, c := range e.Currencies {
+			add(c, to)
+		}
+	})
+}
 
 var (
 	leadLetters  = regexp.MustCompile(`^([\p{L}]{0,4}[\p{Sc}.]?)\s*([-–−+(]?\s*[\d.,].*)$`)
@@ -48,31 +58,31 @@ var (
 // document; where it is none of them, a dollar is American, and nobody knows which crown a "kr" is.
 func currencyOf(s string, h Hints) (code string, ok bool) {
 	u := strings.ToUpper(strings.TrimSpace(s))
-	if code := strings.TrimSuffix(u, "$"); known().codes[code] { // "USD$ 12.00" too
+	if code := strings.TrimSuffix(u, "$"); currencies()[code].Code != "" { // "USD$ 12.00" too
 		return code, true
 	}
-	shared := known().shared[u]
+	shared := sharedSigns()[u]
 	if slices.Contains(shared, h.Currency) {
 		return h.Currency, true
 	}
-	code = known().signs[u]
+	code = signs()[u]
 	return code, code != "" || len(shared) > 0
 }
 
 // CutCurrency takes the sign or code of a currency off the front or end of s.
 func CutCurrency(s string, h Hints) (rest, currency string) {
-	if m := leadLetters.FindStringSubmatch(s); m != nil && m[1] != "" {
-		if c, ok := currencyOf(m[1], h); ok && (c == h.Currency || !known().word[c]) {
-			s, currency = m[2], c
-		}
-	}
-	if m := trailLetters.FindStringSubmatch(s); m != nil && m[2] != "" && m[2] != "." {
-		if c, ok := currencyOf(m[2], h); ok && (c == h.Currency || !known().word[c]) {
-			s = m[1]
-			if currency == "" || currency == "USD" && c != "USD" {
+	cut := func(sign, number string) {
+		if c, ok := currencyOf(sign, h); ok && (c == h.Currency || !currencies()[c].Word) {
+			if s = number; currency == "" || currency == "USD" { // "$5 CAD"
 				currency = c
 			}
 		}
+	}
+	if m := leadLetters.FindStringSubmatch(s); m != nil {
+		cut(m[1], m[2])
+	}
+	if m := trailLetters.FindStringSubmatch(s); m != nil {
+		cut(m[2], m[1])
 	}
 	return strings.TrimSpace(s), currency
 }
@@ -80,13 +90,8 @@ func CutCurrency(s string, h Hints) (rest, currency string) {
 // canonicalCurrency finds the first sign or code of a currency in s.
 func canonicalCurrency(s string, h Hints) (string, bool) {
 	t := Tidy(s)
-	if c, _ := currencyOf(t, h); c != "" {
-		return c, true
-	}
-	if _, c := CutCurrency(t, h); c != "" {
-		return c, true
-	}
-	for _, m := range anyCode.FindAllString(t, -1) {
+	_, beside := CutCurrency(t, h)
+	for _, m := range append([]string{t, beside}, anyCode.FindAllString(t, -1)...) {
 		if c, _ := currencyOf(m, h); c != "" {
 			return c, true
 		}
@@ -116,7 +121,7 @@ func FindCurrencies(s string, h Hints) []Found {
 		}
 	}
 	for _, n := range CurrencyNamed(s) {
-		if !slices.ContainsFunc(out, func(f Found) bool { return f.Start < n.End && n.Start < f.End }) {
+		if !slices.ContainsFunc(out, func(f Found) bool { return f.overlaps(n.Start, n.End) }) {
 			out = append(out, n)
 		}
 	}
@@ -126,30 +131,14 @@ func FindCurrencies(s string, h Hints) []Found {
 // CurrencyNamed gives the currencies that a text names in full, as in "all amounts in US dollars".
 func CurrencyNamed(s string) []Found {
 	var out []Found
-	for _, n := range names() {
-		for _, m := range n.form.FindAllStringIndex(s, -1) {
-			out = append(out, Found{n.code, m[0], m[1]})
+	for code, name := range currencyNames() {
+		for _, m := range name.FindAllStringIndex(s, -1) {
+			out = append(out, Found{code, m[0], m[1]})
 		}
 	}
+	slices.SortFunc(out, func(a, b Found) int { return cmp.Or(a.Start-b.Start, cmp.Compare(a.Value, b.Value)) })
 	return out
 }
-
-type currencyName struct {
-	code string
-	form *regexp.Regexp
-}
-
-var names = sync.OnceValue(func() []currencyName {
-	var out []currencyName
-	for _, e := range locale.All() {
-		for _, c := range e.Currencies {
-			if len(c.Names) > 0 {
-				out = append(out, currencyName{c.Code, regexp.MustCompile(`(?i)` + locale.OneOf(c.Names))})
-			}
-		}
-	}
-	return out
-})
 
 // An amount right behind or before a code, with its decimals as the first group, or a bracket before the code.
 var (
@@ -160,34 +149,18 @@ var (
 // aWord says whether the code of a currency is something else where it stands, between before and after, on a page that does
 // not show its country: BHD ends the names of Malaysian companies, and TRY is English.
 func aWord(code, before, after string, h Hints) bool {
-	k := known()
-	if code == h.Currency {
-		return false
-	}
-	fits := func(m []string) bool { return m != nil && (!k.mils[code] || len(m[1]) != 2) }
-	return k.word[code] || k.beside[code] && !fits(amountAfter.FindStringSubmatch(after)) && !fits(amountBefore.FindStringSubmatch(before))
+	c := currencies()[code]
+	fits := func(m []string) bool { return m != nil && (c.Places != 3 || len(m[1]) != 2) }
+	return code != h.Currency && (c.Word || c.Beside && !fits(amountAfter.FindStringSubmatch(after)) && !fits(amountBefore.FindStringSubmatch(before)))
 }
 
 // SharedSign gives the currencies that a sign may stand for which says nothing by itself, as "kr".
-func SharedSign(sign string) []string { return known().shared[strings.ToUpper(sign)] }
-
-// glued finds by currency the letters that are its sign right before a digit.
-var glued = sync.OnceValue(func() map[string]*regexp.Regexp {
-	out := map[string]*regexp.Regexp{}
-	for _, e := range locale.All() {
-		for _, c := range e.Currencies {
-			if len(c.Glued) > 0 {
-				out[c.Code] = regexp.MustCompile(`(^|[\s(-])(?:` + strings.Join(c.Glued, "|") + `)(\d)`)
-			}
-		}
-	}
-	return out
-})
+func SharedSign(sign string) []string { return sharedSigns()[strings.ToUpper(sign)] }
 
 // WithoutGlued blanks the letters that are signs of a document's currency: R100 is 100 in South Africa. What is left
 // stands where it stood.
 func WithoutGlued(text, currency string) string {
-	if re := glued()[currency]; re != nil {
+	if re := gluedSigns()[currency]; re != nil {
 		return re.ReplaceAllString(text, "$1 $2")
 	}
 	return text

@@ -13,66 +13,54 @@ import (
 
 const rangeWords = `(?:[-–—~]|{-until-})`
 
-// halfForm is a date without its year, not cut out of a longer one.
-const halfForm = `(?i)(?:^|[^\pL\d/.\-])(\p{L}{3,9}\.?\s?\d{1,2}{-ordinals-}?|\d{1,2}\.?\s\p{L}{3,9}|\d{1,2}[/.]\d{1,2}\.?)`
-
 var (
 	// RangeMark is what stands between the two dates of a range.
 	RangeMark = locale.NewPattern(`(?i)^\s*` + rangeWords + `\s*$`)
-	// halfDate is a date without its year before the mark of a range.
-	halfDate = locale.NewPattern(halfForm + `\s*` + rangeWords + `\s*$`)
-	// yearless is a range whose year stands elsewhere in the document.
-	yearless = locale.NewPattern(halfForm + `\s*` + rangeWords + `\s*(\p{L}{3,9}\.?\s?\d{1,2}|\d{1,2}/\d{1,2})(?:[^\d/.,\-]|[.,]?$)`)
+	// halfDate is a date without its year, not cut out of a longer one, before the mark of a range. The second group is the
+	// other date where that has no year either.
+	halfDate = locale.NewPattern(`(?i)(?:^|[^\pL\d/.\-])(\p{L}{3,9}\.?\s?\d{1,2}{-ordinals-}?|\d{1,2}\.?\s\p{L}{3,9}|\d{1,2}[/.]\d{1,2}\.?)\s*` + rangeWords +
+		`\s*(?:(\p{L}{3,9}\.?\s?\d{1,2}|\d{1,2}/\d{1,2})(?:[^\d/.,\-]|[.,]?$))?`)
 	// inMonth is a range of days, with their month and year behind or around them.
 	inMonth = locale.NewPattern(`(?i)(\p{L}{3,9})\.?\s(\d{1,2}){-ordinals-}?\s?` + rangeWords + `\s?(\d{1,2}){-ordinals-}?,?\s((?:19|20)\d{2})\b`)
 )
-
-// halfReach is over how many bytes a date without its year and the mark of a range may stand.
-const halfReach = 32
 
 // CompleteRanges adds to the dates of a text those that take their year, or month and year, from the
 // other date of their range.
 func CompleteRanges(s string, h Hints, found []DateSpan) []DateSpan {
 	for _, m := range inMonth.FindAllStringSubmatchIndex(s, -1) {
 		if end, ok := canonicalDate(s[m[2]:m[3]]+" "+s[m[6]:m[7]]+" "+s[m[8]:m[9]], h); ok {
-			found = slices.DeleteFunc(found, func(d DateSpan) bool { return d.Start < m[1] && m[0] < d.End }) // "6-26, 2014"
-			found = append(found, DateSpan{Value: end, Start: m[6], End: m[1]})
+			found = slices.DeleteFunc(found, func(d DateSpan) bool { return d.overlaps(m[0], m[1]) }) // "6-26, 2014"
+			found = append(found, DateSpan{Found: Found{end, m[6], m[1]}})
 		}
 	}
-	for _, d := range found {
-		from := max(0, d.Start-halfReach)
-		m := halfDate.FindStringSubmatchIndex(s[from:d.Start])
-		if m == nil {
-			continue
-		}
-		year := Int(d.Value[:4])
-		for _, y := range []int{year, year - 1} { // "Dec 28 - Jan 3, 2016"
-			if v, ok := inYear(s[from+m[2]:from+m[3]], y, h); ok && v <= d.Value {
-				found = append(found, DateSpan{Value: v, Start: from + m[2], End: from + m[3]})
-				break
+	dated := len(found) > 0
+	for m := findFrom(halfDate, s, 0); m != nil; m = findFrom(halfDate, s, m[3]) {
+		if i := slices.IndexFunc(found, func(d DateSpan) bool { return d.Start == m[1] || d.Start == m[4] }); dated && i >= 0 {
+			end := found[i].Value
+			v := inYear(s[m[2]:m[3]], Int(end[:4]), h)
+			if v == "" || v > end { // "Dec 28 - Jan 3, 2016"
+				v = inYear(s[m[2]:m[3]], Int(end[:4])-1, h)
 			}
-		}
-	}
-	if len(found) > 0 || h.Year == 0 {
-		return found
-	}
-	for _, m := range yearless.FindAllStringSubmatchIndex(s, -1) {
-		from, fine := inYear(s[m[2]:m[3]], h.Year, h)
-		to, ok := inYear(s[m[4]:m[5]], h.Year, h)
-		if fine && ok && from <= to {
-			found = append(found, DateSpan{Value: from, Start: m[2], End: m[3], Loose: true}, DateSpan{Value: to, Start: m[4], End: m[5], Loose: true})
+			if v != "" {
+				found = append(found, DateSpan{Found: Found{v, m[2], m[3]}})
+			}
+		} else if !dated && m[4] >= 0 && h.Year > 0 { // the year stands elsewhere in the document
+			if from, to := inYear(s[m[2]:m[3]], h.Year, h), inYear(s[m[4]:m[5]], h.Year, h); from != "" && from <= to {
+				found = append(found, DateSpan{Found: Found{from, m[2], m[3]}, Loose: true}, DateSpan{Found: Found{to, m[4], m[5]}, Loose: true})
+			}
 		}
 	}
 	return found
 }
 
-// inYear reads a date without its year as one of a given year.
-func inYear(half string, year int, h Hints) (string, bool) {
+// inYear reads a date without its year as one of a given year; "" for none.
+func inYear(half string, year int, h Hints) string {
 	half, mark := strings.TrimRight(half, "."), " "
 	if i := strings.IndexAny(half, "/."); i > 0 && !strings.Contains(half, " ") {
 		mark = half[i : i+1]
 	}
-	return canonicalDate(half+mark+strconv.Itoa(year), h)
+	v, _ := canonicalDate(half+mark+strconv.Itoa(year), h)
+	return v
 }
 
 // IsRange says whether two dates that follow each other make a range.

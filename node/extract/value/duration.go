@@ -1,6 +1,7 @@
 package value
 
 import (
+	"cmp"
 	"maps"
 	"regexp"
 	"slices"
@@ -16,27 +17,19 @@ import (
 // people can read.
 
 // numerals are numbers as words, up to which contracts write them out.
-var numerals = sync.OnceValue(func() map[string]int {
-	out := map[string]int{}
-	for _, e := range locale.All() {
-		for word, n := range e.Numerals {
-			out[Squash(word)] = n
-		}
+var numerals = table(func(e *locale.Entry, to map[string]int) {
+	for word, n := range e.Numerals {
+		to[Squash(word)] = n
 	}
-	return out
 })
 
 // times are the words for units of time, with the unit they are.
-var times = sync.OnceValue(func() map[string]string {
-	out := map[string]string{}
-	for _, e := range locale.All() {
-		for unit, words := range e.Times {
-			for _, w := range words {
-				out[strings.ToLower(w)] = unit
-			}
+var times = table(func(e *locale.Entry, to map[string]string) {
+	for unit, words := range e.Times {
+		for _, w := range words {
+			to[strings.ToLower(w)] = unit
 		}
 	}
-	return out
 })
 
 var durationForm = sync.OnceValue(func() *regexp.Regexp {
@@ -46,48 +39,30 @@ var durationForm = sync.OnceValue(func() *regexp.Regexp {
 		`(` + strings.Join(words, "|") + `)(?:[^\p{L}\d]|$)`)
 })
 
-// FindDurations finds all spans of time in s.
-func FindDurations(s string) []Found {
+// findDurations finds all spans of time in s.
+func findDurations(s string) []Found {
 	var out []Found
-	for at := 0; at < len(s); {
-		m := durationForm().FindStringSubmatchIndex(s[at:])
-		if m == nil {
-			break
-		}
-		word, unit := s[at+m[2]:at+m[3]], strings.ToLower(s[at+m[6]:at+m[7]])
-		n, ok := numeral(word)
+	for m := findFrom(durationForm(), s, 0); m != nil; {
+		word := s[m[2]:m[3]]
 		if m[4] >= 0 { // "three (3) years": the figure counts
-			n, _ = strconv.Atoi(s[at+m[4] : at+m[5]])
-			ok = n > 0
+			word = s[m[4]:m[5]]
 		}
-		if ok {
-			out = append(out, Found{spanOfTime(n, unit), at + m[2], at + m[7]})
-			at += m[7]
-			continue
+		n, _ := strconv.Atoi(word)
+		next := m[3] // "period of two years": the next word may be the number
+		if n = cmp.Or(n, numerals()[Squash(word)]); n > 0 {
+			span := strconv.Itoa(n) + " " + times()[strings.ToLower(s[m[6]:m[7]])]
+			if n > 1 {
+				span += "s"
+			}
+			out, next = append(out, Found{span, m[2], m[7]}), m[7]
 		}
-		at += m[2] + len(word) // "period of two years": the next word may be the number
+		m = findFrom(durationForm(), s, next)
 	}
 	return out
 }
 
-func numeral(word string) (int, bool) {
-	if n, err := strconv.Atoi(word); err == nil {
-		return n, n > 0
-	}
-	n, ok := numerals()[Squash(word)]
-	return n, ok
-}
-
-func spanOfTime(n int, unit string) string {
-	s := strconv.Itoa(n) + " " + times()[unit]
-	if n != 1 {
-		s += "s"
-	}
-	return s
-}
-
 func canonicalDuration(s string) (string, bool) {
-	found := FindDurations(Tidy(s))
+	found := findDurations(Tidy(s))
 	if len(found) == 0 {
 		return "", false
 	}

@@ -13,20 +13,36 @@ type Found struct {
 	Start, End int
 }
 
+// overlaps says whether f has bytes in common with [start, end).
+func (f Found) overlaps(start, end int) bool { return f.Start < end && start < f.End }
+
+// finder is a regular expression.
+type finder interface{ FindStringSubmatchIndex(string) []int }
+
+// findFrom gives where a form and its groups first stand in s from byte at on; nil where it does not.
+func findFrom(form finder, s string, at int) []int {
+	m := form.FindStringSubmatchIndex(s[at:])
+	for i := range m {
+		if m[i] >= 0 {
+			m[i] += at
+		}
+	}
+	return m
+}
+
 // Find finds the values of a type in a text, in its order.
 func Find(ft doc.FieldType, s string, h Hints) []Found {
 	var out []Found
 	switch ft {
 	case doc.Date:
 		for _, d := range FindDates(s, h) {
-			out = append(out, Found{d.Value, d.Start, d.End})
+			out = append(out, d.Found)
 		}
 	case doc.Duration:
-		out = FindDurations(s)
+		out = findDurations(s)
 	case doc.Money:
 		for _, m := range moneyForm.FindAllStringIndex(s, -1) {
-			raw := strings.TrimSpace(s[m[0]:m[1]])
-			if v, ok := Canonical(ft, raw, h); ok && StandsAlone(s, m[0], m[1]) {
+			if v, ok := Canonical(ft, s[m[0]:m[1]], h); ok && StandsAlone(s, m[0], m[1]) {
 				out = append(out, Found{v, m[0], m[1]})
 			}
 		}
@@ -35,8 +51,8 @@ func Find(ft doc.FieldType, s string, h Hints) []Found {
 			out = append(out, q.Found)
 		}
 	case doc.Percent:
-		for _, m := range PercentForm.FindAllStringIndex(s, -1) {
-			if v, ok := Canonical(ft, s[m[0]:m[1]], h); ok {
+		for _, m := range PercentForm.FindAllStringSubmatchIndex(s, -1) {
+			if v, ok := CanonicalPercent(s[m[2]:m[3]], h); ok {
 				out = append(out, Found{v, m[0], m[1]})
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/extract/locale"
 )
@@ -32,23 +33,8 @@ func WordSet(s string) map[string]bool {
 	return out
 }
 
-// byLength holds the lexicon's words by length, for the search of near ones.
-var byLength = sync.OnceValue(func() map[int][]string {
-	out := map[int][]string{}
-	for _, w := range slices.Sorted(maps.Keys(lexicon())) {
-		out[len(w)] = append(out[len(w)], w)
-	}
-	return out
-})
-
-// byShape holds the lexicon's words by their letters' shapes.
-var byShape = sync.OnceValue(func() map[string]string {
-	out := map[string]string{}
-	for _, w := range slices.Sorted(maps.Keys(lexicon())) {
-		out[shapes(w)] = w
-	}
-	return out
-})
+// spellings are the words of the lexicon in their order, for the search of near ones.
+var spellings = sync.OnceValue(func() []string { return slices.Sorted(maps.Keys(lexicon())) })
 
 // RepairAddress puts right what OCR commonly gets wrong in addresses: digits
 // inside words and letters inside codes, words cut in two, and words of the lexicon with
@@ -84,42 +70,32 @@ func RepairName(s string) string {
 	s = gluedForm.ReplaceAllString(s, "$1 $2")
 	words := strings.Fields(legalMarks.Replace(spacedInitials.ReplaceAllString(s, "($1$2)")))
 	for i := 1; i+1 < len(words); i++ {
-		if privateLimited(words[i], words[i+1]) {
+		a, b := capitals(words[i]), capitals(words[i+1])
+		switch whole := strings.HasPrefix(Squash(b), "bhd") || Squash(b) == "berhad"; {
+		case whole && (legalSlips[a] == "SDN" || b == "BHD" && Squash(a) != "sdn" && twoOf(a, "SDN")):
+			words[i] = formAs(words[i], "SDN")
+		case !whole && twoOf(a, "SDN") && twoOf(b, "BHD") && (a == "SDN" || legalSlips[a] == "SDN" || legalSlips[b] == "BHD"):
 			words[i], words[i+1] = formAs(words[i], "SDN"), formAs(words[i+1], "BHD")
 		}
 	}
 	for i, w := range words {
-		bare := strings.ToUpper(strings.Trim(w, ".,"))
-		legal, ok := legalSlips[bare]
-		last := i == len(words)-1
-		switch {
-		case ok && i > 0 && legal == "SDN" && !last && (LegalForm.MatchString("SDN "+words[i+1]) || legalSlips[strings.ToUpper(strings.Trim(words[i+1], ".,"))] == "BHD"):
+		words[i] = digitsInWord(w)
+		if legal := legalSlips[capitals(w)]; i > 0 && i == len(words)-1 && legal != "" && legal != "SDN" {
 			words[i] = legal
-		case ok && i > 0 && legal != "SDN" && last:
-			words[i] = legal
-		default:
-			words[i] = digitsInWord(w)
 		}
 	}
 	return strings.Join(words, " ")
 }
 
-// privateLimited says whether two words are "SDN BHD" with one of them misread: two letters
-// of three are left.
-func privateLimited(a, b string) bool {
-	if Squash(a) == "sdn" && strings.HasPrefix(Squash(b), "bhd") {
-		return false // nothing to put right
-	}
-	a, b = strings.ToUpper(strings.Trim(a, ".,")), strings.ToUpper(strings.Trim(b, ".,"))
-	return twoOf(a, "SDN") && twoOf(b, "BHD") && (a == "SDN" || b == "BHD" || legalSlips[a] == "SDN" || legalSlips[b] == "BHD")
-}
+// capitals gives a word in capitals, without the full stops and commas around it.
+func capitals(w string) string { return strings.ToUpper(strings.Trim(w, ".,")) }
 
 // formAs gives a legal form in capitals unless the word read for it has small letters.
 func formAs(w, form string) string {
 	switch {
-	case strings.EqualFold(strings.Trim(w, ".,"), form):
+	case capitals(w) == form:
 		return w
-	case w != strings.ToUpper(w):
+	case !AllUpper(w):
 		return form[:1] + strings.ToLower(form[1:])
 	}
 	return form
@@ -127,24 +103,11 @@ func formAs(w, form string) string {
 
 // twoOf says whether two letters of a word of three stand in a short word, in their order.
 func twoOf(short, word string) bool {
-	if n := len([]rune(short)); n < 2 || n > 4 {
-		return false
+	ordered := func(i, j int) bool {
+		_, rest, _ := strings.Cut(short, word[i:i+1])
+		return strings.Contains(rest, word[j:j+1])
 	}
-	for skip := range word {
-		at := 0
-		for _, c := range word[:skip] + word[skip+1:] {
-			i := strings.IndexRune(short[at:], c)
-			if i < 0 {
-				at = -1
-				break
-			}
-			at += i + 1
-		}
-		if at >= 0 {
-			return true
-		}
-	}
-	return false
+	return utf8.RuneCountInString(short) <= 4 && (ordered(0, 1) || ordered(0, 2) || ordered(1, 2))
 }
 
 // joinsToKnown says whether two pieces make a word of the lexicon that neither is.
@@ -165,8 +128,11 @@ func zeroInCode(w string) string {
 	return strings.Replace(w, rest, "0", 1)
 }
 
-// leastWord is of how many letters a word must be to be told by the others when one is wrong.
-const leastWord = 5
+// Of how many letters a word must be to be told by the others when one is wrong, and when one is missing or too many.
+const (
+	leastWord      = 5
+	leastShortened = 7
+)
 
 // repairWord reads a word that is almost one of the lexicon as that: a clear one only
 // where a doubled letter was read once or l and i were taken for each other, which OCR
@@ -176,56 +142,41 @@ func repairWord(w string, clear bool) string {
 	if len(form) < leastWord || lexicon()[form] || HasDigit(form) {
 		return w
 	}
-	if known, ok := byShape()[shapes(form)]; ok {
-		return likeCase(w, form, known)
+	var near []string
+	for _, known := range spellings() {
+		switch d := Distance(form, known, 1); {
+		case d == 0:
+			return likeCase(w, known)
+		case d == 1 && (len(known) == len(form) || len(form) >= leastShortened):
+			near = append(near, known)
+		}
 	}
 	for i := range len(form) {
 		if known := form[:i+1] + form[i:]; lexicon()[known] {
-			return likeCase(w, form, known)
+			return likeCase(w, known)
 		}
 	}
-	if clear {
+	if clear || len(near) != 1 { // between two words there is nothing to choose
 		return w
 	}
-	found := ""
-	for n := len(form) - 1; n <= len(form)+1; n++ {
-		if n < leastWord {
-			continue
-		}
-		for _, known := range byLength()[n] {
-			if (n != len(form) && len(form) < 7) || Distance(form, known, 1) > 1 {
-				continue
-			}
-			if found != "" {
-				return w // between two words there is nothing to choose
-			}
-			found = known
-		}
-	}
-	if found == "" {
-		return w
-	}
-	return likeCase(w, form, found)
+	return likeCase(w, near[0])
 }
 
 // legalSlips are ways in which OCR misreads short legal forms.
 var legalSlips = map[string]string{"5/B": "S/B", "S/D": "S/B", "S/8": "S/B", "5/8": "S/B", "SDW": "SDN", "SBN": "SDN", "SIN": "SDN", "SON": "SDN", "5DN": "SDN", "SDM": "SDN", "8HD": "BHD", "BHO": "BHD", "3HD": "BHD", "BH0": "BHD", "6MBH": "GMBH"}
 
-// alike writes the letters that look like an l as one.
-var alike = strings.NewReplacer("I", "l", "i", "l", "1", "l", "!", "l", "|", "l")
-
 // shortWord reads "JIn", "J1n" and "BIk" as what they were meant to be.
 func shortWord(w string) string {
 	core := strings.TrimRight(w, ".,")
-	if len(core) < 2 || len(core) > 5 || w == strings.ToUpper(w) && !strings.ContainsAny(w, "1!|") {
+	if len(core) < 2 || len(core) > 5 || AllUpper(w) && !strings.ContainsAny(w, "1!|") {
 		return w
 	}
-	known := strings.ToLower(alike.Replace(core))
+	known := strings.ToLower(strings.Map(func(r rune) rune { return Swap(r, "Ii1!|", "lllll") }, core))
 	known = strings.ToUpper(known[:1]) + known[1:]
 	if !locale.Exactly("short spellings", known) || strings.EqualFold(known, core) {
 		return w
 	}
-	if core == strings.ToUpper(core) {
+	if AllUpper(core) {
 		known = strings.ToUpper(known)
 	}
 	return known + w[len(core):]
@@ -251,54 +202,32 @@ func digitsInWord(w string) string {
 	if d == 0 || l < 2 || d > 2 || strings.ContainsAny(w, "/-&#") {
 		return w
 	}
-	rs, all := []rune(w), []rune(w)
-	lower := strings.ContainsFunc(w, unicode.IsLower)
-	for i, r := range rs {
-		x, ok := letterOf(r, lower)
-		if !ok {
-			continue
-		}
-		all[i] = x
-		if i > 0 && i+1 < len(rs) && unicode.IsLetter(rs[i-1]) && unicode.IsLetter(rs[i+1]) && l >= 3 {
-			rs[i] = x
-		}
+	letter := asCapital
+	if strings.ContainsFunc(w, unicode.IsLower) {
+		letter = func(r rune) rune { return Swap(r, "015", "ols") }
 	}
-	if lexicon()[Squash(string(all))] {
-		return string(all)
+	if all := strings.Map(letter, w); lexicon()[Squash(all)] {
+		return all
+	}
+	rs := []rune(w)
+	for i := 1; i+1 < len(rs); i++ {
+		if l >= 3 && unicode.IsLetter(rs[i-1]) && unicode.IsLetter(rs[i+1]) {
+			rs[i] = letter(rs[i])
+		}
 	}
 	return string(rs)
 }
 
-// letterOf gives the letter that a digit looks like, in a word with small letters or without.
-func letterOf(r rune, lower bool) (rune, bool) {
-	letters := "OISB"
-	if lower {
-		letters = "ols"
-	}
-	if i := strings.IndexRune("0158", r); i >= 0 && i < len(letters) {
-		return rune(letters[i]), true
-	}
-	return r, false
-}
-
 // likeCase writes known in the case of w and with the marks around it.
-func likeCase(w, form, known string) string {
-	start := strings.IndexFunc(w, IsAlnum)
-	end := strings.LastIndexFunc(w, IsAlnum)
-	core := w[start:]
-	if end >= start {
-		size := len(string([]rune(w[end:])[:1]))
-		core = w[start : end+size]
-	}
-	if len(Squash(core)) != len(form) || strings.ContainsFunc(core, func(r rune) bool { return !IsAlnum(r) }) {
-		return w // marks inside: two words that were glued
-	}
-	fixed := known
+func likeCase(w, known string) string {
+	core := strings.TrimFunc(w, isMark)
 	switch {
-	case core == strings.ToUpper(core):
-		fixed = strings.ToUpper(known)
+	case core == "" || strings.ContainsFunc(core, isMark): // marks inside: two words that were glued
+		return w
+	case AllUpper(core):
+		known = strings.ToUpper(known)
 	case unicode.IsUpper([]rune(core)[0]):
-		fixed = strings.ToUpper(known[:1]) + known[1:]
+		known = strings.ToUpper(known[:1]) + known[1:]
 	}
-	return strings.Replace(w, core, fixed, 1)
+	return strings.Replace(w, core, known, 1)
 }

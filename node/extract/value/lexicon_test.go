@@ -35,6 +35,8 @@ func TestRepairName(t *testing.T) {
 		{"City Parking Søn Bhd", "City Parking Sdn Bhd"},
 		{"SUPER SEVEN SEN 3HD 28-05", "SUPER SEVEN SDN BHD 28-05"},
 		{"KIAN JOO BHD", "KIAN JOO BHD"}, // a public company has one word
+		{"SMITH & SON LTD", "SMITH & SON LTD"},
+		{"ALPHA SON BERHAD", "ALPHA SDN BERHAD"},
 		{"LAND AND HAND", "LAND AND HAND"},
 	} {
 		if got := RepairName(c.read); got != c.want {

@@ -25,26 +25,21 @@ const doubtfulNumber = 0.95
 
 // Spelling is a text letter by letter, as it was read.
 type Spelling struct {
-	letters []rune // and digits, in lower case
-	word    []int  // of each, the word it is of
-	words   []readWord
-}
-
-// readWord is a word in the form of squash, and how surely it was read.
-type readWord struct {
-	form string
-	conf float64
+	letters []rune             // and digits, in lower case
+	word    []int              // of each, the word it is of
+	words   []string           // in the form of Squash
+	conf    map[string]float64 // how surely each was read
 }
 
 // Spell gives a text, of whose words it is known how surely they were read.
 func Spell(text string, conf map[string]float64) Spelling {
-	var s Spelling
+	s := Spelling{conf: conf}
 	for _, w := range strings.Fields(text) {
 		form := Squash(w)
 		for _, c := range form {
 			s.letters, s.word = append(s.letters, c), append(s.word, len(s.words))
 		}
-		s.words = append(s.words, readWord{form, conf[form]})
+		s.words = append(s.words, form)
 	}
 	return s
 }
@@ -75,7 +70,7 @@ func (s Spelling) mayBe(other string) (digits int, ok bool) {
 		}
 		sure := 0.0
 		if w := s.wordAt(p, o); w >= 0 {
-			sure = s.words[w].conf
+			sure = s.conf[s.words[w]]
 		}
 		if sure >= CertainWord && !s.undoubted(p, whole) {
 			return 0, false
@@ -115,7 +110,7 @@ func (s Spelling) within(i int) bool { return i > 0 && i < len(s.word) && s.word
 func (s Spelling) undoubted(p pair, whole []rune) bool {
 	switch {
 	case p.a && p.b:
-		return unlike(s.letters[p.i], whole[p.j]) == 0 && len(s.words[s.word[p.i]].form) >= leastWord
+		return unlike(s.letters[p.i], whole[p.j]) == 0 && len(s.words[s.word[p.i]]) >= leastWord
 	case p.a:
 		return doubled(s.letters, p.i)
 	}
@@ -129,14 +124,8 @@ func doubled(text []rune, i int) bool {
 
 // scattered says whether slips stand here and there: so many close together are another word.
 func scattered(slips []int) bool {
-	for i, from := range slips {
-		near := 0
-		for _, at := range slips[i:] {
-			if at < from+slipReach {
-				near++
-			}
-		}
-		if near > slipsWithin {
+	for i := slipsWithin; i < len(slips); i++ {
+		if slips[i] < slips[i-slipsWithin]+slipReach {
 			return false
 		}
 	}
@@ -155,13 +144,10 @@ func align(a, b []rune, limit int) (path []pair, ok bool) {
 	rows := make([][]int, len(a)+1)
 	for i := range rows {
 		rows[i] = make([]int, len(b)+1)
-		rows[i][0] = i
-		for j := 1; j <= len(b); j++ {
-			if i == 0 {
-				rows[0][j] = j
-				continue
+		for j := range rows[i] {
+			if rows[i][j] = i + j; i > 0 && j > 0 {
+				rows[i][j] = min(rows[i-1][j]+1, rows[i][j-1]+1, rows[i-1][j-1]+unlike(a[i-1], b[j-1]))
 			}
-			rows[i][j] = min(rows[i-1][j]+1, rows[i][j-1]+1, rows[i-1][j-1]+unlike(a[i-1], b[j-1]))
 		}
 	}
 	if rows[len(a)][len(b)] > limit {
@@ -182,14 +168,6 @@ func align(a, b []rune, limit int) (path []pair, ok bool) {
 	}
 	slices.Reverse(path)
 	return path, true
-}
-
-// unlike is 1 for two characters that OCR does not commonly confuse.
-func unlike(a, b rune) int {
-	if a == b || a < 0x80 && b < 0x80 && Confusable(byte(a), byte(b)) {
-		return 0
-	}
-	return 1
 }
 
 // LinesLike cuts a text into the lines that it was read in, with some letters misread.

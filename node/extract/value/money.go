@@ -3,10 +3,12 @@ package value
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"math/big"
 	"regexp"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 )
@@ -22,59 +24,52 @@ type Amount struct {
 // 1'234.50 and 1 234,56, with a sign or code of a currency before or after it,
 // with a minus before or after it, in brackets, or with CR behind it.
 func ParseMoney(s string, h Hints) (Amount, bool) {
-	s = Tidy(s)
-	rest, cur := CutCurrency(s, h)
-	negative := false
-	if strings.HasPrefix(rest, "(") && strings.HasSuffix(rest, ")") {
-		negative, rest = true, rest[1:len(rest)-1]
-		rest, cur = orCurrency(rest, cur, h)
+	rest, cur := CutCurrency(Tidy(s), h)
+	uncover := func(inner string) { // the currency may stand within brackets, or behind a minus
+		bare, c := CutCurrency(strings.TrimSpace(inner), h)
+		rest, cur = bare, cmp.Or(cur, c)
 	}
-	rest = dashCents.ReplaceAllString(rest, ".00")
-	for {
-		t := strings.TrimSpace(rest)
-		switch {
-		case strings.HasPrefix(t, "-"), strings.HasPrefix(t, "–"), strings.HasPrefix(t, "−"):
-			negative = true
-			rest = strings.TrimLeft(t, "-–− ")
-			rest, cur = orCurrency(rest, cur, h)
-		case strings.HasPrefix(t, "+"):
-			rest = t[1:]
-		case creditMark.MatchString(t):
-			negative = true
-			rest = strings.TrimRight(t, "-–−CRcr ")
-		default:
-			v, decimals, ok := parseDecimal(t, h.Decimal)
-			if !ok {
-				return Amount{}, false
-			}
-			value, ok := cents(v, negative)
-			return Amount{value, cur, decimals}, ok
-		}
-		if rest == t {
-			return Amount{}, false
-		}
+	negative := strings.HasPrefix(rest, "(") && strings.HasSuffix(rest, ")")
+	if negative {
+		uncover(rest[1 : len(rest)-1])
 	}
-}
-
-func orCurrency(s, cur string, h Hints) (string, string) {
-	rest, c := CutCurrency(s, h)
-	return rest, cmp.Or(cur, c)
-}
-
-// cents rounds a decimal string half away from zero to two digits.
-func cents(v string, negative bool) (string, bool) {
-	if whole, frac, _ := strings.Cut(v, "."); !negative && len(frac) <= 2 && len(whole) > 0 && DigitsOnly(whole+frac) && (whole[0] != '0' || whole == "0") {
-		return whole + "." + (frac + "00")[:2], true // the common case, without big numbers
+	for strings.IndexAny(rest, minus+"+") == 0 {
+		sign, size := utf8.DecodeRuneInString(rest)
+		negative = negative || sign != '+'
+		uncover(rest[size:])
 	}
-	r, ok := new(big.Rat).SetString(v)
+	switch m := amountEnd.FindStringSubmatch(rest); {
+	case m == nil:
+	case m[1] != "":
+		rest = strings.TrimSuffix(rest, m[1]) + ".00"
+	default:
+		rest, negative = strings.TrimRight(rest, minus+"CRcr "), true
+	}
+	v, decimals, ok := parseDecimal(rest, h.Decimal)
 	if !ok {
-		return "", false
+		return Amount{}, false
 	}
-	s := r.FloatString(2)
-	if negative && strings.Trim(s, "0.") != "" {
-		s = "-" + s
+	if v = cents(v); negative {
+		v = Negate(v)
 	}
-	return s, true
+	return Amount{v, cur, decimals}, true
+}
+
+// minus are the ways to print one.
+const minus = "-–−"
+
+// amountEnd is a dash in place of cents, as the first group, or a mark of a credit.
+var amountEnd = regexp.MustCompile(`(?i)([.,][-–—=]{1,2})$|[\d\s.,](?:CR|[-–−])$`)
+
+// cents rounds a decimal string half away from zero to two digits; "" for what is no number.
+func cents(v string) string {
+	if whole, frac, _ := strings.Cut(v, "."); len(frac) <= 2 && len(whole) > 0 && DigitsOnly(whole+frac) && (whole[0] != '0' || whole == "0") {
+		return whole + "." + (frac + "00")[:2] // the common case, without big numbers
+	}
+	if r, ok := new(big.Rat).SetString(v); ok {
+		return r.FloatString(2)
+	}
+	return ""
 }
 
 const maxDigits = 18 // more is no amount, and would not fit an int64 of cents
@@ -82,123 +77,51 @@ const maxDigits = 18 // more is no amount, and would not fit an int64 of cents
 // parseDecimal reads digits with thousands and decimal marks and gives them with
 // a point as decimal mark. decimal is the document's mark, or 0.
 func parseDecimal(s string, decimal byte) (v string, decimals int, ok bool) {
-	digits, marks, ok := splitDigits(s)
-	if !ok || len(digits) == 0 || len(digits) > maxDigits {
+	groups, marks := digitGroups(s)
+	if groups == nil || len(strings.Join(groups, "")) > maxDigits {
 		return "", 0, false
 	}
-	cut := decimalCut(digits, marks, decimal)
-	if cut < 0 || !groupsHold(marks, cut, len(digits)) {
-		return "", 0, false
-	}
-	whole, frac := cmp.Or(digits[:cut], "0"), digits[cut:]
-	if frac == "" {
-		return whole, 0, true
-	}
-	return whole + "." + frac, len(frac), true
-}
-
-// mark is a separator and the number of digits before it.
-type mark struct {
-	at int
-	r  byte // '.', ',', ' ' or '\''
-}
-
-func splitDigits(s string) (digits string, marks []mark, ok bool) {
-	if !mostlyDigits(s) {
-		return "", nil, false
-	}
-	var b strings.Builder
-	var sep byte
-	for _, r := range strings.TrimSpace(s) {
-		if d, ok := DigitOf(r); ok {
-			if sep != 0 {
-				marks = append(marks, mark{b.Len(), sep})
-			}
-			sep = 0
-			b.WriteByte(d)
-			continue
-		}
-		var m byte
-		switch r {
-		case '.', '·', ':', ';':
-			m = '.'
-		case ',', '‚':
-			m = ','
-		case ' ', '\u00a0', '\u202f':
-			m = ' '
-		case '\'', '’', '´', '`':
-			m = '\''
+	frac := ""
+	if n := len(marks); n > 0 && strings.ContainsAny(marks[n-1:], ".,") {
+		thousand := len(groups[n]) == 3
+		switch same := strings.Count(marks, marks[n-1:]); {
+		case same > 1 && same < n: // 1,234.567.890: both kinds, the last one repeated
+			return "", 0, false
+		case same > 1 && thousand: // 1.234.567, but not 1.234.56, where OCR lost the comma
+		case n == 1 && thousand && groups[0] != "" && len(groups[0]) <= 3 && groups[0][0] != '0' && decimal != marks[0]:
 		default:
-			return "", nil, false
-		}
-		if sep == 0 || sep == ' ' {
-			sep = m
-		} else if m != ' ' {
-			return "", nil, false // two marks side by side
+			groups, frac = groups[:n], groups[n]
 		}
 	}
-	return b.String(), marks, true // a mark at the end belongs to the sentence, not to the number
+	for i, g := range groups[1:] { // of three digits, or of two before the last, as in India
+		if len(groups[0]) > 3 || len(g) != 3 && (len(g) != 2 || i == len(groups)-2) {
+			return "", 0, false
+		}
+	}
+	return strings.TrimSuffix(cmp.Or(strings.Join(groups, ""), "0")+"."+frac, "."), len(frac), true
 }
 
-// decimalCut says how many digits stand before the decimal mark: all of them
-// when there is none, -1 when the marks make no number.
-func decimalCut(digits string, marks []mark, decimal byte) int {
-	if len(marks) == 0 {
-		return len(digits)
-	}
-	last := marks[len(marks)-1]
-	after := len(digits) - last.at
-	if last.r == ' ' || last.r == '\'' {
-		if after == 3 {
-			return len(digits)
-		}
-		return -1
-	}
-	same := 0
-	for _, m := range marks {
-		if m.r == last.r {
-			same++
-		}
-	}
-	switch {
-	case same == len(marks) && same > 1: // 1.234.567, or 1.234.56 where OCR lost the comma
-		if after == 3 {
-			return len(digits)
-		}
-		return last.at
-	case same > 1: // 1,234.567.890: both kinds, the last one repeated
-		return -1
-	case len(marks) > 1: // both kinds: the last is the decimal mark
-		return last.at
-	case after == 3 && last.at <= 3 && last.at > 0 && digits[0] != '0' && decimal != last.r:
-		return len(digits)
-	default:
-		return last.at
-	}
-}
+// plainMarks writes each mark within a number as a point, a comma, a blank or an apostrophe.
+var plainMarks = strings.NewReplacer("·", ".", ":", ".", ";", ".", "‚", ",", "\u00a0", " ", "\u202f", " ", "’", "'", "´", "'", "`", "'")
 
-// groupsHold says whether the marks before the decimal mark stand between groups
-// of three digits (or of two, as in India, when the last group has three).
-func groupsHold(marks []mark, cut, n int) bool {
-	prev := -1
-	for i, m := range marks {
-		if m.at == cut && cut < n {
-			continue
-		}
-		next := cut
-		if i+1 < len(marks) {
-			next = marks[i+1].at
-		}
-		size := next - m.at
-		if size != 3 && (size != 2 || next == cut) {
-			return false
-		}
-		if prev < 0 && m.at > 3 {
-			return false
-		}
-		prev = m.at
+// digitGroups cuts a number at its marks, and gives these too; no groups for what is no number. A mark at the end belongs
+// to the sentence.
+func digitGroups(s string) (groups []string, marks string) {
+	if !mostlyDigits(s) {
+		return nil, ""
 	}
-	return true
+	for s = strings.Map(AsDigit, plainMarks.Replace(strings.TrimSpace(s))); ; {
+		n := LeadingDigits(s)
+		rest := strings.TrimLeft(s[n:], "., '")
+		mark := cmp.Or(strings.Trim(s[n:len(s)-len(rest)], " "), " ")
+		switch groups = append(groups, s[:n]); {
+		case len(mark) > 1 || rest != "" && LeadingDigits(rest) == 0:
+			return nil, ""
+		case rest == "":
+			return groups, marks
+		}
+		s, marks = rest, marks+mark
+	}
 }
 
 // Minor reads a canonical amount as an integer of hundredths.
@@ -227,11 +150,6 @@ func Negate(v string) string {
 	return "-" + v
 }
 
-var (
-	creditMark = regexp.MustCompile(`(?i)(^|[\d\s.,])(CR|-|–|−)\s*$`)
-	dashCents  = regexp.MustCompile(`[.,][-–—=]{1,2}$`)
-)
-
 // CanonicalNumber reads a number without a sign of a currency.
 func CanonicalNumber(s string, h Hints) (string, bool) {
 	t := strings.TrimSpace(norm.NFKC.String(s))
@@ -240,9 +158,8 @@ func CanonicalNumber(s string, h Hints) (string, bool) {
 	if !ok {
 		return "", false
 	}
-	v = TrimZeros(v)
-	if negative && v != "0" {
-		v = "-" + v
+	if v = TrimZeros(v); negative {
+		v = Negate(v)
 	}
 	return v, true
 }
@@ -267,10 +184,7 @@ func CanonicalPercent(s string, h Hints) (string, bool) {
 		h.Decimal = '.'
 	}
 	v, ok := CanonicalNumber(t, h)
-	if !ok {
-		return "", false
-	}
-	if n, err := strconv.ParseFloat(v, 64); err != nil || n > 1000 || n < -1000 {
+	if n, _ := strconv.ParseFloat(v, 64); !ok || math.Abs(n) > 1000 {
 		return "", false
 	}
 	return v, true

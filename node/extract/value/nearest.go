@@ -41,7 +41,7 @@ func oneMore(ft doc.FieldType, a, b string) bool {
 	words, whole := strings.Fields(a), shapes(Squash(b))
 	for i, w := range words {
 		edge := w == words[0] || w == words[len(words)-1]
-		if digits, _ := Counts(w); digits > 0 || edge && ft != doc.Address {
+		if HasDigit(w) || edge && ft != doc.Address {
 			continue
 		}
 		if len(whole)+len(w) == len(Squash(a)) && shapes(Squash(strings.Join(words[:i], "")+strings.Join(words[i+1:], ""))) == whole {

@@ -18,7 +18,7 @@ type Quantity struct {
 }
 
 var (
-	numberForm = regexp.MustCompile(`[-–−+]?\d[\d.,'’]*(?:[ \x{a0}\x{202f}]\d{3}\b(?:[.,]\d+)?)*`)
+	numberForm = regexp.MustCompile(`[-–−+]?(?:\d{1,3}(?:[ \x{a0}\x{202f}]\d{3}\b(?:[.,]\d+)?)+|\d(?:[\d.,'’]*\d)?)`)
 	unitForm   = regexp.MustCompile(`^[ \x{a0}\x{202f}]?((?:°|º) ?[CFK]\b|[\p{L}°%‰µ²³"/][\p{L}\d°%‰µ²³/.·^-]*)`)
 	// unitSaid is a unit in a caption or a head: "Gewicht (kg)", "Höhe in cm".
 	unitSaid = locale.NewPattern(`[(\[]\s*(?:{measured in} )?((?:°|º) ?[CFK]|[\p{L}°%‰µ²³/][\p{L}\d°%‰µ²³/.·^-]*)\s*[)\]]|\s{measured in} ((?:°|º) ?[CFK]|[\p{L}%µ²³/]{1,6})\s*:?$`)
@@ -31,31 +31,22 @@ const longestUnit = 12
 // time is none.
 func FindQuantities(s string, h Hints) []Quantity {
 	var out []Quantity
-	for at := 0; at < len(s); {
-		m := numberForm.FindStringIndex(s[at:])
-		if m == nil {
-			break
-		}
-		start, end := at+m[0], at+m[1]
-		text := s[start:end]
-		if first, _, spaced := strings.Cut(strings.Map(plainBlank, text), " "); spaced && (len(strings.TrimLeft(first, "-–−+")) > 3 || strings.ContainsAny(first, ".,'’")) {
-			text = text[:len(first)]
-		}
-		text = strings.TrimRight(text, ".,'’")
-		end = start + len(text)
+	at := 0
+	for m := findFrom(numberForm, s, at); m != nil; m = findFrom(numberForm, s, at) {
+		start, end := m[0], m[1]
 		at = end
 		before, _ := utf8.DecodeLastRuneInString(s[:start])
 		after, size := utf8.DecodeRuneInString(s[end:])
 		next, _ := utf8.DecodeRuneInString(s[end+size:])
 		if start > 0 && (IsAlnum(before) || strings.ContainsRune("./:", before) && start > 1) || strings.ContainsRune("/:-.", after) && IsDigit(next) {
-			at = end + len(s[end:]) - len(strings.TrimLeft(s[end:], "0123456789./:-"))
+			at = len(s) - len(strings.TrimLeft(s[end:], "0123456789./:-"))
 			continue
 		}
-		v, ok := CanonicalNumber(text, h)
+		v, ok := CanonicalNumber(s[start:end], h)
 		if !ok {
 			continue
 		}
-		if glued := wordAt(s[end:]); glued != "" && !IsUnit(glued) && !strings.ContainsAny(glued, "°%‰µ²³") && utf8.RuneCountInString(glued) > 3 || HasDigit(glued) {
+		if glued := wordAt(s[end:]); !unitLike(glued) && utf8.RuneCountInString(glued) > 3 || HasDigit(glued) {
 			at = end + len(glued) // "1EMH0012345678"
 			continue
 		}
@@ -71,20 +62,11 @@ func FindQuantities(s string, h Hints) []Quantity {
 
 // wordAt gives the letters and digits that a text begins with.
 func wordAt(s string) string {
-	for i, r := range s {
-		if !IsAlnum(r) && r != '°' && r != '²' && r != '³' {
-			return s[:i]
-		}
-	}
-	return s
+	return strings.TrimSuffix(s, strings.TrimLeftFunc(s, func(r rune) bool { return IsAlnum(r) || strings.ContainsRune("°²³", r) }))
 }
 
-func plainBlank(r rune) rune {
-	if r == '\u00a0' || r == '\u202f' {
-		return ' '
-	}
-	return r
-}
+// unitLike says whether a word is a unit that is known, or has a sign that only units have.
+func unitLike(word string) bool { return IsUnit(word) || strings.ContainsAny(word, "°%‰µ²³") }
 
 // isUnit says whether a word behind a number is its unit: one that is known, or the last of its cell.
 func isUnit(s string, from, to int) bool {
@@ -93,7 +75,7 @@ func isUnit(s string, from, to int) bool {
 		return false
 	}
 	rest := strings.TrimLeft(s[to:], " ")
-	return IsUnit(word) || strings.ContainsAny(word, "°%‰µ²³") || rest == "" || rest[0] == '\t' || !IsAlnum([]rune(rest)[0]) && rest[0] != '('
+	return unitLike(word) || rest == "" || rest[0] == '\t' || !IsAlnum([]rune(rest)[0]) && rest[0] != '('
 }
 
 // UnitSaid gives the unit that a caption names for the values beside or under it.

@@ -1,6 +1,7 @@
 package value
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 
@@ -22,64 +23,43 @@ func IsDigit(r rune) bool { return r >= '0' && r <= '9' }
 // Squash gives the letters and digits of s in lower case without accents: the
 // form in which label words are compared.
 func Squash(s string) string {
-	if plain(s) {
-		return squashASCII(s)
-	}
-	var b strings.Builder
-	for _, r := range norm.NFKD.String(strings.ToLower(s)) {
-		switch {
-		case r == 'ß':
-			b.WriteString("ss")
-		case unicode.Is(unicode.Mn, r):
-		case IsAlnum(r):
-			b.WriteRune(r)
-		}
-	}
-	return b.String()
+	return strings.Map(alnumOnly, norm.NFKD.String(strings.ReplaceAll(strings.ToLower(s), "ß", "ss")))
 }
 
-func plain(s string) bool {
-	for i := 0; i < len(s); i++ {
-		if s[i] >= 0x80 {
-			return false
-		}
+func alnumOnly(r rune) rune {
+	if IsAlnum(r) {
+		return r
 	}
-	return true
+	return -1
 }
 
-func squashASCII(s string) string {
-	b := make([]byte, 0, len(s))
-	for i := 0; i < len(s); i++ {
-		c := s[i]
-		switch {
-		case c >= 'A' && c <= 'Z':
-			b = append(b, c+'a'-'A')
-		case c >= 'a' && c <= 'z' || c >= '0' && c <= '9':
-			b = append(b, c)
-		}
+func isMark(r rune) bool { return !IsAlnum(r) }
+
+// LeadingDigits counts the digits with which s begins.
+func LeadingDigits(s string) int { return len(s) - len(strings.TrimLeftFunc(s, IsDigit)) }
+
+// DigitsOnly says whether s has nothing but digits.
+func DigitsOnly(s string) bool { return LeadingDigits(s) == len(s) }
+
+// AllUpper says whether s has no small letters.
+func AllUpper(s string) bool { return s == strings.ToUpper(s) }
+
+// HasAlnum says whether a letter or digit is in s.
+func HasAlnum(s string) bool { return strings.ContainsFunc(s, IsAlnum) }
+
+// Swap gives the character of to that stands where r does in from, and r where from does not have it. Both are ASCII.
+func Swap(r rune, from, to string) rune {
+	if i := strings.IndexRune(from, r); i >= 0 {
+		return rune(to[i])
 	}
-	return string(b)
+	return r
 }
 
-// DigitOf reads a character as a digit, letting the letters that OCR mistakes
-// for digits pass.
-func DigitOf(r rune) (byte, bool) {
-	switch {
-	case IsDigit(r):
-		return byte(r), true
-	case r == 'O' || r == 'o' || r == 'Q' || r == 'D':
-		return '0', true
-	case r == 'l' || r == 'I' || r == '|' || r == 'i' || r == '!':
-		return '1', true
-	case r == 'S' || r == 's':
-		return '5', true
-	case r == 'B':
-		return '8', true
-	case r == 'Z' || r == 'z':
-		return '2', true
-	}
-	return 0, false
-}
+// AsDigit reads a letter that OCR mistakes for a digit as that digit.
+func AsDigit(r rune) rune { return Swap(r, "OoQDlI|i!SsBZz", "00001111155822") }
+
+// asCapital reads a digit that OCR mistakes for a capital as that letter.
+func asCapital(r rune) rune { return Swap(r, "0158", "OISB") }
 
 // mostlyDigits says whether s has at least as many digits as letters, and one.
 func mostlyDigits(s string) bool {
@@ -101,57 +81,45 @@ func Counts(s string) (digits, letters int) {
 }
 
 // Distance is the Levenshtein distance of a and b, or limit+1 when it is more
-// than limit.
+// than limit. Characters of one Shape do not differ.
 func Distance(a, b string, limit int) int {
-	if Abs(len(a)-len(b)) > limit {
+	var buf [64]int
+	if a == b {
+		return 0
+	}
+	if Abs(len(a)-len(b)) > limit || len(b) >= len(buf) {
 		return limit + 1
 	}
-	var buf [2][64]int
-	if len(b) >= 64 {
-		if a == b {
-			return 0
-		}
-		return limit + 1
+	row := buf[:len(b)+1]
+	for j := range row {
+		row[j] = j
 	}
-	prev, cur := buf[0][:len(b)+1], buf[1][:len(b)+1]
-	for j := range prev {
-		prev[j] = j
-	}
-	for i := 1; i <= len(a); i++ {
-		cur[0] = i
-		best := i
-		for j := 1; j <= len(b); j++ {
-			cost := 1
-			if a[i-1] == b[j-1] || Confusable(a[i-1], b[j-1]) {
-				cost = 0
-			}
-			cur[j] = min(prev[j]+1, cur[j-1]+1, prev[j-1]+cost)
-			best = min(best, cur[j])
+	for i := range len(a) {
+		diagonal := row[0]
+		row[0]++
+		for j := range len(b) {
+			diagonal, row[j+1] = row[j+1], min(row[j+1]+1, row[j]+1, diagonal+unlike(rune(a[i]), rune(b[j])))
 		}
-		if best > limit {
+		if slices.Min(row) > limit {
 			return limit + 1
 		}
-		prev, cur = cur, prev
 	}
-	return prev[len(b)]
+	return row[len(b)]
 }
 
-// Confusable says whether OCR commonly takes one of two characters for the other.
-func Confusable(a, b byte) bool {
-	return Shape(a) == Shape(b)
+// unlike is 1 for two characters that OCR does not commonly confuse.
+func unlike(a, b rune) int {
+	if Shape(a) == Shape(b) {
+		return 0
+	}
+	return 1
 }
 
 // shapes writes characters that OCR takes for each other as one.
-func shapes(s string) string {
-	out := []byte(s)
-	for i, c := range out {
-		out[i] = Shape(c)
-	}
-	return string(out)
-}
+func shapes(s string) string { return strings.Map(Shape, s) }
 
 // Shape gives one letter for all that OCR takes for each other.
-func Shape(c byte) byte {
+func Shape(c rune) rune {
 	switch c {
 	case '0':
 		return 'o'

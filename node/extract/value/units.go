@@ -1,8 +1,8 @@
 package value
 
 import (
+	"cmp"
 	"strings"
-	"sync"
 	"unicode"
 
 	"github.com/recto-edge/recto/node/extract/locale"
@@ -14,29 +14,20 @@ const PieceCode = "C62"
 
 // units maps printed units, in the form of Squash, to the codes of UN/ECE Recommendation 20, in
 // which e-invoices write them.
-var units = sync.OnceValue(func() map[string]string {
-	out := map[string]string{}
-	for _, e := range locale.All() {
-		for code, words := range e.Units {
-			out[Squash(code)] = code
-			for _, w := range words {
-				out[Squash(w)] = code
-			}
+var units = table(func(e *locale.Entry, to map[string]string) {
+	for code, words := range e.Units {
+		to[Squash(code)] = code
+		for _, w := range words {
+			to[Squash(w)] = code
 		}
 	}
-	return out
 })
 
 // IsUnit says whether a word is a unit.
 func IsUnit(word string) bool { return units()[Squash(word)] != "" }
 
 // UnitCode gives the code of a printed unit, or the unit as printed.
-func UnitCode(s string) string {
-	if c, ok := units()[Squash(s)]; ok {
-		return c
-	}
-	return Tidy(s)
-}
+func UnitCode(s string) string { return cmp.Or(units()[Squash(s)], Tidy(s)) }
 
 // UnitIn finds a unit of time or measure among the words of a table's head.
 func UnitIn(s string) (string, bool) {

@@ -11,11 +11,13 @@ package value
 import (
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
 )
 
 // Hints is what the rest of a document says about how its values are written.
@@ -76,12 +78,10 @@ func Canonical(ft doc.FieldType, s string, h Hints) (value string, ok bool) {
 	case doc.YesNo:
 		return canonicalYesNo(s)
 	case doc.Address:
-		v := Tidy(strings.ReplaceAll(s, "\n", ", "))
-		return v, v != ""
-	default:
-		v := Tidy(s)
-		return v, v != ""
+		s = strings.ReplaceAll(s, "\n", ", ")
 	}
+	v := Tidy(s)
+	return v, v != ""
 }
 
 // CompareForm is the form in which a value and a label are compared when
@@ -116,21 +116,19 @@ func Tidy(s string) string {
 // Fold is NFKC in upper case with runs of other than letters and digits as
 // one blank.
 func Fold(s string) string {
-	var b strings.Builder
-	gap := false
-	for _, r := range strings.ToUpper(norm.NFKC.String(s)) {
-		if !IsAlnum(r) {
-			gap = true
-			continue
-		}
-		if gap && b.Len() > 0 {
-			b.WriteByte(' ')
-		}
-		gap = false
-		b.WriteRune(r)
-	}
-	return b.String()
+	return strings.Join(strings.FieldsFunc(strings.ToUpper(norm.NFKC.String(s)), isMark), " ")
 }
 
 // Rounded is a confidence as answers state it, to the thousandth.
 func Rounded(x float64) float64 { return float64(int(x*1000+0.5)) / 1000 }
+
+// table gives a map that add fills from each country and language when it is first used.
+func table[V any](add func(e *locale.Entry, to map[string]V)) func() map[string]V {
+	return sync.OnceValue(func() map[string]V {
+		out := map[string]V{}
+		for _, e := range locale.All() {
+			add(e, out)
+		}
+		return out
+	})
+}

@@ -5,24 +5,22 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
-// vatForms holds the form of each country's VAT numbers.
-var vatForms = sync.OnceValue(func() map[*locale.Entry]*regexp.Regexp {
-	out := map[*locale.Entry]*regexp.Regexp{}
-	for _, e := range locale.All() {
-		if e.VAT.Form != "" {
-			out[e] = regexp.MustCompile(`^` + e.VATLetters() + `(?:` + e.VAT.Form + `)$`)
-		}
+// vatForms holds the form of each country's VAT numbers, by its code.
+var vatForms = table(func(e *locale.Entry, to map[string]*regexp.Regexp) {
+	if e.VAT.Form != "" {
+		to[e.Code] = regexp.MustCompile(`^` + e.VATLetters() + `(?:` + e.VAT.Form + `)$`)
 	}
-	return out
 })
 
 // vatCountry gives the country of a VAT number, by the letters it begins with or by its form where it
 // has none; nil for no country.
 func vatCountry(v string) *locale.Entry {
-	for e, form := range vatForms() {
+	for code, form := range vatForms() {
+		e := locale.Country(code)
 		if letters := e.VATLetters(); letters != "" && strings.HasPrefix(v, letters) || letters == "" && form.MatchString(v) {
 			return e
 		}
@@ -49,7 +47,7 @@ func canonicalVAT(s, country string) (string, bool) {
 // VATFormed says whether v has the form of its country's numbers.
 func VATFormed(v string) bool {
 	e := vatCountry(v)
-	return e != nil && vatForms()[e].MatchString(v)
+	return e != nil && vatForms()[e.Code].MatchString(v)
 }
 
 // VATCountry gives the country that gave a VAT number; "" for those that the European Union gives itself.
@@ -63,27 +61,12 @@ func VATCountry(v string) string {
 // VATMisformed says whether v begins like the numbers of a country and does not have their form.
 func VATMisformed(v string) bool { return vatCountry(v) != nil && !VATFormed(v) }
 
-// plainDigits are forms of a fixed number of digits.
-var plainDigits = regexp.MustCompile(`^(?:\[01\])?\\d\{\d+\}$`)
-
+// vatDigits reads letters as digits, unless the form of the country has letters of any kind, or several lengths.
 func vatDigits(t string) string {
-	e := vatCountry(t)
-	if e == nil || !plainDigits.MatchString(e.VAT.Form) || !mostlyDigits(t[2:]) {
+	if e := vatCountry(t); e == nil || strings.ContainsAny(e.VAT.Form, "A,|") || !mostlyDigits(t[2:]) {
 		return t
 	}
-	var b strings.Builder
-	b.WriteString(t[:2])
-	for _, r := range t[2:] {
-		d, ok := DigitOf(r)
-		if r == 'L' { // a small l, before it was made a capital
-			d, ok = '1', true
-		}
-		if !ok {
-			return t
-		}
-		b.WriteByte(d)
-	}
-	return b.String()
+	return t[:2] + strings.Map(AsDigit, strings.ReplaceAll(t[2:], "L", "1")) // a small l, before it was made a capital
 }
 
 // CheckVAT says whether the check digits of a canonical VAT number hold; known
@@ -95,28 +78,54 @@ func CheckVAT(v string) (holds, known bool) {
 	return false, false
 }
 
-// VATName is what a country calls its VAT numbers, and how they are printed there.
-type VATName struct {
-	Country             string
-	Name, Beside, Alone *regexp.Regexp
+// vatName is what a country calls its VAT numbers, and how one is printed behind that name: without the letters of the country.
+type vatName struct {
+	letters      string
+	name, number *regexp.Regexp
 }
 
-// NationalVAT gives the countries whose numbers are printed without the letters of the country.
-var NationalVAT = sync.OnceValue(func() []VATName {
-	var out []VATName
-	between := `\W{0,3}(?:` + locale.Any("-numbers") + `|č\.?)?\W{0,3}`
+var vatNames = sync.OnceValue(func() (out []vatName) {
+	between := `(?i)^\W{0,3}(?:` + locale.Any("-numbers") + `|č\.?)?\W{0,3}`
 	for _, e := range locale.All() {
-		if len(e.VAT.Names) == 0 {
-			continue
+		if len(e.VAT.Names) > 0 {
+			out = append(out, vatName{e.VATLetters(), regexp.MustCompile(`(?i)` + locale.OneOf(e.VAT.Names)), regexp.MustCompile(between + `(` + e.VAT.Printed + `)\b`)})
 		}
-		name := `(?i)` + locale.OneOf(e.VAT.Names)
-		out = append(out, VATName{e.VATLetters(), regexp.MustCompile(name), regexp.MustCompile(name + between + `(` + e.VAT.Printed + `)\b`),
-			regexp.MustCompile(`^(?:` + e.VAT.Printed + `)$`)})
 	}
 	return out
 })
 
-var vatPrinted = regexp.MustCompile(`\b[A-Z]{2,3}[ -]?\d[\dA-Z][\dA-Z .-]{5,14}\b`)
+// at gives the number that stands at byte i of s, unless its check digits fail.
+func (n vatName) at(s string, i int) []Found {
+	m := findFrom(n.number, s, i)
+	if m == nil {
+		return nil
+	}
+	v := n.letters + Compact(s[m[2]:m[3]])
+	if holds, known := CheckVAT(v); !VATFormed(v) || known && !holds {
+		return nil
+	}
+	return []Found{{v, m[2], m[3]}}
+}
+
+// VATsNamed finds the VAT numbers that stand behind their name.
+func VATsNamed(s string) (out []Found) {
+	for _, n := range vatNames() {
+		for _, m := range n.name.FindAllStringIndex(s, -1) {
+			out = append(out, n.at(s, m[1])...)
+		}
+	}
+	return out
+}
+
+// VATsUnder gives the VAT number that a cell is, under a caption that has its name.
+func VATsUnder(caption, cell string) (out []Found) {
+	for _, n := range vatNames() {
+		if f := n.at(cell, 0); f != nil && f[0].End-f[0].Start == len(cell) && n.name.MatchString(caption) {
+			out = append(out, f...)
+		}
+	}
+	return out
+}
 
 // TaxedIn gives the countries whose tax numbers stand on a line with check digits that hold.
 func TaxedIn(line string) []*locale.Entry {
@@ -124,19 +133,9 @@ func TaxedIn(line string) []*locale.Entry {
 		return nil
 	}
 	var out []*locale.Entry
-	add := func(number string) {
-		if v, ok := canonicalVAT(number, ""); ok {
-			if holds, known := CheckVAT(v); holds && known {
-				out = append(out, vatCountry(v))
-			}
-		}
-	}
-	for _, s := range vatPrinted.FindAllString(line, -1) {
-		add(s)
-	}
-	for _, n := range NationalVAT() {
-		if m := n.Beside.FindStringSubmatch(line); m != nil { // telephone numbers stand alone, too
-			add(n.Country + m[len(m)-1])
+	for _, f := range append(FindCodes(doc.VATID, line, Hints{}), VATsNamed(line)...) {
+		if holds, _ := CheckVAT(f.Value); holds {
+			out = append(out, vatCountry(f.Value))
 		}
 	}
 	return out

@@ -5,15 +5,10 @@ import "strings"
 // OrderOf says how a printed date is written that means the day iso: +1 with the day first, -1 with the month
 // first, 0 where it does not tell or means another day.
 func OrderOf(raw, iso string) int {
-	day, month := FindDates(raw, Hints{}), FindDates(raw, Hints{MonthFirst: true})
-	switch {
+	switch day, month := FindDates(raw, Hints{}), FindDates(raw, Hints{MonthFirst: true}); {
 	case len(day) == 0 || len(month) == 0:
-		return 0
-	case day[0].Value == month[0].Value:
-		if day[0].Value == iso {
-			return day[0].Order
-		}
-		return 0
+	case day[0].Value == iso && month[0].Value == iso:
+		return day[0].Order
 	case day[0].Value == iso:
 		return 1
 	case month[0].Value == iso:
@@ -31,14 +26,11 @@ func TwoDays(raw string) bool {
 // DecimalOf gives the decimal mark with which a printed amount is written that means amount; 0 where it does
 // not tell.
 func DecimalOf(raw, amount string) byte {
-	if !strings.ContainsAny(raw, ".,") {
-		return 0
-	}
 	point, _ := ParseMoney(raw, Hints{Decimal: '.'})
 	comma, _ := ParseMoney(raw, Hints{Decimal: ','})
 	switch {
 	case point.Value == comma.Value:
-		if i := strings.LastIndexAny(raw, ".,"); point.Value == amount && point.Decimals == 2 {
+		if i := strings.LastIndexAny(raw, ".,"); i >= 0 && point.Value == amount && point.Decimals == 2 {
 			return raw[i]
 		}
 	case point.Value == amount:

@@ -15,7 +15,6 @@ const (
 	Gap          = 0.008 // Each word height of blank makes it likelier that the value is another column's.
 	GapMost      = 0.15  // Tills and forms set values at the far edge, so no blank costs more than this.
 	Between      = 0.1   // Each value of the same type that stands nearer to the caption has the better claim.
-	MiddlePage   = 0.02  // A paper says what it is on its first page and what it comes to on its last.
 	InText       = 0.3   // A caption in a sentence loses this share of its fit: it speaks of another paper.
 	PartCaption  = 0.1   // So does one behind another word: "Alt Order #" may be another number than "Order #".
 	FaintCaption = 0.7   // A caption of which only faint print is left fits this well.

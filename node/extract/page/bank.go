@@ -13,20 +13,16 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// notPaidTo is said of accounts to which an invoice is not paid: the buyer's own, which is debited, and
-// those for the money of others.
-var notPaidTo = locale.NewPattern(`(?i){accounts debited}`)
-
 // Accounts ranks the accounts to pay to. One that is debited is the buyer's, and no answer.
 func (r *Page) Accounts(i int) []Scored {
-	return r.BestOfEach(slices.DeleteFunc(slices.Clone(r.Rank(i)), func(c Scored) bool { return !r.PaidTo(c.Candidate) }))
+	return slices.DeleteFunc(r.Rank(i), func(c Scored) bool { return !r.PaidTo(c.Candidate) })
 }
 
-// PaidTo says whether nothing beside or over an account says that it is debited, and no account of the site's own is it.
+// PaidTo says whether nothing beside or over an account says that it is debited or holds the money of others, and no account of the site's own is it.
 func (r *Page) PaidTo(c Candidate) bool {
 	rw := r.Layout.Rows[c.Row]
-	cell := cellOf(rw, c.At.From)
-	return !notPaidTo.MatchString(rw.Text) && (c.At.From != cell.From || !notPaidTo.MatchString(r.Layout.TextOver(rw, cell))) &&
+	cell := rw.CellOf(c.At.From)
+	return !locale.Has("accounts debited", rw.Text) && (c.At.From != cell.From || !locale.Has("accounts debited", r.Layout.TextOver(rw, cell))) &&
 		r.Site.Ours(site.Mark{Kind: site.ByAccount, Value: c.Value}) == nil
 }
 
@@ -43,36 +39,21 @@ func polishIBANs(r *layout.Row) []Candidate {
 	return out
 }
 
-// begunIBAN is the beginning of an account at the end of a cell.
-var begunIBAN = regexp.MustCompile(`\b[A-Z]{2}\d{2}(?: ?[A-Z0-9]{4})+(?: ?[A-Z0-9]{1,3})?$`)
-
 // brokenIBANs gives the accounts that a narrow column breaks, and that go on right under the line on which they begin.
 func brokenIBANs(l *layout.Text) []Candidate {
 	var out []Candidate
 	for _, rw := range l.Rows {
-		for _, cell := range rw.Cells {
-			text := rw.TextOf(cell)
-			m := begunIBAN.FindStringIndex(text)
-			if m == nil {
+		for i, t := range rw.Tokens {
+			cell, start := rw.CellOf(i), strings.ToUpper(t.Squash)
+			if cell.To-i > mostGroups || len(start) < len("DE00") || value.LeadingDigits(start[2:]) < 2 || value.IBANLength(start[:2]) == 0 {
 				continue
 			}
-			begun, above := value.Compact(text[m[0]:]), rw.BoxOf(cell)
-			missing := value.IBANLength(begun[:2]) - len(begun)
+			c, above := textAt(rw, layout.Span{From: i, To: cell.To}), rw.BoxOf(cell)
 			for _, next := range l.Below(rw, brokenWithin) {
 				for _, under := range next.Cells {
-					if b := next.BoxOf(under); missing <= 0 || b[0] >= above[2] || b[2] <= above[0] || b[1]-above[3] > above.H() {
-						continue
+					if b := next.BoxOf(under); layout.InColumn(b, above) && b[1]-above[3] <= above.H() {
+						out = append(out, wholeIBAN(c, next, under)...)
 					}
-					rest, to := "", under.From
-					for ; to < under.To && len(rest) < missing; to++ {
-						rest += value.Compact(next.Tokens[to].Text)
-					}
-					if len(rest) != missing || !value.IBANHolds(begun+rest) {
-						continue
-					}
-					c, at := CandidateAt(rw, doc.IBAN, rw.Starts[cell.From]+m[0], rw.Starts[cell.From]+len(text), begun+rest), layout.Span{From: under.From, To: to}
-					c.Raw, c.Box, c.Conf = c.Raw+" "+next.TextOf(at), c.Box.Union(next.BoxOf(at)), min(c.Conf, next.ConfOf(at))
-					out = append(out, c)
 				}
 			}
 		}
@@ -80,8 +61,22 @@ func brokenIBANs(l *layout.Text) []Candidate {
 	return out
 }
 
-// brokenWithin is how many rows under its beginning an account may go on: another column has its own.
-const brokenWithin = 2
+// wholeIBAN gives the account that a beginning makes with the first words of a cell.
+func wholeIBAN(begun Candidate, rw *layout.Row, cell layout.Span) []Candidate {
+	for to := cell.From + 1; to <= min(cell.To, cell.From+mostGroups); to++ {
+		c := begun.and(" ", textAt(rw, layout.Span{From: cell.From, To: to}))
+		c.Type, c.Value = doc.IBAN, value.Compact(c.Raw)
+		if value.IBANHolds(c.Value) && c.Value != value.Compact(begun.Raw) {
+			return []Candidate{c}
+		}
+	}
+	return nil
+}
+
+const (
+	brokenWithin = 2 // rows under its beginning in which an account may go on: another column has its own
+	mostGroups   = 8 // of its characters on one line
+)
 
 // BankCodes adds to the candidates for a BIC what has the form of one of the account's country, within
 // two rows of the account: many print it without a word.
@@ -91,8 +86,7 @@ func (r *Page) BankCodes(i int, spec doc.FieldSpec) []Scored {
 		if a.Type != doc.IBAN {
 			continue
 		}
-		for k := max(0, a.Row-2); k <= min(len(r.Layout.Rows)-1, a.Row+2); k++ {
-			rw := r.Layout.Rows[k]
+		for _, rw := range r.Layout.Rows[max(0, a.Row-2):min(len(r.Layout.Rows), a.Row+3)] {
 			for j, t := range rw.Tokens {
 				v := value.Compact(t.Text)
 				if rw.Page == a.Page && len(v) >= 8 && v[4:6] == a.Value[:2] && r.fits(spec, v) && value.AllUpper(t.Text) {
