@@ -9,8 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/kind"
@@ -169,8 +167,8 @@ func (p paper) test(t *testing.T) {
 		case about != "":
 			t.Errorf("%s: behind a field's name may stand checks, printed or page", key)
 		case spec.Type == doc.Table:
-			if d := cmp.Diff(want, rowsOf(f, want[0])); d != "" {
-				t.Errorf("%s (-right +read):\n%s", name, d)
+			if read := rowsOf(f, want[0]); !slices.Equal(read, want) {
+				t.Errorf("%s is read as\n%s\nright is\n%s", name, strings.Join(read, "\n"), strings.Join(want, "\n"))
 			}
 		case spec.Repeated:
 			same(t, name, doc.JoinValues((&doc.Result{Fields: fs}).Values(name)), doc.JoinValues(want))
