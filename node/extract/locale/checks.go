@@ -1,6 +1,7 @@
 package locale
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -13,8 +14,8 @@ type rule func(digits []int) (holds, known bool)
 // named are the rules that weights cannot say.
 var named = map[string]rule{
 	"iso 7064": func(d []int) (bool, bool) { return iso7064(d), true },
-	"luhn":     func(d []int) (bool, bool) { return luhn(d), true },
-	"austria":  func(d []int) (bool, bool) { return len(d) == 8 && austria(d), true },
+	"luhn":     func(d []int) (bool, bool) { return luhn(d)%10 == 0, true },
+	"austria":  func(d []int) (bool, bool) { return len(d) == 8 && (luhn(d[:7])+4+d[7])%10 == 0, true },
 	"france":   france,
 	"britain":  func(d []int) (bool, bool) { return len(d) == 9 && britain(d), true },
 }
@@ -94,37 +95,21 @@ func iso7064(d []int) bool {
 	}
 	p := 10
 	for _, x := range d[:len(d)-1] {
-		s := (x + p) % 10
-		if s == 0 {
-			s = 10
-		}
-		p = 2 * s % 11
+		p = 2 * cmp.Or((x+p)%10, 10) % 11
 	}
 	return (11-p)%10 == d[len(d)-1]
 }
 
-func luhn(d []int) bool {
+// luhn adds digits up, every second one from the end doubled and taken by the sum of its own digits.
+func luhn(d []int) int {
 	sum := 0
 	for i, x := range d {
 		if (len(d)-i)%2 == 0 {
-			if x *= 2; x > 9 {
-				x -= 9
-			}
-		}
-		sum += x
-	}
-	return sum%10 == 0
-}
-
-func austria(d []int) bool {
-	sum := 4
-	for i, x := range d[:7] {
-		if i%2 == 1 {
 			x = x*2/10 + x*2%10
 		}
 		sum += x
 	}
-	return (10-sum%10)%10 == d[7]
+	return sum
 }
 
 // france knows the rule for keys of two digits; keys with letters are not published.

@@ -2,6 +2,7 @@ package site
 
 import (
 	_ "embed" // of free-mail.txt
+	"slices"
 	"strings"
 	"sync"
 )
@@ -10,13 +11,7 @@ import (
 var freeMailFile string
 
 // freeMail are the providers at which anybody gets an address.
-var freeMail = sync.OnceValue(func() map[string]bool {
-	out := map[string]bool{}
-	for domain := range strings.FieldsSeq(freeMailFile) {
-		out[domain] = true
-	}
-	return out
-})
+var freeMail = sync.OnceValue(func() []string { return strings.Fields(freeMailFile) })
 
 // DomainOf gives what a web or mail address is known by: its domain, brise.example of https://www.brise.example/contact, or
 // the whole mail address at a provider where anybody gets one. "" for none.
@@ -34,7 +29,7 @@ func DomainOf(address string) string {
 	switch {
 	case !strings.Contains(d, "."):
 		return ""
-	case !freeMail()[d]:
+	case !slices.Contains(freeMail(), d):
 		return d
 	case at > 0:
 		return whole

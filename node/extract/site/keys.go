@@ -33,6 +33,12 @@ type Mark struct {
 	Captioned bool
 }
 
+const (
+	// LeastDigits is how many digits a number has by which a company is known. A telephone number has more.
+	LeastDigits = 6
+	phoneEnd    = 8 // digits of a telephone number that are compared
+)
+
 // key gives the form in which a mark is compared; "" for one that tells nobody.
 func (m Mark) key() string {
 	v := ""
@@ -42,14 +48,13 @@ func (m Mark) key() string {
 	case ByAccount:
 		v = value.Compact(m.Value)
 	case ByNumber:
-		if v = value.Squash(m.Value); digitsOf(v) < 6 {
-			return ""
+		if len(digits(m.Value)) >= LeastDigits {
+			v = value.Squash(m.Value)
 		}
 	case ByPhone: // with or without the prefix of the country
-		if v = digits(m.Value); len(v) < 7 {
-			return ""
+		if d := digits(m.Value); len(d) > LeastDigits {
+			v = d[max(0, len(d)-phoneEnd):]
 		}
-		v = v[max(0, len(v)-8):]
 	case ByDomain:
 		v = DomainOf(m.Value)
 	case ByName:
@@ -77,8 +82,6 @@ func vatKey(s string) string {
 	return v
 }
 
-func digitsOf(s string) int { n, _ := value.Counts(s); return n }
-
 func digits(s string) string {
 	return strings.Map(func(r rune) rune {
 		if value.IsDigit(r) {
@@ -88,8 +91,8 @@ func digits(s string) string {
 	}, s)
 }
 
-// marks gives what a company is known by.
-func (id Identity) marks() []Mark {
+// marks gives what a company with some accounts is known by.
+func (id Identity) marks(accounts []string) []Mark {
 	var out []Mark
 	add := func(k Kind, all ...string) {
 		for _, v := range all {
@@ -102,25 +105,18 @@ func (id Identity) marks() []Mark {
 	add(ByDomain, id.Domains...)
 	add(ByName, id.Name)
 	add(ByName, id.Also...)
-	return out
-}
-
-func (c Company) marks() []Mark {
-	out := c.Identity.marks()
-	for _, a := range c.Accounts {
-		out = append(out, Mark{Kind: ByAccount, Value: a})
-	}
+	add(ByAccount, accounts...)
 	return out
 }
 
 func (s Supplier) marks() []Mark {
-	out := s.Identity.marks()
+	var own []string
 	for _, a := range s.Accounts {
 		if !a.Shared {
-			out = append(out, Mark{Kind: ByAccount, Value: a.Number})
+			own = append(own, a.Number)
 		}
 	}
-	return out
+	return s.Identity.marks(own)
 }
 
 // index leads from keys to those who have them. Fifty thousand suppliers have half a million keys: their hashes take
@@ -158,10 +154,7 @@ func (x index) find(m Mark) []entry {
 		return nil
 	}
 	h := hashOf(k)
-	from, ok := slices.BinarySearchFunc(x, h, func(e entry, h uint64) int { return cmp.Compare(e.hash, h) })
-	if !ok {
-		return nil
-	}
+	from, _ := slices.BinarySearchFunc(x, h, func(e entry, h uint64) int { return cmp.Compare(e.hash, h) })
 	to := from
 	for to < len(x) && x[to].hash == h {
 		to++

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"slices"
 	"strings"
 	"sync"
 
@@ -31,14 +32,10 @@ const longestEnd = 24
 // core gives a name as it is compared: without its legal form, marks and blanks. It may cut off the end of a word that looks like
 // a legal form, of all names alike: a pattern for words would take a second for fifty thousand suppliers.
 func core(name string) string {
-	whole := value.Squash(name)
-	c := whole
-	for cut := true; cut; {
-		cut = false
-		for n := min(longestEnd, len(c)-leastName); n > 1 && !cut; n-- {
-			if ends()[c[len(c)-n:]] {
-				c, cut = c[:len(c)-n], true
-			}
+	c := value.Squash(name)
+	for n := longestEnd; n > 1; n-- {
+		if len(c)-n >= leastName && ends()[c[len(c)-n:]] {
+			c, n = c[:len(c)-n], longestEnd+1 // there may be another before it
 		}
 	}
 	return umlauts.Replace(c)
@@ -50,14 +47,12 @@ func SameName(a, b string) bool { return core(a) == core(b) && core(a) != "" }
 // Called says whether a name is one of those that a company has, but for a letter or two that were misread or mistyped.
 func (id Identity) Called(name string) bool {
 	c := core(name)
-	if len(c) < leastName {
-		return false
-	}
-	for _, own := range append([]string{id.Name}, id.Also...) {
+	return len(c) >= leastName && slices.ContainsFunc(append([]string{id.Name}, id.Also...), func(own string) bool {
 		o := core(own)
-		if c == o || len(o) >= 8 && value.Distance(c, o, len(o)/8) <= len(o)/8 {
-			return true
-		}
-	}
-	return false
+		slips := len(o) / lettersPerSlip
+		return c == o || slips > 0 && value.Distance(c, o, slips) <= slips
+	})
 }
+
+// lettersPerSlip is of how many letters of a name one may be wrong.
+const lettersPerSlip = 8

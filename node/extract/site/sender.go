@@ -55,13 +55,15 @@ func (s *Site) Sender(marks []Mark) Sender {
 		return Sender{}
 	}
 	found := map[int32]*evidence{}
-	foreign := map[string]bool{} // countries and numbers for the tax that the paper names beside the buyer's
+	var vats, postcodes []string // that the paper names beside the buyer's, as they are compared
 	for i, m := range marks {
 		if m.Buyer || s.Ours(m) != nil {
 			continue
 		}
 		if m.Kind == ByVAT {
-			foreign[vatKey(m.Value)] = true
+			vats = append(vats, vatKey(m.Value))
+		} else if m.Kind == ByPostcode && m.key() != "" {
+			postcodes = append(postcodes, m.key())
 		}
 		for _, at := range s.keys.find(m) {
 			e := found[at.at]
@@ -77,17 +79,15 @@ func (s *Site) Sender(marks []Mark) Sender {
 		}
 	}
 	for _, e := range found {
-		for _, m := range marks {
-			if code := s.suppliers[e.at].Postcode; m.Kind == ByPostcode && !m.Buyer && code != "" && m.key() == (Mark{Kind: ByPostcode, Value: code}).key() {
-				e.kinds[ByPostcode] = true
-			}
+		if slices.Contains(postcodes, Mark{Kind: ByPostcode, Value: s.suppliers[e.at].Postcode}.key()) {
+			e.kinds[ByPostcode] = true
 		}
 	}
-	return s.likeliest(slices.Collect(maps.Values(found)), foreign)
+	return s.likeliest(slices.Collect(maps.Values(found)), vats)
 }
 
 // likeliest takes the supplier for whom most speaks, by more than for any other.
-func (s *Site) likeliest(all []*evidence, vats map[string]bool) Sender {
+func (s *Site) likeliest(all []*evidence, vats []string) Sender {
 	if len(all) == 0 {
 		return Sender{}
 	}
@@ -110,7 +110,7 @@ func (s *Site) likeliest(all []*evidence, vats map[string]bool) Sender {
 			return out // the paper has numbers of both
 		}
 	}
-	if !best.kinds[ByVAT] && s.isSister(best.at, vats) {
+	if !best.kinds[ByVAT] && supplier.isSister(vats) {
 		return Sender{}
 	}
 	out.Proven = best.proves()
@@ -128,14 +128,9 @@ func shareVAT(a, b Supplier) bool {
 
 // isSister says whether a paper has a number for the tax of the country in which a supplier has another one: then it is of
 // another company, though they may share a name, a telephone and a domain.
-func (s *Site) isSister(at int32, vats map[string]bool) bool {
-	return slices.ContainsFunc(s.suppliers[at].VAT, func(own string) bool {
-		for v := range vats {
-			if v != vatKey(own) && value.VATCountry(v) == value.VATCountry(own) {
-				return true
-			}
-		}
-		return false
+func (s Supplier) isSister(vats []string) bool {
+	return slices.ContainsFunc(s.VAT, func(own string) bool {
+		return slices.ContainsFunc(vats, func(v string) bool { return v != vatKey(own) && value.VATCountry(v) == value.VATCountry(own) })
 	})
 }
 

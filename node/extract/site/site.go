@@ -94,7 +94,7 @@ func New(companies []Company, suppliers []Supplier) *Site {
 	sum := sha256.Sum256(b)
 	s := &Site{companies: companies, suppliers: suppliers, digest: hex.EncodeToString(sum[:8])}
 	for i, c := range companies {
-		s.own.add(c.marks(), i)
+		s.own.add(c.marks(c.Accounts), i)
 	}
 	for i, x := range suppliers {
 		s.keys.add(x.marks(), i)

@@ -1,7 +1,7 @@
 package site
 
 import (
-	"sync"
+	"slices"
 
 	"github.com/recto-edge/recto/node/extract/locale"
 )
@@ -12,23 +12,14 @@ type Writer struct {
 	Dates    DateOrder // empty: the same
 }
 
-var countries = sync.OnceValue(func() map[string]*locale.Entry {
-	out := map[string]*locale.Entry{}
-	for _, e := range locale.All() {
-		if e.Code != "" && out[e.Code] == nil {
-			out[e.Code] = e
-		}
-	}
-	return out
-})
-
 // writes gives how a company writes: as it says, else as its country does.
 func (id Identity) writes() Writer {
 	w := Writer{Currency: id.Currency, Dates: id.Dates}
-	e := countries()[id.Country]
-	if e == nil {
+	i := slices.IndexFunc(locale.All(), func(e *locale.Entry) bool { return e.Code == id.Country })
+	if i < 0 || id.Country == "" {
 		return w
 	}
+	e := locale.All()[i]
 	if w.Currency == "" && len(e.Currencies) > 0 {
 		w.Currency = e.Currencies[0].Code
 	}
