@@ -2,7 +2,6 @@ package prose
 
 import (
 	"regexp"
-	"sort"
 	"strings"
 	"unicode"
 
@@ -31,7 +30,7 @@ func (r *Reader) NameAt(spec doc.FieldSpec, a announced) []page.Scored {
 	}
 	var best []page.Scored // the nearest; described, of those with a legal form
 	formed := false
-	for k := sort.Search(len(p.words), func(i int) bool { return p.words[i].start >= a.start }) - 1; k >= 0 && a.start-p.words[k].start < describedBy; k-- {
+	for k := p.wordsBefore(a.start) - 1; k >= 0 && a.start-p.words[k].start < describedBy; k-- {
 		start := p.words[k].start
 		if len(best) > 0 && (formed || otherTerm.MatchString(wordAt(p.text, start))) {
 			break
@@ -44,10 +43,7 @@ func (r *Reader) NameAt(spec doc.FieldSpec, a announced) []page.Scored {
 			continue
 		}
 		form := endsInForm(p.text[start:end])
-		if k > 0 && (p.continuesName(k) || !form && describing.MatchString(wordAt(p.text, p.words[k-1].start))) {
-			continue
-		}
-		if len(best) > 0 && !form {
+		if p.continuesName(k) || !form && (len(best) > 0 || k > 0 && describing.MatchString(wordAt(p.text, p.words[k-1].start))) {
 			continue
 		}
 		named := r.namedBetween(spec, a, start, end, (a.start-end)/8)
@@ -92,10 +88,10 @@ func (r *Reader) namedBetween(spec doc.FieldSpec, a announced, start, end, gap i
 		raw = strings.TrimRight(raw, ".") // of the sentence
 	}
 	v, ok := value.Canonical(spec.Type, raw, r.page.Hints)
-	if _, letters := value.Counts(v); !ok || letters < 3 || noName.MatchString(v) {
+	if !ok || !value.HasLetters(v, 3) || noName.MatchString(v) {
 		return nil
 	}
-	return []page.Scored{r.spoken(spec, a, p.candidate(r, spec.Type, start, start+len(raw), v), min(gap, 30))}
+	return []page.Scored{r.spoken(spec, a, p.candidate(spec.Type, start, start+len(raw), v), min(gap, 30))}
 }
 
 // noName is what begins with a capital in contracts and names nobody.
@@ -139,17 +135,14 @@ var leadForm = locale.NewPattern(`^(?:\(?(?:[0-9]{1,2}|[a-z]|i{1,3}|iv|v)[.)]\s+
 
 func skipLead(s string, at int) int { return at + len(leadForm.FindString(s[at:min(len(s), at+60)])) }
 
-var listJoin = locale.NewPattern(`^{conjunctions},?\s+`)
-
 // nextListed finds where the next name of a list begins: in the sentence, outside of brackets.
 func nextListed(s string, at, limit int) (int, bool) {
 	depth, closed := 0, false // closed: right behind a bracket
 	for i := at; i < limit; i++ {
 		switch c := s[i]; {
 		case c == '(':
-			item := leadForm.FindString(s[i:min(len(s), i+60)])
-			if depth == 0 && item != "" && standsAsName(s, i+len(item)) {
-				return i + len(item), true // "(b) Ash Ltd."
+			if begin := skipLead(s, i); depth == 0 && begin > i && standsAsName(s, begin) {
+				return begin, true // "(b) Ash Ltd."
 			}
 			depth++
 			continue
@@ -158,24 +151,20 @@ func nextListed(s string, at, limit int) (int, bool) {
 			continue
 		case depth > 0:
 			continue
-		case s[i:i+1] == columnMark:
-			return 0, false
-		case c == '.' && i+2 < len(s) && s[i+1] == ' ' && sentenceEnd.MatchString(s[max(at, i-12):min(len(s), i+4)]):
+		case s[i:i+1] == columnMark, c == '.' && i+2 < len(s) && s[i+1] == ' ' && sentenceEnd.MatchString(s[max(at, i-12):min(len(s), i+4)]):
 			return 0, false
 		}
 		if i > 1 && strings.Contains(" "+paragraphMark, s[i-1:i]) {
-			m := listJoin.FindString(s[i:min(len(s), i+12)])
-			begin := skipLead(s, i+len(m))
-			switch {
-			case m != "" && begin < limit && standsAsName(s, begin):
-				return begin, true
-			case m == "" && (closed && strings.ContainsAny(s[i-2:i-1], ",;") || s[i-2] == ';') && beginsName(s, i) && standsAsName(s, i):
+			word := wordAt(s, i)
+			if begin := i + len(word) + 1; begin < limit && locale.Exactly("conjunctions", strings.TrimSuffix(word, ",")) {
+				if begin = skipLead(s, begin); begin < limit && standsAsName(s, begin) {
+					return begin, true
+				}
+			} else if (closed && s[i-2] == ',' || s[i-2] == ';') && beginsName(s, i) && standsAsName(s, i) {
 				return i, true
 			}
 		}
-		if s[i] != ' ' && s[i] != ',' && s[i] != ';' {
-			closed = false
-		}
+		closed = closed && strings.Contains(" ,;", s[i:i+1])
 	}
 	return 0, false
 }
@@ -184,31 +173,26 @@ func nextListed(s string, at, limit int) (int, bool) {
 // or a description, a term or the sentence's end follows.
 func standsAsName(s string, at int) bool {
 	end, ok := nameEnd(s, at)
-	if !ok {
-		return false
-	}
-	name := strings.TrimRight(s[at:end], ",;:"+blanks)
-	if noName.MatchString(name) {
-		return false
-	}
-	if strings.ContainsRune(name, ' ') {
-		return true
-	}
-	rest := strings.TrimLeft(s[end:min(len(s), end+4)], blanks)
-	return rest == "" || strings.ContainsAny(s[end-1:end], ",") || strings.ContainsAny(rest[:1], `,("“`)
+	name, rest := strings.TrimRight(s[at:end], ",;:"+blanks), strings.TrimLeft(s[end:], blanks)
+	return ok && !noName.MatchString(name) && (strings.Contains(name, " ") || rest == "" || s[end-1] == ',' || strings.ContainsAny(rest[:1], `,("“`))
 }
 
-var (
-	companyEnd = locale.NewPattern(`(?i)^[,.]?(?:{legal forms}|{name endings}|{last forms})[.,;]*$`)
-	formEnd    = locale.NewPattern(`(?i)(?:^|[\s,]){last forms}\.?,?$`)
-	initial    = regexp.MustCompile(`^\p{Lu}\.(\p{Lu}\.)*$`)
-	partners   = locale.NewPattern(`^ {associates-}\.?`)
-)
+// partners may follow a name that is whole: "& Co. KG".
+var partners = locale.NewPattern(`^ {associates-}\.?`)
 
 // isForm says whether a word is a company's legal form, or a person's: "limited" and "incorporated" in
 // small letters only describe one, and CO without a stop is Colorado.
 func isForm(word string) bool {
-	return companyEnd.MatchString(word) && !locale.Exactly("no forms", strings.TrimRight(word, ".,;")) && strings.TrimRight(word, ",;") != "CO"
+	if strings.ContainsAny(word, openers+closers) || locale.Exactly("no forms", strings.TrimRight(word, ".,;")) || strings.TrimRight(word, ",;") == "CO" {
+		return false
+	}
+	return locale.Is("legal forms", word) || locale.Is("name endings", word) || locale.Is("last forms", word)
+}
+
+// isWhole says whether a name ends in a form behind which nothing of it follows.
+func isWhole(name string) bool {
+	name = strings.TrimSuffix(name, ",")
+	return locale.Is("last forms", name[strings.LastIndexAny(name, ","+blanks)+1:])
 }
 
 // isLink says whether a small word may stand between the parts of a name.
@@ -231,30 +215,17 @@ func beginsName(s string, at int) bool {
 }
 
 func wordAt(s string, at int) string {
-	if at >= len(s) {
-		return ""
+	s = s[min(at, len(s)):]
+	if end := strings.IndexAny(s, blanks); end >= 0 {
+		return s[:end]
 	}
-	if end := strings.IndexAny(s[at:], blanks); end >= 0 {
-		return s[at : at+end]
-	}
-	return s[at:]
+	return s
 }
 
+// capitalised says whether one of the first three letters of a word is a capital.
 func capitalised(word string) bool {
-	letters := 0
-	for i, r := range word {
-		switch {
-		case unicode.IsUpper(r):
-			return true
-		case unicode.IsDigit(r) && i == 0:
-			continue
-		case unicode.IsLetter(r):
-			if letters++; letters > 2 {
-				return false
-			}
-		}
-	}
-	return false
+	i := strings.IndexFunc(word, unicode.IsUpper)
+	return i >= 0 && !value.HasLetters(word[:i], 3)
 }
 
 // continuesName says whether word k is of one name with the one before it, or before an "&".
@@ -278,57 +249,49 @@ func nameEnd(s string, start int) (int, bool) {
 	for n := 0; n < mostNameWords && at < len(s); n++ {
 		word := wordAt(s, at)
 		sentence := n > 0 && word == "The" && end == at-1 // and not "of The"
-		if word == "" || sentence || strings.IndexAny(word, openers) == 0 || isSmall(word) {
-			return end, end > start
-		}
 		bare := strings.TrimRight(word, ",;:")
-		form := isForm(word)
 		switch {
-		case n > 0 && form, capitalised(bare):
-		case n > 0 && isLink(bare) && bare == word && linksName(s, at+len(word)+1, s[start:end], bare):
+		case word == "" || sentence || strings.IndexAny(word, openers) == 0 || isSmall(word):
+			return end, end > start
+		case n > 0 && isForm(word), capitalised(bare):
+		case n > 0 && isLink(bare) && bare == word && linksName(s, at+len(word)+1, bare):
 			at += len(word) + 1
 			continue
 		default:
 			return end, end > start
 		}
-		if i := strings.IndexAny(word, openers+")”»"); i > 0 { // "Inc.(the"
+		if i := strings.IndexAny(word, openers+closers); i > 0 { // "Inc.(the"
 			return at + i, true
-		}
-		if possessive := strings.TrimSuffix(strings.TrimSuffix(bare, "'s"), "’s"); n > 0 && possessive != bare && !form && formEnd.MatchString(s[start:end]) {
-			return end, true
 		}
 		end = at + len(word)
 		at = end + 1
 		if at > len(s) || end < len(s) && s[end] != ' ' {
 			return end, true
 		}
-		next := wordAt(s, at)
+		next, initials := wordAt(s, at), value.AllUpper(bare) && len([]rune(bare)) == 2*strings.Count(bare, ".")
 		switch last := word[len(word)-1]; {
 		case last == ';', last == ':', last == ',' && !isForm(next),
-			last == '.' && !initial.MatchString(bare) && !isForm(next) && !locale.Exactly("abbreviations", strings.ToLower(bare)):
+			last == '.' && !initials && !isForm(next) && !locale.Exactly("abbreviations", strings.ToLower(bare)):
 			return end, true
-		case formEnd.MatchString(s[start:end]) && !isForm(next):
+		case isWhole(s[start:end]) && !isForm(next):
 			return end + len(partners.FindString(s[end:])), true
 		}
 	}
 	return end, end > start
 }
 
-// openers begin what is no name any more.
-const openers = "([“\"‘„«_*"
-
-// mostNameWords bounds the words of a name.
-const mostNameWords = 12
+const (
+	openers       = "([“\"‘„«_*" // begin what is no name any more
+	closers       = ")”»"
+	mostNameWords = 12
+)
 
 // linksName says whether a small word links two parts of one name: what follows has a capital, and
-// "the" stands behind "of". Behind a legal form a name is whole.
-func linksName(s string, next int, before, link string) bool {
+// "the" stands behind "of".
+func linksName(s string, next int, link string) bool {
 	word := wordAt(s, next)
 	if isLink(word) {
 		word = wordAt(s, next+len(word)+1)
 	}
-	if !capitalised(word) || link == "the" && !strings.HasSuffix(s[:next-1], "of the") {
-		return false
-	}
-	return !formEnd.MatchString(before)
+	return capitalised(word) && (link != "the" || strings.HasSuffix(s[:next-1], "of the"))
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/extract/weight"
 )
 
 // Reader reads sentences off one page. What it has worked out it keeps; it is not safe for concurrent use.
@@ -61,18 +62,15 @@ func (r *Reader) prose() *runningText {
 	p := &runningText{}
 	var b strings.Builder
 	var above *layout.Row
-	pitch := map[int]int{}
+	pitch := 0
 	for i, rw := range r.page.Layout.Rows {
 		if r.numbersPage(i) {
 			continue
 		}
-		apart := false
-		if above != nil && above.Page == rw.Page {
-			if pitch[rw.Page] == 0 {
-				pitch[rw.Page] = r.linePitch(rw.Page)
-			}
-			apart = float64(rw.Box[3]-above.Box[3]) > (1+paragraphGap)*float64(pitch[rw.Page])
+		if above == nil || above.Page != rw.Page {
+			above, pitch = rw, r.linePitch(rw.Page)
 		}
+		apart := float64(rw.Box[3]-above.Box[3]) > (1+paragraphGap)*float64(pitch)
 		above = rw
 		for k, t := range rw.Tokens {
 			switch {
@@ -121,14 +119,12 @@ func (r *Reader) numbersPage(i int) bool {
 
 // candidate makes the candidate of a part of the text. It stands where its first line does, and its
 // box covers what of it is on that page.
-func (p *runningText) candidate(r *Reader, ft doc.FieldType, start, end int, value string) page.Candidate {
-	from := max(sort.Search(len(p.words), func(i int) bool { return p.words[i].start > start })-1, 0)
-	to := from
-	c := page.Candidate{Type: ft, Raw: plainBlanks.Replace(p.text[start:end]), Value: value, Conf: 1}
+func (p *runningText) candidate(ft doc.FieldType, start, end int, value string) page.Candidate {
+	from := max(p.wordsBefore(start+1)-1, 0)
 	first := p.words[from]
-	c.Page, c.Row, c.At = first.row.Page, first.row.Index, layout.Span{From: first.token, To: first.token + 1}
-	for ; to < len(p.words) && p.words[to].start < end; to++ {
-		w := p.words[to]
+	c := page.Candidate{Type: ft, Raw: plainBlanks.Replace(p.text[start:end]), Value: value, Conf: 1,
+		Page: first.row.Page, Row: first.row.Index, At: layout.Span{From: first.token, To: first.token + 1}}
+	for _, w := range p.words[from:max(from, p.wordsBefore(end))] {
 		t := w.row.Tokens[w.token]
 		if w.row.Page == c.Page {
 			c.Box = c.Box.Union(t.Box)
@@ -142,6 +138,11 @@ func (p *runningText) candidate(r *Reader, ft doc.FieldType, start, end int, val
 		c.Decimals = page.YearDigits(c.Raw, value)
 	}
 	return c
+}
+
+// wordsBefore counts the words that begin before a place in the text.
+func (p *runningText) wordsBefore(at int) int {
+	return sort.Search(len(p.words), func(i int) bool { return p.words[i].start >= at })
 }
 
 var plainBlanks = strings.NewReplacer(columnMark, " ", paragraphMark, " ")
@@ -160,34 +161,22 @@ func (r *Reader) Announcements(i int, spec doc.FieldSpec) []announced {
 	var out []announced
 	rank := 0
 	for _, l := range spec.Labels {
-		no := strings.HasPrefix(l, "!")
+		a := announced{Label: page.Label{Field: -1, Form: value.Squash(l), Rank: rank, Of: len(spec.Labels)}, defined: page.IsTerm(l)}
 		words := strings.Fields(strings.Trim(l, "!()"))
-		if len(words) == 0 {
+		if len(words) > 0 && l[0] != '!' {
+			a.Field, rank = i, rank+1
+		}
+		if len(words) == 0 || slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(p.lower, strings.ToLower(w)) }) {
 			continue
 		}
-		present := true
-		for k := range words {
-			present = present && strings.Contains(p.lower, strings.ToLower(words[k]))
-			words[k] = regexp.QuoteMeta(words[k])
-		}
-		a := announced{Label: page.Label{Field: i, Form: value.Squash(l), Rank: rank, Of: len(spec.Labels)}, defined: page.IsTerm(l)}
-		if no {
-			a.Field = -1
-		} else {
-			rank++
-		}
-		if !present {
-			continue
-		}
-		form := `(?i)(?:^|[^\p{L}\d])(` + strings.Join(words, `\s+`) + `)(?:[^\p{L}\d]|$)`
-		if a.defined {
-			term, article := strings.Join(words, `\s+`), locale.Any("articles")+" "
-			form = `(?i)\([^()]{0,120}[“"'‘„«]\s?(?:` + article + `|l[’'])?(` + term + `)\s?,?["”'’“»](?:\)|[,\s])|\((?:` + article + `)?(` + term + `)\)`
+		term := strings.ReplaceAll(regexp.QuoteMeta(strings.Join(words, " ")), " ", `\s+`)
+		form := `(?i)(?:^|[^\p{L}\d])(` + term + `)(?:[^\p{L}\d]|$)`
+		if a.defined { // the whole bracket is the announcement
+			article := locale.Any("articles") + " "
+			form = `(?i)(\([^()]{0,120}[“"'‘„«]\s?(?:` + article + `|l[’'])?` + term + `\s?,?["”'’“»](?:\)|[,\s])|\((?:` + article + `)?` + term + `\))`
 		}
 		for _, m := range regexp.MustCompile(form).FindAllStringSubmatchIndex(p.text, -1) {
-			if a.start, a.end = m[2], m[3]; a.defined {
-				a.start, a.end = m[0], m[1] // of the bracket
-			}
+			a.start, a.end = m[2], m[3]
 			out = append(out, a)
 		}
 	}
@@ -214,38 +203,25 @@ const (
 // those that stand beside a label as in forms.
 func (r *Reader) Find(i int, spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
+	worded := spec.Type == doc.Name || spec.Type == doc.Text
 	preamble := false // a list has named more than one: who else is named is no party to this
 	for _, a := range r.Announcements(i, spec) {
-		switch {
-		case spec.Type == doc.Name && spec.Repeated && !a.defined:
-			names := r.listed(spec, a)
-			if preamble {
-				names = namedElsewhere(names)
-			}
-			out = append(out, names...)
-			preamble = preamble || len(names) > 1
-		case spec.Type == doc.Name || spec.Type == doc.Text:
-			names := r.NameAt(spec, a)
-			if preamble && spec.Repeated {
-				names = namedElsewhere(names)
-			}
-			out = append(out, names...)
-		default:
-			out = append(out, r.valueAt(spec, a)...)
+		find, list := r.valueAt, spec.Type == doc.Name && spec.Repeated && !a.defined
+		if list {
+			find = r.listed
+		} else if worded {
+			find = r.NameAt
 		}
+		found := find(spec, a)
+		for k := 0; preamble && k < len(found); k++ {
+			found[k].Score = page.Clamp(found[k].Score - elsewhere)
+		}
+		out, preamble = append(out, found...), preamble || list && len(found) > 1
 	}
-	switch spec.Type {
-	case doc.Name, doc.Text:
-		if spec.Repeated && len(page.EachValue(spec, r.page.BestOfEach(out))) < 2 { // who signs is a party, or signs for one
-			out = append(out, r.signers(spec)...)
-		}
-	case doc.Date:
+	if !worded {
 		out = append(append(out, r.inForm(i)...), r.letterDate(spec)...)
-	default:
-		out = append(out, r.inForm(i)...)
-	}
-	if !spec.Repeated {
-		r.oftenSaid(out)
+	} else if spec.Repeated && len(page.EachValue(spec, r.page.BestOfEach(out))) < 2 { // who signs is a party, or signs for one
+		out = append(out, r.signers(spec)...)
 	}
 	return r.page.BestOfEach(out)
 }
@@ -264,7 +240,7 @@ func (r *Reader) inForm(i int) []page.Scored {
 // letterDate gives the date that stands alone on its line on the first page, as that of a letter does.
 func (r *Reader) letterDate(spec doc.FieldSpec) []page.Scored {
 	for _, c := range r.page.Candidates {
-		if rw := r.page.Layout.Rows[c.Row]; c.Type == doc.Date && c.Page == 0 && len(rw.Cells) == 1 && c.At == (layout.Span{From: 0, To: len(rw.Tokens)}) {
+		if rw := r.page.Layout.Rows[c.Row]; spec.Type == doc.Date && c.Type == doc.Date && c.Page == 0 && len(rw.Cells) == 1 && c.At == (layout.Span{From: 0, To: len(rw.Tokens)}) {
 			s := r.page.Score(spec, c, r.page.FeaturesOf(c))
 			s.Score = letterScore
 			return []page.Scored{s}
@@ -273,25 +249,15 @@ func (r *Reader) letterDate(spec doc.FieldSpec) []page.Scored {
 	return nil
 }
 
-// What speaks for a value in a sentence, as a score between 0 and 1.
+// What speaks for a value in a sentence, beside what a caption is worth anywhere, as a score between 0 and 1.
 const (
-	announcedScore = 0.45
-	bestLabelMore  = 0.3   // under the first label of its field
-	termStrength   = 0.8   // how much of that a defined term has: one says as much as another
-	perByteAway    = 0.004 // less for each byte from the announcement
-	atEndLess      = 0.1   // at the end of the text: what it is about stands in its first sentences
-	saidAgain      = 0.04  // more for each further mention, up to three
-	elsewhere      = 0.3   // less for names that are listed or given a term after the parties: they are of other documents
-	letterScore    = 0.4   // of a letter's date, where no sentence says another one
-	signingScore   = 0.52  // of who only signs
+	termStrength = 0.8   // of a defined term among the labels of its field: one says as much as another
+	perByteAway  = 0.004 // less for each byte from the announcement
+	atEndLess    = 0.1   // at the end of the text: what it is about stands in its first sentences
+	elsewhere    = 0.3   // less for names that are listed or given a term after the parties: they are of other documents
+	letterScore  = 0.4   // of a letter's date, where no sentence says another one
+	signingScore = 0.52  // of who only signs
 )
-
-func namedElsewhere(list []page.Scored) []page.Scored {
-	for k := range list {
-		list[k].Score = page.Clamp(list[k].Score - elsewhere)
-	}
-	return list
-}
 
 // spoken scores a candidate that stands gap bytes from its announcement.
 func (r *Reader) spoken(spec doc.FieldSpec, a announced, c page.Candidate, gap int) page.Scored {
@@ -306,40 +272,27 @@ func (r *Reader) spoken(spec doc.FieldSpec, a announced, c page.Candidate, gap i
 		return s
 	}
 	far := float64(a.start) / float64(max(len(r.prose().text), 1))
-	s.Score = page.Clamp((announcedScore + bestLabelMore*f.Strength - perByteAway*float64(gap) - atEndLess*far) * (0.7 + 0.3*c.Conf))
+	s.Score = page.AsRead(weight.Caption+weight.CaptionOrder*f.Strength-perByteAway*float64(gap)-atEndLess*far, c.Conf)
 	return s
-}
-
-// oftenSaid raises the values that are announced more than once.
-func (r *Reader) oftenSaid(list []page.Scored) {
-	n := map[string]int{}
-	for _, c := range list {
-		n[value.CompareForm(c.Type, c.Value)]++
-	}
-	for k := range list {
-		list[k].Score = page.Clamp(list[k].Score + saidAgain*float64(min(n[value.CompareForm(list[k].Type, list[k].Value)]-1, 3)))
-	}
 }
 
 // valueAt gives the values of other types than names at an announcement.
 func (r *Reader) valueAt(spec doc.FieldSpec, a announced) []page.Scored {
 	p := r.prose()
-	var out []page.Scored
+	from, to := a.end, min(len(p.text), a.end+2*proseReach)
 	if a.defined {
-		from := max(0, a.start-proseReach)
-		for _, v := range value.Find(spec.Type, plainBlanks.Replace(p.text[from:a.start]), r.page.Hints) {
-			if gap := a.start - from - v.End; gap <= termReach {
-				out = append(out, r.spoken(spec, a, p.candidate(r, spec.Type, from+v.Start, from+v.End, v.Value), gap))
-			}
-		}
-		return out
+		from, to = max(0, a.start-proseReach), a.start
 	}
-	to := min(len(p.text), a.end+2*proseReach)
-	for n, v := range value.Find(spec.Type, plainBlanks.Replace(p.text[a.end:to]), r.page.Hints) {
-		if v.Start > proseReach || n > 1 {
-			break
+	var out []page.Scored
+	for n, v := range value.Find(spec.Type, plainBlanks.Replace(p.text[from:to]), r.page.Hints) {
+		gap, near := v.Start+proseReach/2*n, v.Start <= proseReach && n < 2
+		if a.defined {
+			gap = to - from - v.End
+			near = gap <= termReach
 		}
-		out = append(out, r.spoken(spec, a, p.candidate(r, spec.Type, a.end+v.Start, a.end+v.End, v.Value), v.Start+proseReach/2*n))
+		if near {
+			out = append(out, r.spoken(spec, a, p.candidate(spec.Type, from+v.Start, from+v.End, v.Value), gap))
+		}
 	}
 	return out
 }

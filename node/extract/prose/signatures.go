@@ -1,12 +1,14 @@
 package prose
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // Who signs a document is named at its end: a company over "By:", whose name under it is that of
@@ -27,64 +29,45 @@ func (r *Reader) signers(spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
 	for _, rw := range r.page.Layout.Rows {
 		for _, at := range rw.Cells {
-			text := rw.TextOf(at)
-			switch {
-			case signsFor.MatchString(text):
-				if over, c, ok := r.cellOver(rw, rw.BoxOf(at)); ok {
-					out = append(out, r.signer(spec, over, c, 0)...)
+			switch c := (layout.Piece{Row: rw, At: at, Text: rw.TextOf(at)}); {
+			case signs(c):
+				over := r.column(c, -1)
+				if i := slices.IndexFunc(over, func(o layout.Piece) bool { return !overSigning.MatchString(o.Text) }); i >= 0 {
+					out = append(out, r.signer(spec, over[i])...)
 				}
-			case signedBy.MatchString(text) && !r.forOther(rw, rw.BoxOf(at)):
-				out = append(out, r.signer(spec, rw, at, len(signedBy.FindString(text)))...)
+			case signedBy.MatchString(c.Text) && !slices.ContainsFunc(r.column(c, -1), signs) && !slices.ContainsFunc(r.column(c, 1), isOffice):
+				c.Text = signedBy.ReplaceAllString(c.Text, "") // and not for somebody else
+				out = append(out, r.signer(spec, c)...)
 			}
 		}
 	}
 	return out
 }
 
-// signer gives the name that a cell says from a byte on.
-func (r *Reader) signer(spec doc.FieldSpec, rw *layout.Row, at layout.Span, skip int) []page.Scored {
-	text := rw.TextOf(at)[skip:]
-	end, ok := nameEnd(text, 0)
-	name := strings.TrimRight(text[:end], ",;:"+blanks)
-	if !ok || !strings.Contains(name, " ") || noName.MatchString(name) || strings.TrimSpace(text[end:]) != "" {
+func signs(c layout.Piece) bool    { return signsFor.MatchString(c.Text) }
+func isOffice(c layout.Piece) bool { return locale.Has("officers", c.Text) }
+
+// signer gives the name that is all of a text at the end of a cell.
+func (r *Reader) signer(spec doc.FieldSpec, c layout.Piece) []page.Scored {
+	end, ok := nameEnd(c.Text, 0)
+	name := strings.TrimRight(c.Text[:end], ",;:"+blanks)
+	if !ok || !strings.Contains(name, " ") || noName.MatchString(name) || strings.TrimSpace(c.Text[end:]) != "" {
 		return nil
 	}
-	for at.From < at.To-1 && !strings.HasPrefix(rw.TextOf(at), text) {
-		at.From++
-	}
-	return []page.Scored{r.page.LineValue(spec.Type, rw, at, name, signingScore)}
+	c.At.From = max(c.At.From, c.At.To-len(strings.Fields(c.Text)))
+	return []page.Scored{r.page.LineValue(spec.Type, c.Row, c.At, name, signingScore)}
 }
 
-// cellOver gives the nearest cell above a box, in its column, that is no part of the signing.
-func (r *Reader) cellOver(rw *layout.Row, b doc.Box) (*layout.Row, layout.Span, bool) {
-	for i, n := rw.Index-1, 0; i >= 0 && n < signingRows && r.page.Layout.Rows[i].Page == rw.Page; i, n = i-1, n+1 {
-		over := r.page.Layout.Rows[i]
-		for _, c := range over.Cells {
-			if o := over.BoxOf(c); o[0] < b[2] && o[2] > b[0] && !overSigning.MatchString(over.TextOf(c)) {
-				return over, c, true
+// column gives the cells of the rows above (step -1) or below (step 1) a cell that stand in its column, nearest first.
+func (r *Reader) column(c layout.Piece, step int) []layout.Piece {
+	var out []layout.Piece
+	rows, b := r.page.Layout.Rows, c.Row.BoxOf(c.At)
+	for i := c.Row.Index + step; i >= 0 && i < len(rows) && rows[i].Page == c.Row.Page && value.Abs(i-c.Row.Index) <= signingRows; i += step {
+		for _, at := range rows[i].Cells {
+			if o := rows[i].BoxOf(at); o[0] < b[2] && o[2] > b[0] {
+				out = append(out, layout.Piece{Row: rows[i], At: at, Text: rows[i].TextOf(at)})
 			}
 		}
 	}
-	return nil, layout.Span{}, false
-}
-
-// forOther says whether who signs at a box signs for somebody else: "By:" stands over it, or an
-// office under it.
-func (r *Reader) forOther(rw *layout.Row, b doc.Box) bool {
-	for i := max(rw.Index-signingRows, 0); i <= min(rw.Index+signingRows, len(r.page.Layout.Rows)-1); i++ {
-		near := r.page.Layout.Rows[i]
-		if near.Page != rw.Page {
-			continue
-		}
-		for _, c := range near.Cells {
-			if o := near.BoxOf(c); o[0] >= b[2] || o[2] <= b[0] {
-				continue
-			}
-			text := near.TextOf(c)
-			if i <= rw.Index && signsFor.MatchString(text) || i > rw.Index && locale.Has("officers", text) {
-				return true
-			}
-		}
-	}
-	return false
+	return out
 }
