@@ -3,6 +3,7 @@
 package choices
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -91,4 +92,18 @@ func (r *Reader) atTop(i int, spec doc.FieldSpec) []page.Scored {
 		out = r.Page.BestOfEach(append(out, r.Party.HeadRuns(spec)...))
 	}
 	return out
+}
+
+// customer gives the candidates for whom a document is made out to: beside labels, as the term that
+// an agreement defines ("Ash Motors (the “Advertiser”)"), or else as the addressee.
+func (r *Reader) customer(i int, spec doc.FieldSpec) []page.Scored {
+	out, terms := r.Page.Rank(i), spec
+	terms.Labels = slices.DeleteFunc(slices.Clone(spec.Labels), func(l string) bool { return !page.IsTerm(l) })
+	for _, a := range r.prose.Announcements(i, terms) {
+		out = append(out, r.prose.NameAt(spec, a)...)
+	}
+	if len(out) == 0 {
+		out = r.Party.Addressee(spec)
+	}
+	return r.Page.BestOfEach(out)
 }

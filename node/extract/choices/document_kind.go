@@ -2,6 +2,7 @@ package choices
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -10,18 +11,14 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// documentKinds maps the heading of a document to its code in UNTDID 1001, more
-// special kinds first.
-var documentKinds = []struct {
-	form *locale.Pattern
-	code string
-}{
-	{locale.NewPattern(`(?i){corrected invoices}`), "384"},
-	{locale.NewPattern(`(?i){credit notes}`), "381"},
-	{locale.NewPattern(`(?i){part invoices}`), "326"},
-	{locale.NewPattern(`(?i){proforma}`), "325"},
-	{locale.NewPattern(`(?i){invoices}`), "380"},
-}
+// heading is what a document calls itself, with a group for each kind, more special kinds first.
+var heading = locale.NewPattern(`(?i)({corrected invoices})|({credit notes})|({part invoices})|({proforma})|({invoices})`)
+
+// kindCodes are those of these kinds in UNTDID 1001.
+var kindCodes = []string{"384", "381", "326", "325", "380"}
+
+// kindOf gives which kind a match of heading is of.
+func kindOf(m []int) int { return slices.IndexFunc(m[2:], func(at int) bool { return at >= 0 }) / 2 }
 
 var kindPrinted = regexp.MustCompile(`\((\d{3})\)`)
 
@@ -39,25 +36,20 @@ func (r *Reader) kind(i int, spec doc.FieldSpec) []page.Scored {
 		if n >= kindRows || rw.Page > 0 {
 			break
 		}
-		if len(strings.Fields(rw.Text)) > kindWords {
+		all := heading.FindAllStringSubmatchIndex(rw.Text, -1)
+		if len(all) == 0 || len(strings.Fields(rw.Text)) > kindWords {
 			continue
 		}
-		for k, d := range documentKinds {
-			m := d.form.FindStringIndex(rw.Text)
-			if m == nil {
-				continue
-			}
-			s := rw.SpanAt(m[0], m[1])
-			code, score := d.code, weight.Heading-weight.HeadingKind*float64(k)-weight.HeadingRow*float64(n)
-			if p := kindPrinted.FindStringSubmatchIndex(rw.Text[m[1]:]); p != nil && p[0] < kindWithin {
-				code, score = rw.Text[m[1]+p[2]:m[1]+p[3]], weight.KindPrinted
-				s = s.With(rw.SpanAt(m[1]+p[0], m[1]+p[1]))
-			}
-			c := r.Page.LineValue(spec.Type, rw, s, rw.TextOf(s), score)
-			c.Value = code
-			out = append(out, c)
-			break
+		m := slices.MinFunc(all, func(a, b []int) int { return kindOf(a) - kindOf(b) })
+		s := rw.SpanAt(m[0], m[1])
+		code, score := kindCodes[kindOf(m)], weight.Heading-weight.HeadingKind*float64(kindOf(m))-weight.HeadingRow*float64(n)
+		if p := kindPrinted.FindStringSubmatchIndex(rw.Text[m[1]:]); p != nil && p[0] < kindWithin {
+			code, score = rw.Text[m[1]+p[2]:m[1]+p[3]], weight.KindPrinted
+			s = s.With(rw.SpanAt(m[1]+p[0], m[1]+p[1]))
 		}
+		c := r.Page.LineValue(spec.Type, rw, s, rw.TextOf(s), score)
+		c.Value = code
+		out = append(out, c)
 	}
 	return r.Page.BestOfEach(out)
 }

@@ -17,27 +17,24 @@ func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
 	head := r.head()
 	var out []page.Scored
 	for i := 0; i < len(head); i++ {
-		if head[i].kind != addressLine {
+		if !isAddress(head[i]) {
 			continue
 		}
 		lines, last := r.gather(head, i)
-		if len(lines) == 0 {
-			continue
-		}
-		if slices.ContainsFunc(lines[1:], func(l Line) bool { return value.Squash(l.Text) == value.Squash(lines[0].Text) }) {
+		if len(lines) > 1 && slices.ContainsFunc(lines[1:], func(l Line) bool { return alike(l.Text, lines[0].Text) }) {
 			lines = lines[1:] // the branch is named by its place, which follows
 		}
-		strength := 0
 		lines = slices.DeleteFunc(lines, func(l Line) bool { return trimAddress(l.Text) == "" })
+		signs := 0
 		for _, l := range lines {
-			strength += addressScore(l.Text)
+			signs += addressScore(l.Text)
 		}
-		if c, ok := r.HeadRun(doc.FieldSpec{Type: doc.Address}, lines); ok {
+		if c, ok := r.HeadRun(spec, lines); ok {
 			c.WordConf = lines[0].Row.ConfOf(lines[0].At) // as the shipped models have learned it
-			c.Score = page.Clamp((weight.HeadAddress + min(weight.AddressSignsMost, weight.AddressSign*float64(strength)) - weight.RowAbove*float64(i)) * (0.7 + 0.3*c.Conf))
+			c.Score = page.AsRead(weight.HeadAddress+min(weight.AddressSignsMost, weight.AddressSign*float64(signs))-weight.RowAbove*float64(i), c.Conf)
 			out = append(out, c)
+			i = last
 		}
-		i = last
 	}
 	return r.page.BestOfEach(out)
 }
@@ -50,67 +47,62 @@ func (r *Reader) gather(head []Line, from int) (out []Line, last int) {
 	for i := from; i < len(head); i++ {
 		l := head[i]
 		switch {
-		case l.kind == contactLine || l.kind == headingLine || l.kind == noiseLine || l.kind == stopLine:
-			return out, i
-		case coded && l.kind != addressLine && !locale.Begins("areas", l.Text) && !isTail(l, head[i-1]), coded && l.kind == companyLine:
+		case !l.mayName() && !isAddress(l), coded && (l.kind == companyLine || l.kind == plainLine && !isTail(l.Text, head[i-1].Text)):
 			return out, i
 		case l.kind == companyLine: // the name stood under the first lines: begin again behind it
 			out = nil
 			continue
-		}
-		if i > from && l.Row.Box[1]-head[i-1].Row.Box[3] > 3*r.page.Layout.Heights[0] {
+		case i > from && r.gapLines(head[i-1], l) > blockGap:
 			return out, i
 		}
-		out = append(out, l)
-		last = i
-		coded = coded || hasPostcode(l.Text) || i > from && bareCode.MatchString(head[i-1].Text)
-		if coded && bareCode.MatchString(l.Text) && i+1 < len(head) && head[i+1].kind == plainLine {
+		out, last = append(out, l), i
+		coded = coded || hasPostcode(l.Text) || i > from && endsInCode(head[i-1].Text)
+		if endsInCode(l.Text) && lineOf(head, i+1).kind == plainLine {
 			coded = false // the place stands on the next line
 		}
 	}
 	return out, last
 }
 
+// endsInCode says whether a line ends in as many digits as a postcode has.
+func endsInCode(s string) bool {
+	s = strings.TrimRight(s, "., ")
+	return len(s)-len(strings.TrimRightFunc(s, value.IsDigit)) >= len("12345")
+}
+
 // branch is the number of a branch and where it is: "1245-Desa Sri".
 var branch = regexp.MustCompile(`^\d{3,4}\s?[-–]\s?\p{L}{3}[\p{L} ]*$`)
 
-// isTail says whether a line under the postcode still belongs to the address: a
+// isTail says whether a line under the postcode still belongs to the address: a state, a
 // branch, or the rest of a line that ended in a comma, which is short or ends in a state.
-func isTail(l, before Line) bool {
-	text := strings.TrimSpace(l.Text)
-	if value.HasDigit(text) {
-		return branch.MatchString(text)
+func isTail(s, before string) bool {
+	if begins(s, "areas") || branch.MatchString(s) {
+		return true
 	}
-	words := strings.Fields(text)
-	return strings.HasPrefix(text, "(") && strings.HasSuffix(text, ")") ||
-		strings.HasSuffix(strings.TrimSpace(before.Text), ",") && (len(words) <= 3 || locale.Begins("areas", strings.Join(words[len(words)-2:], " ")))
+	words := strings.Fields(s)
+	return !value.HasDigit(s) && (strings.HasPrefix(s, "(") && strings.HasSuffix(s, ")") ||
+		endsInComma(before) && (len(words) <= 3 || begins(strings.Join(words[len(words)-2:], " "), "areas")))
 }
-
-// branchWord stands before the address of a branch.
-var branchWord = locale.NewPattern(`(?i)^{branches}\W+`)
 
 // trimAddress cuts what follows an address on its line, a telephone number, and the word for a branch before it.
 func trimAddress(s string) string {
-	if rest := branchWord.ReplaceAllString(s, ""); startsWithStreet(rest) || value.HasDigit(rest) && Street.MatchString(rest) {
+	if word, rest, _ := strings.Cut(s, " "); locale.Is("branches", word) && value.HasDigit(rest) && Street.MatchString(rest) {
 		s = rest
 	}
-	if loc := contact.FindStringIndex(s); loc != nil && loc[0] > 8 {
-		s = s[:loc[0]]
+	if at := contact.FindStringIndex(s); at != nil && at[0] > leastPlace {
+		s = s[:at[0]]
 	}
-	return strings.Trim(strings.TrimSpace(s), "*|=_~;:-– ")
+	return strings.Trim(s, "*|=_~;:-– ")
 }
 
 // JoinLines joins lines with ", " and not with two commas.
 func JoinLines(lines []string) string {
-	var b strings.Builder
+	out := make([]string, len(lines))
 	for i, l := range lines {
-		if i > 0 {
-			b.WriteString(", ")
-		}
 		if i < len(lines)-1 {
 			l = strings.TrimRight(l, ", ")
 		}
-		b.WriteString(value.Tidy(l))
+		out[i] = value.Tidy(l)
 	}
-	return b.String()
+	return strings.Join(out, ", ")
 }

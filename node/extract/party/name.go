@@ -1,130 +1,127 @@
 package party
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/ticks"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-var (
-	// notName are lines over an address that name nobody: labels, numbers, and how one is greeted.
-	notName = locale.NewPattern(`(?i)\((?:{trade numbers}|0088)\)|:\s*$|^\W*{no names}|^(?:{address heads}\.?|{registered offices}|(?:{kinds of addresses-}\s?)?{-addresses})$` +
-		`|^(?:{buyers}\s)?{buyers-}\W*(?:#|{-numbers}|{-codes})(?:\W|$)`)
-	// careOf begins a line between a name and its street that says who or what is meant there.
-	careOf = locale.NewPattern(`(?i)^(?:{attention}|{owners}[.:]|{post boxes}\W*(?:\pL?\d|$)|(?:[\pL&]+ ){0,3}{departments})`)
-	// capital is a line that has the legal form and the capital of a company under its name.
-	capital = locale.NewPattern(`(?i)^(?:\S+\s){0,3}{capital}`)
+// Where a name begins and ends on its line, and whether it goes on in the next one.
+
+const (
+	leastName   = 4  // letters of a name beside its legal form, by which it is told from others
+	longestName = 80 // bytes of a cell that is nothing but a name
 )
 
-// besideName says whether a label is that of a line between a name and its street: who is meant there, a number for the
-// tax or of a register.
-func besideName(label string) bool {
-	return locale.Has("contact persons", label) || locale.Is("tax numbers", label) || locale.Is("company numbers", label)
+var (
+	bracketText = regexp.MustCompile(`\([^()]*\)`)
+	// bracketNo is a registration number in brackets at the end of a name.
+	bracketNo = regexp.MustCompile(`\s*[\[({][^\[({]*\d{3,}[^\[({]*$`)
+	// regNumber is one behind a legal form, where a short one is nothing else either.
+	regNumber = locale.NewPattern(`(?i:[\s\[({]*(?:{-register marks-}[\s.:]*)*[\s\[({]*[a-z]{0,3}\d[\d\s.]{3,}[-–]?\s?[a-z]{0,2}[\s\])}]*$)|\s[(\[]?[A-Z]{0,3}\d{4,}|\s\d[\d-]*$`)
+	// behindName begins what else stands behind a name: its owner, its capital, a long number.
+	behindName = locale.NewPattern(`[,·|]?\s+(?:(?i:{behind names}|{capital})|[A-Z]{0,3}\d{5,}\s?[-–·.]?\s?[A-Za-z]?$)`)
+)
+
+// TrimName gives the name on a line of the head, and where it stands.
+func TrimName(l Line) (string, layout.Span) {
+	name := l.name()
+	return name.Text, name.At
 }
 
-// pickName takes the name from the lines above a place, nearest first: the line that names
-// somebody, and those above it that begin the name or below it that end it.
-func pickName(above []layout.Piece) layout.Piece {
-	at, name := nameLine(above)
-	if at < 0 {
+// name cuts a caption, a registration number, an address and marks off a piece that names a company.
+func (p piece) name() piece {
+	_, text := underRole(strings.TrimSpace(p.Text))
+	text = cutAddress(text)
+	if form := value.LegalForm.FindStringIndex(text); form != nil {
+		if cut := regNumber.FindStringIndex(text[form[1]:]); cut != nil {
+			text = text[:form[1]+cut[0]]
+		}
+		text = text[strings.IndexByte(text[:form[0]], ':')+1:] // "owned by: "
+	}
+	text = bracketNo.ReplaceAllString(text, "")
+	if cut := behindName.FindStringIndex(text); cut != nil && cut[0] > 2 {
+		text = text[:cut[0]]
+	}
+	first, rest, more := strings.Cut(text, " ")
+	if digits, letters := value.Counts(first); more && digits > 3 && letters == 0 {
+		text = rest
+	}
+	return p.part(strings.TrimLeft(strings.TrimRight(text, ",:;-–*|=_~ "), "*-=_~|.:,;'\"`«»• "))
+}
+
+// cutAddress cuts the address off a name that goes on with it on one line.
+func cutAddress(s string) string {
+	if name, _, ok := strings.Cut(s, " · "); ok && hasForm(name) {
 		return name
 	}
-	for k := at - 1; k > 0 && !careOf.MatchString(above[k].Text) && goesOn(name.Text, above[k].Text); k-- {
-		name.Text += " " + above[k].Text
+	parts := strings.Split(s, ", ")
+	if k := slices.IndexFunc(parts[1:], func(p string) bool { return value.HasDigit(p) && looksStreet(p) }); k >= 0 {
+		return strings.Join(parts[:k+1], ", ")
 	}
-	for k := at + 1; k < len(above) && names(above[k]) && goesOn(above[k].Text, name.Text); k++ {
-		name = layout.Piece{Row: above[k].Row, At: above[k].At, Text: above[k].Text + " " + name.Text}
-	}
-	return name
+	return s
 }
 
-// nameLine gives the topmost line of the block that is a name, or the one with a legal form, and
-// which it is; -1 where the name is whole, or the line just over the place has to do.
-func nameLine(above []layout.Piece) (int, layout.Piece) {
-	at, best := -1, layout.Piece{}
-	for i := 1; i < len(above); i++ {
-		a := above[i]
-		headsStreet := i == 1 && len(above) > 2 && locale.Is("addresses", a.Text) && gapAbove(a, above[2]) < a.Row.Box.H()*3/2
-		if headsStreet || besideName(labelLeft(a)) || careOf.MatchString(a.Text) || capital.MatchString(a.Text) {
-			continue
-		}
-		if !names(a) {
-			break
-		}
-		if strings.Contains(labelLeft(a), "name") && at >= 0 && labelLeft(best) == "" {
-			a.Text += " " + best.Text // the name takes two lines
-			return -1, a
-		}
-		if strings.Contains(labelLeft(a), "name") && i+1 < len(above) && labelLeft(above[i+1]) == "" && gapAbove(a, above[i+1]) < a.Row.Box.H()/2 {
-			a.Text = above[i+1].Text + " " + a.Text // the label stands at the middle of two lines
-			return -1, a
-		}
-		if _, l := value.Counts(a.Text); l > 2 && at >= 0 && len(value.Squash(a.Text)) < len(value.Squash(best.Text)) && strings.Contains(value.Squash(best.Text), value.Squash(a.Text)) {
-			break // a logo over the name
-		}
-		at, best = i, a
-		if value.LegalForm.MatchString(a.Text) {
-			return at, best
-		}
-		if i+1 < len(above) && gapAbove(a, above[i+1]) > a.Row.Box.H()*3/2 {
-			break
-		}
+// withoutBoxes drops the signs of check boxes, for which squares in a logo may have been taken.
+var withoutBoxes = strings.NewReplacer(ticks.On+" ", "", ticks.Off+" ", "", " "+ticks.On, "", " "+ticks.Off, "").Replace
+
+// coreOf gives a name without its legal form, as it is compared; a short one with it.
+func coreOf(name string) string {
+	core := value.Squash(withoutForm(name))
+	if whole := value.Squash(name); core != "" && len(core) < leastName && len(whole) > leastName {
+		return whole
 	}
-	if at < 0 && len(above) > 0 && !looksStreet(above[0].Text) {
-		best = above[0]
-	}
-	return at, best
-}
-
-// names says whether a line over an address may name somebody.
-func names(a layout.Piece) bool {
-	if _, _, _, ok := parseOneLine(a.Text); ok {
-		return false
-	}
-	if _, ok := parsePlace(a.Text); ok {
-		return false
-	}
-	reaches := contact.MatchString(a.Text) && strings.ContainsAny(a.Text, "@:.0123456789") && !value.LegalForm.MatchString(a.Text)
-	d, l := value.Counts(a.Text)
-	return l >= 2 && d <= l && (d < 4 || len(value.FindDates(a.Text, value.Hints{})) == 0) && !notName.MatchString(a.Text) && !locale.Begins("ways", a.Text) && !reaches && !isRoleLabel(a.Text)
-}
-
-// isJoint says whether a word is a mark between two parts of a name.
-func isJoint(word string) bool { return word == "&" || word == "+" || word == "-" || word == "–" }
-
-func isLink(word string) bool {
-	return locale.Exactly("conjunctions", word) || locale.Exactly("name links", word)
-}
-
-func endsInLink(s string) bool {
-	last := s[strings.LastIndexAny(s, " \t")+1:]
-	return isJoint(last) || isLink(last)
-}
-
-func beginsWithLink(s string) bool {
-	words := strings.Fields(s)
-	return len(words) > 1 && (words[0] == "&" || words[0] == "+" || isLink(words[0]))
+	return core
 }
 
 // goesOn says whether a name that fills one line goes on in the next: a joint stands between them,
 // or one of them has nothing that is a name by itself.
 func goesOn(above, below string) bool {
-	if strings.ToUpper(above) == above && strings.ToUpper(below) == below { // else a capital begins a name: "De Vries"
-		above, below = strings.ToLower(above), strings.ToLower(below)
+	last := above[strings.LastIndexByte(above, ' ')+1:]
+	if len(last) > 1 || value.AllUpper(above+below) { // and not the end of "I N V O I C E"
+		last = strings.ToLower(last)
 	}
-	return endsInLink(above) || beginsWithLink(below) || unclosed(above) ||
-		onlyKind(above) || value.LegalForm.MatchString(below) && onlyKind(below)
+	return isJoint(last) || isLink(last) || strings.HasSuffix(last, "&") || strings.HasSuffix(last, "-") || unclosed(above) || onlyKind(above) ||
+		strings.HasPrefix(below, "&") || hasForm(below) && beginsWithLink(below) || endsName(below) && (hasForm(below) || !hasForm(above))
 }
 
-// companyKinds are words that say in a name what a company is or does.
-var companyKinds = sync.OnceValue(func() map[string]bool { return value.WordSet(strings.Join(locale.Words("company words"), " ")) })
+// isJoint says whether a word is a mark between two parts of a name.
+func isJoint(word string) bool { return word == "&" || word == "+" || word == "-" || word == "–" }
+
+// isLink says whether a word in small letters stands between two parts of a name. With a capital it begins one: "De Vries".
+func isLink(word string) bool {
+	return locale.Exactly("conjunctions", word) || locale.Exactly("name links", word)
+}
+
+func beginsWithLink(s string) bool {
+	first, _, more := strings.Cut(s, " ")
+	return more && (first == "+" || isLink(first))
+}
+
+// unclosed says whether a bracket is open at the end of s.
+func unclosed(s string) bool { return strings.Count(s, "(") > strings.Count(s, ")") }
+
+// endsName says whether a line is only the end of a name: a legal form or a kind of business, perhaps with a branch in brackets, or
+// the beginning of such a bracket.
+func endsName(s string) bool {
+	s = value.RepairName(s)
+	words, _, open := strings.Cut(bracketText.ReplaceAllString(s, " "), "(")
+	return (open && words != "" || hasForm(words) || Trade.MatchString(words)) && onlyKind(Trade.ReplaceAllString(withoutForm(words), " "))
+}
+
+// kindWords say in a name what a company is or does, or what a shop sells.
+var kindWords = sync.OnceValue(func() map[string]bool {
+	return value.WordSet(strings.Join(slices.Concat(locale.Words("company words"), locale.Words("shops"), locale.Words("wares")), " "))
+})
 
 // onlyKind says whether nothing but a legal form and such words are in a line.
 func onlyKind(s string) bool {
-	words := strings.FieldsFunc(strings.ToLower(value.LegalForm.ReplaceAllString(s, " ")), func(r rune) bool { return !value.IsAlnum(r) })
-	return !slices.ContainsFunc(words, func(w string) bool { return !companyKinds()[value.Squash(w)] })
+	words := strings.FieldsFunc(withoutForm(s), func(r rune) bool { return !value.IsAlnum(r) })
+	return !slices.ContainsFunc(words, func(w string) bool { return !kindWords()[value.Squash(w)] })
 }

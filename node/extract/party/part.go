@@ -1,80 +1,69 @@
 package party
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
-	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
+// of gives the address of the seller or the buyer, and that of the other one.
+func (ps *parties) of(role string) (mine, other *party) {
+	if role == "buyer" {
+		return ps.buyer, ps.seller
+	}
+	return ps.seller, ps.buyer
+}
+
+// says gives a part of an address where it stands; without a text where the address lacks it.
+func (p *party) says(part string) piece {
+	if p == nil {
+		return piece{}
+	}
+	return map[string]piece{"name": p.name, "street": p.street, "postcode": p.city.saying(p.postcode), "city": p.city.saying(p.town),
+		"country": cmp.Or(p.land, p.city).saying(p.country)}[part]
+}
+
 // Part answers one part of the seller's or buyer's address.
 func (r *Reader) Part(i int, spec doc.FieldSpec, role, part string) []page.Scored {
-	ps := r.Parties()
-	p := ps.seller
-	if role == "buyer" {
-		p = ps.Buyer
-	}
 	if part == "vat" {
-		return r.partyVAT(i, role, ps)
+		return r.partyVAT(i, role)
 	}
-	ranked := append(r.page.Rank(i), r.otherValues(spec, role, part, p)...)
-	if role == "seller" && part == "name" {
-		ranked = append(ranked, r.imprints(spec, weight.ImprintOnLetter)...)
-	}
-	if p == nil {
-		if role == "seller" && part == "name" {
-			ranked = append(ranked, r.HeadNames(spec)...)
-			ranked = append(ranked, r.accountHolders(spec)...)
-		}
-		return r.page.BestOfEach(ranked)
-	}
-	at, text := p.city, ""
-	switch part {
-	case "name":
-		at, text = p.Name, p.Name.Text
-		if role == "seller" { // others are not named with their register, but some have a number
-			if text, _ = TrimName(Line{Row: at.Row, At: at.At, Text: text}); looksStreet(text) {
-				text = "" // the name stands elsewhere
+	p, _ := r.parties().of(role)
+	own, ranked := p.says(part), append(r.page.Rank(i), r.otherValues(spec, part, p)...)
+	if role == "seller" && part == "name" { // others are not named with their register, but some have a number
+		ranked = append(ranked, r.companies(spec, weight.ImprintOnLetter)...)
+		if own.Text = own.name().Text; own.Text == "" || looksStreet(own.Text) { // the name stands elsewhere
+			if ranked = append(ranked, r.HeadNames(spec)...); p == nil {
+				ranked = append(ranked, r.accountHolders(spec)...)
 			}
-		}
-	case "street":
-		at, text = p.street, p.street.Text
-	case "postcode":
-		text = p.place.postcode
-	case "city":
-		text = p.place.city
-	case "country":
-		text = p.place.country
-		if p.country.Row != nil {
-			at = p.country
-		}
-		if text == "" {
-			return r.sameCountry(spec, role, ps, r.countryFromVAT(spec, role, ps, ranked))
+			return r.page.BestOfEach(ranked)
 		}
 	}
-	if text == "" || at.Row == nil {
-		if role == "seller" && part == "name" {
-			ranked = append(ranked, r.HeadNames(spec)...)
-		}
+	switch {
+	case p != nil && part == "country" && own.Text == "":
+		return r.impliedCountry(spec, role, ranked)
+	case own.Text == "":
 		return r.page.BestOfEach(ranked)
 	}
 	score := weight.AddressByPlace
 	switch {
 	case p.role == role:
 		score = weight.AddressCaptioned
-	case part == "name" && p.oneLine && !p.footer && value.LegalForm.MatchString(text):
+	case part == "name" && p.oneLine && !p.footer && hasForm(own.Text):
 		score = weight.NameInWindow
 	}
-	c := r.page.LineValue(spec.Type, at.Row, at.At, text, score)
-	if part == "street" && layout.SourceOf(r.page.Layout.Pages[at.Row.Page]) == doc.FromOCR {
-		c.Value, _ = value.Canonical(spec.Type, value.RepairAddress(text, at.Row.CertainWords(at.At)), r.page.Hints)
+	c := r.candidate(spec.Type, own, score)
+	if part == "street" && layout.SourceOf(r.page.Layout.Pages[p.page]) == doc.FromOCR {
+		c.Value, _ = value.Canonical(spec.Type, value.RepairAddress(c.Raw, own.Row.CertainWords(own.At)), r.page.Hints)
 	}
 	if part == "country" {
-		c.Raw, c.Value = at.Text, text
+		c.Raw, c.Value = cmp.Or(p.land, p.city).Text, p.country
 	}
 	for k := range ranked {
 		ranked[k].Score = min(ranked[k].Score, weight.PartCaptioned)
@@ -82,121 +71,105 @@ func (r *Reader) Part(i int, spec doc.FieldSpec, role, part string) []page.Score
 	return r.page.BestOfEach(append(ranked, c))
 }
 
-// countryFromVAT takes the country from the party's VAT number.
-func (r *Reader) countryFromVAT(spec doc.FieldSpec, role string, ps *parties, ranked []page.Scored) []page.Scored {
-	if k := r.page.FieldHinted(role + " vat"); k >= 0 {
-		if vs := r.partyVAT(k, role, ps); len(vs) > 0 && vs[0].Score >= page.MinScore && value.VATCountry(vs[0].Value) != "" {
-			v := vs[0]
-			v.Type, v.Value, v.Method, v.Score = spec.Type, value.VATCountry(v.Value), "prefix", weight.CountryOfTax
-			return r.page.BestOfEach(append(ranked, v))
-		}
+// Addressee offers whom a paper is addressed to, unless that is only a caption.
+func (r *Reader) Addressee(spec doc.FieldSpec) []page.Scored {
+	name := r.parties().buyer.says("name")
+	if name.Row == nil || r.page.Captioned(name.Text) {
+		return nil
 	}
-	if role == "seller" {
-		return r.countryFromIBAN(spec, ranked)
-	}
-	return ranked
+	return []page.Scored{r.candidate(spec.Type, name.name(), weight.Addressee)}
 }
 
-// countryFromIBAN takes the country of the account that is to be paid to: most have theirs at home.
-func (r *Reader) countryFromIBAN(spec doc.FieldSpec, ranked []page.Scored) []page.Scored {
-	i := slices.IndexFunc(r.page.Fields, func(f doc.FieldSpec) bool { return f.Type == doc.IBAN })
-	if i < 0 {
-		return ranked
-	}
-	if as := r.page.Rank(i); len(as) > 0 && as[0].Score >= page.MinScore && len(as[0].Value) > 2 {
-		a := as[0]
-		a.Type, a.Value, a.Method, a.Score = spec.Type, a.Value[:2], "prefix", weight.CountryOfAccount
-		return r.page.BestOfEach(append(ranked, a))
-	}
-	return ranked
-}
-
-// partyVAT ranks the VAT numbers: one that stands under a party's address in its
-// column is that party's, else its label decides. Where the seller has one of its own, another
-// one farther down the buyer's column is the buyer's.
-func (r *Reader) partyVAT(i int, role string, ps *parties) []page.Scored {
-	ranked := r.page.Rank(i)
-	mine, other := ps.seller, ps.Buyer
-	if role == "buyer" {
-		mine, other = ps.Buyer, ps.seller
-	}
-	others := "" // the number that is the other party's
-	for _, c := range ranked {
-		if others == "" && r.stands(c, func(x page.Candidate) bool { return r.under(other, x) }) != nil {
-			others = c.Value
+// otherValues gives what may also be a part of the party mine: the same part of all parties, and other lines of its own block.
+func (r *Reader) otherValues(spec doc.FieldSpec, part string, mine *party) []page.Scored {
+	var out []page.Scored
+	for _, p := range r.parties().list {
+		if part == "country" || !r.outer(p.page, 2) {
+			continue
 		}
-	}
-	for k := range ranked {
-		c := &ranked[k]
-		switch {
-		case locale.Has("registers", r.page.Layout.Rows[c.Row].Text): // a company's register stands on its own papers
-			if role == "buyer" {
-				c.Score = 0
+		pieces, score := []piece{p.says(part)}, weight.OtherBlock
+		if p == mine {
+			pieces, score = append(pieces, p.otherLines(part)...), weight.OwnBlock
+		}
+		for _, x := range pieces {
+			if x.Text != "" {
+				out = append(out, r.candidate(spec.Type, x, score))
 			}
-		case r.under(mine, c.Candidate):
-			c.Score += weight.TaxUnderParty
-		case c.Value == others:
-			c.Score -= weight.TaxOfOther
-		case role == "buyer" && others != "" && r.moveDown(ps, c):
-			c.Score += weight.TaxFarDown
-		case role == "buyer" && (c.Relation == page.NoLabel || c.Strength < weight.TaxCaptioned):
-			c.Score -= weight.TaxUnnamed
-		}
-		c.Score = page.Clamp(c.Score)
-	}
-	return r.page.BestOfEach(ranked)
-}
-
-// moveDown finds the place of c's value that is farther down the buyer's column, with no other
-// address between and not at the foot of the page, and gives c that place.
-func (r *Reader) moveDown(ps *parties, c *page.Scored) bool {
-	p := ps.Buyer
-	if p == nil {
-		return false
-	}
-	h := r.page.Layout.Heights[p.page]
-	begins := func(b doc.Box, bottom int) bool {
-		return value.Abs(b[0]-p.box[0]) < 3*h && b[1] > p.box[3] && b[1] < bottom
-	}
-	at := r.stands(*c, func(x page.Candidate) bool {
-		rw := r.page.Layout.Rows[x.Row]
-		return x.Page == p.page && begins(rw.BoxOf(rw.Cells[rw.Tokens[x.At.From].Cell]), r.down(p.page, footerFrom)) &&
-			!slices.ContainsFunc(ps.list, func(q party) bool { return q.page == p.page && begins(q.box, x.Box[1]) })
-	})
-	if at == nil {
-		return false
-	}
-	c.Candidate, c.Features = *at, r.page.FeaturesOf(*at)
-	return true
-}
-
-// stands gives the first place of c's value that is as asked for; nil when there is none.
-func (r *Reader) stands(c page.Scored, where func(page.Candidate) bool) *page.Candidate {
-	for i := range r.page.Candidates {
-		if x := &r.page.Candidates[i]; x.Type == c.Type && x.Value == c.Value && where(*x) {
-			return x
 		}
 	}
-	return nil
+	return out
 }
 
-// under says whether c stands in the address of p, or within a few rows under it, in its column.
-// Where another address begins between the two, it is that one's.
-func (r *Reader) under(p *party, c page.Candidate) bool {
-	if p == nil || c.Page != p.page || c.Row > p.row+10 {
-		return false
-	}
-	if c.Row < p.row {
-		return c.Box[1] >= p.box[1] && c.Box[0] >= p.box[0] && c.Box[0] < p.box[2]
-	}
-	nearer := func(q party) bool {
-		if q.page == p.page && q.box[0] >= p.box[2] && q.box[1] < p.box[3] && q.box[3] > p.box[1] && c.Box[0] >= q.box[0]-r.page.Layout.Heights[c.Page] {
-			return true // it stands beside p, and c under it
+// otherLines gives other ways to cut the lines of an address into its name or its street.
+func (p *party) otherLines(part string) (out []piece) {
+	switch part {
+	case "name":
+		for k := 1; k < len(p.lines); k++ {
+			if out = append(out, p.lines[k]); k+1 < len(p.lines) && p.lines[k].gapTo(p.lines[k+1]) < paragraph {
+				out = append(out, p.lines[k+1].saying(p.lines[k+1].Text+" "+p.lines[k].Text))
+			}
 		}
-		return q.page == p.page && q.box[1] >= p.box[3] && q.box[1] <= c.Box[1] && c.Box[0] < q.box[2] && c.Box[2] > q.box[0]
+	case "street":
+		text := ""
+		for _, l := range p.underName() {
+			text = strings.TrimSuffix(l.Text+", "+text, ", ")
+			out = append(out, l.saying(text))
+		}
 	}
-	if slices.ContainsFunc(r.Parties().list, nearer) {
-		return false
+	return out
+}
+
+// Domestic is the method of a country that is not printed but the sender's own.
+const Domestic = "domestic"
+
+// likely says whether the first of ranked is good enough for an answer.
+func likely(ranked []page.Scored) bool { return len(ranked) > 0 && ranked[0].Score >= page.MinScore }
+
+// impliedCountry adds the country of an address that names none: that of the party's VAT number; else for the seller that of the
+// account, which most have at home, and for the buyer the seller's, since letters within a country are addressed without it.
+func (r *Reader) impliedCountry(spec doc.FieldSpec, role string, ranked []page.Scored) []page.Scored {
+	with := func(c page.Scored, code, method string, score float64) []page.Scored {
+		c.Type, c.Value, c.Method, c.Score = spec.Type, code, method, score
+		return r.page.BestOfEach(append(ranked, c))
 	}
-	return c.Box[1]-p.box[3] < 16*r.page.Layout.Heights[c.Page] && c.Box[0] < p.box[2]+6*r.page.Layout.Heights[c.Page] && c.Box[2] > p.box[0]
+	if k := r.page.FieldHinted(role + " vat"); k >= 0 {
+		if vs := r.partyVAT(k, role); likely(vs) && value.VATCountry(vs[0].Value) != "" {
+			return with(vs[0], value.VATCountry(vs[0].Value), "prefix", weight.CountryOfTax)
+		}
+	}
+	if k := slices.IndexFunc(r.page.Fields, func(f doc.FieldSpec) bool { return f.Type == doc.IBAN }); k >= 0 && role == "seller" {
+		if as := r.page.Rank(k); likely(as) && len(as[0].Value) > 2 {
+			return with(as[0], as[0].Value[:2], "prefix", weight.CountryOfAccount)
+		}
+	}
+	if k := r.page.FieldHinted("seller country"); k >= 0 && role == "buyer" && r.parties().seller != nil && !likely(ranked) {
+		if cs := r.Part(k, r.page.Fields[k], "seller", "country"); likely(cs) {
+			c := r.candidate(spec.Type, r.parties().buyer.city, weight.CountryOfSeller)
+			return with(c, cs[0].Value, Domestic, c.Score)
+		}
+	}
+	return ranked
+}
+
+// KeepApart lets a name or VAT number be only one party's, since nobody sends invoices to
+// themselves: of names the seller's, unless the addresses say that it is the buyer's, of numbers
+// whose they more likely are. What is the site's own is no seller's at all.
+func (r *Reader) KeepApart(ranked [][]page.Scored) {
+	r.dropOurs(ranked)
+	for _, part := range []string{"name", "vat"} {
+		seller, buyer := r.page.FieldHinted("seller "+part), r.page.FieldHinted("buyer "+part)
+		for seller >= 0 && buyer >= 0 && len(ranked[seller]) > 0 && len(ranked[buyer]) > 0 {
+			s, b, ps := ranked[seller][0], ranked[buyer][0], r.parties()
+			_, named, _ := strings.Cut(s.Value, ": ") // "To: Ash Ltd"
+			buyers := part == "vat" && s.Score < b.Score || part == "name" && alike(ps.buyer.says(part).Text, b.Value)
+			if !alike(s.Value, b.Value) && !alike(named, b.Value) || part == "name" && buyers && alike(ps.seller.says(part).Text, s.Value) {
+				break
+			}
+			if buyers {
+				ranked[seller] = ranked[seller][1:]
+			} else {
+				ranked[buyer] = ranked[buyer][1:]
+			}
+		}
+	}
 }

@@ -12,8 +12,11 @@ import (
 
 // place is the last line of a postal address.
 type place struct {
-	postcode, city, country string
+	postcode, town, country string
 }
+
+// isBritish says whether a place is one of Britain or Ireland, whose addresses have counties and houses with names.
+func (p place) isBritish() bool { return p.country == "GB" || p.country == "IE" }
 
 // placeForm is a way to write the last line of an address.
 type placeForm struct {
@@ -92,13 +95,26 @@ var province = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`\s*\((?:[A-Z]{2}|(?i:` + strings.Join(regions, `|`) + `))\)$|(\p{Ll})\s[A-Z]{2}$|(\p{Lu}{3})\s(?:` + strings.Join(regions, `|`) + `)$`)
 })
 
-// codeAlone is a postcode of Britain or Ireland, which stands on a line of its own under the
-// town; OCR takes its zero for an O.
-var codeAlone = regexp.MustCompile(`^(?:[A-Z]{1,2}\d[A-Z0-9]?\s?[\dO][A-Z]{2}|[A-Z]\d[\dW]\s[A-Z0-9]{4})$`)
+// isCodeAlone says whether a line is a postcode of Britain or Ireland, which may stand by itself under the town. Without its blank an
+// Irish one looks like any other number.
+func isCodeAlone(s string) bool {
+	country := placeForms()[1].country(s, "") // of those with letters first
+	return country == "GB" || country == "IE" && strings.Contains(s, " ")
+}
+
+// beginsWithPlace says whether a line is a place, or begins with one.
+func beginsWithPlace(s string) bool {
+	_, whole := parsePlace(s)
+	_, first := parsePlace(partSeparator.Split(s, 2)[0])
+	return whole || first
+}
 
 // parsePlace reads a line such as "80333 München", "DE 80333 München",
 // "75018 PARIS, FR", "M1 1AA Manchester" or "Fremont, CA 94538".
 func parsePlace(s string) (place, bool) {
+	if !value.HasDigit(s) {
+		return place{}, false
+	}
 	s = strings.TrimSpace(strings.Trim(value.Tidy(s), ",;.·•|"))
 	for _, f := range placeForms() {
 		m := f.line.FindStringSubmatch(s)
@@ -113,15 +129,15 @@ func parsePlace(s string) (place, bool) {
 		}
 		p := place{part("code"), part("town"), f.country(part("code"), part("region"))}
 		if f.behind {
-			p.postcode = strings.Replace(p.postcode, " O", " 0", 1)
+			p.postcode = strings.Replace(p.postcode, " O", " 0", 1) // as OCR reads a British one
 			return p, true
 		}
 		land := strings.Trim(part("land"), " -–")
-		if land == "" && streetEnd.MatchString(p.city) {
+		if land == "" && endsInStreet(p.town) {
 			continue
 		}
 		if digits, letters, _ := strings.Cut(p.postcode, " "); land == "" && locale.Exactly("town articles", letters) && value.AllUpper(s) { // "2300 LA CHAUX-DE-FONDS"
-			p = place{digits, letters + " " + p.city, ""}
+			p = place{digits, letters + " " + p.town, ""}
 		}
 		for _, name := range []string{land, part("tail")} {
 			if name == "" {
@@ -133,8 +149,8 @@ func parsePlace(s string) (place, bool) {
 			}
 			p.country = code
 		}
-		p.city = strings.TrimSpace(province().ReplaceAllString(p.city, "$1$2"))
-		return p, !value.IsMonth(p.city)
+		p.town = strings.TrimSpace(province().ReplaceAllString(p.town, "$1$2"))
+		return p, !value.IsMonth(p.town)
 	}
 	return place{}, false
 }
@@ -149,40 +165,46 @@ func countryOf(letters string) (string, bool) {
 	return value.CanonicalCountry(letters)
 }
 
-// streetEnd ends a street with its number in front: "4557 De Silva St".
-var streetEnd = locale.NewPattern(`(?i)\s(?:{streets behind}|{streets at an end})\.?$`)
-
-// streetBegins begins a street where the word for it comes first, with a number or, in villages, none.
-var streetBegins = locale.NewPattern(`(?i)^{streets before}\.?\s*\pL`)
-
 var partSeparator = regexp.MustCompile(`\s*[·•●∙|◦■*]\s*|\s+[-–—:/]\s+|\s*,\s+|\s*;\s*`)
 
-// parseOneLine reads an address on one line, with separators: name, street and place as in the
+// oneLine is an address on one line.
+type oneLine struct {
+	name, street string
+	place
+}
+
+// parseOneLine reads one, with separators: name, street and place as in the
 // window of an envelope, or only street and place, as under the name of a letterhead.
-func parseOneLine(s string) (name, way string, p place, ok bool) {
+func parseOneLine(s string) (oneLine, bool) {
 	parts := partSeparator.Split(strings.TrimSpace(s), -1)
 	for n := len(parts) - 1; n >= 1; n-- {
 		before := parts[:n]
-		if p, ok = parsePlace(parts[n]); !ok && n > 1 { // "Ludlow, SY8 1AB", "Eugene, OR 97401"
+		p, ok := parsePlace(parts[n])
+		if !ok && n > 1 { // "Ludlow, SY8 1AB", "Eugene, OR 97401"
 			p, ok = parsePlace(parts[n-1] + ", " + parts[n])
 			before = parts[:n-1]
 		}
 		if !ok {
 			continue
 		}
-		if k := len(before) - 1; k > 0 && (p.country == "GB" || p.country == "IE") && locale.Is("counties", p.city) && !value.HasDigit(before[k]) && !streetEnd.MatchString(before[k]) {
-			p.city, before = strings.TrimSpace(before[k]), before[:k]
+		if k := len(before) - 1; k > 0 && p.isBritish() && locale.Is("counties", p.town) && !value.HasDigit(before[k]) && !endsInStreet(before[k]) {
+			p.town, before = before[k], before[:k]
 		}
-		first := strings.TrimSpace(before[0])
-		numbered := len(before) > 1 && houseNumber.MatchString(strings.TrimSpace(before[1])) // "Avenida Baleares, 2"
-		switch {
-		case len(before) > 1 && looksStreet(before[1]) && !numbered && !Street.MatchString(first) && !locale.Begins("estates", first) && !houseNumber.MatchString(first):
-			return first, strings.TrimSpace(strings.Join(before[1:], ", ")), p, first != "" // "Studio 54 · Hauptstr. 1"
-		case looksStreet(first) || numbered || len(before) == 1 && (streetEnd.MatchString(first) || streetBegins.MatchString(first)):
-			return "", strings.TrimSpace(strings.Join(before, ", ")), p, true
-		case len(before) > 1:
-			return first, strings.TrimSpace(strings.Join(before[1:], ", ")), p, first != ""
+		first := before[0]
+		if len(before) == 1 && !looksStreet(first) && !endsInStreet(first) && !begins(first, "streets before") {
+			continue
 		}
+		if len(before) == 1 || bothOfStreet(first, before[1]) {
+			return oneLine{"", strings.Join(before, ", "), p}, true
+		}
+		return oneLine{first, strings.Join(before[1:], ", "), p}, first != ""
 	}
-	return "", "", place{}, false
+	return oneLine{}, false
+}
+
+// bothOfStreet says whether the first two parts of an address on one line are both of its street: "Avenida Baleares, 2", and
+// not "Studio 54 · Hauptstr. 1".
+func bothOfStreet(first, second string) bool {
+	return houseNumber.MatchString(second) ||
+		looksStreet(first) && (!looksStreet(second) || Street.MatchString(first) || begins(first, "estates"))
 }

@@ -1,8 +1,12 @@
 package party
 
 import (
+	"cmp"
+	"math"
 	"slices"
 	"strings"
+	"sync"
+	"unicode"
 
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
@@ -10,180 +14,193 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// assignRoles says which address is the seller's and which the buyer's: by the
-// label above it, else by where it stands.
-func (r *Reader) assignRoles(p *parties) {
-	var ls []page.Label
-	for i, role := range roles {
-		for k, s := range roleLabels(role) {
-			ls = append(ls, page.Label{Field: i, Form: value.Squash(s), Rank: k, Of: len(roleLabels(role))})
+var roles = []string{"seller", "buyer", "other"}
+
+// roleLabels are what stands over an address; the field of each is the number of its role.
+var roleLabels = sync.OnceValue(func() (out []page.Label) {
+	for i, words := range [][]string{locale.Words("sellers"), locale.Words("buyers"), locale.Words("other addresses")} {
+		for k, s := range words {
+			out = append(out, page.Label{Field: i, Form: value.Squash(s), Rank: k, Of: len(words)})
 		}
 	}
+	return out
+})
+
+// roleOfLabel gives whose address a label stands over; "" for any other text.
+func roleOfLabel(s string) string {
+	form := value.Squash(s)
+	for _, l := range slices.Backward(roleLabels()) {
+		if l.Form == form {
+			return roles[l.Field]
+		}
+	}
+	return ""
+}
+
+// isRoleLabel says whether a text is such a label, in one language or in two: "Vendu à / Sold to".
+func isRoleLabel(s string) bool {
+	return !slices.ContainsFunc(strings.Split(s, "/"), func(half string) bool { return roleOfLabel(half) == "" })
+}
+
+// underRole says whose a name is by the label before it, and cuts that off.
+func underRole(s string) (role, name string) {
+	if before, after, _ := strings.Cut(s, ":"); strings.TrimSpace(after) != "" && roleOfLabel(before) != "" {
+		return roleOfLabel(before), strings.TrimSpace(after)
+	}
+	return "", s
+}
+
+// Bounds of a label that no colon ends.
+const (
+	leadingWords = 3
+	leastLeading = 5 // letters: "to" and "from" lead to much else
+)
+
+// ledByRole is underRole for a label that only its print tells from the name behind it: "Bill to Ash Ltd".
+func ledByRole(s string) (role, name string) {
+	words := strings.Fields(s)
+	for n := min(leadingWords, len(words)-1); n > 0; n-- {
+		label := strings.Join(words[:n], " ")
+		if role := roleOfLabel(label); role != "" && value.HasLetters(label, leastLeading) && unicode.IsUpper([]rune(words[n])[0]) {
+			return role, strings.Join(words[n:], " ")
+		}
+	}
+	return "", s
+}
+
+// slipRows is how many rows lie between the head of a payment slip and the address on it at most.
+const slipRows = 4
+
+// roleMarks finds the labels of addresses that begin a cell. On the part of an invoice that goes back with the payment, what is
+// sent "to" somebody comes from the buyer.
+func (r *Reader) roleMarks() []page.LabelMatch {
 	var marks []page.LabelMatch
-	for _, m := range page.IndexLabels(ls).Matches(r.page.Layout.Rows) {
-		if m.Sim == 1 && m.Edge && m.At.From == m.Row.Cells[m.Row.Tokens[m.At.From].Cell].From {
-			if m.Form == "to" && r.onSlip(m.Row) {
-				m.Field = slices.Index(roles, "seller")
-			}
-			marks = append(marks, m)
+	for _, m := range page.IndexLabels(roleLabels()).Matches(r.page.Layout.Rows) {
+		if m.Sim < 1 || !m.Edge || m.At.From != pieceAt(m.Row, m.At).cell().At.From {
+			continue
 		}
+		if m.Form == "to" && slices.ContainsFunc(r.cells(), func(c piece) bool { return isOver(c.Row, m.Row, slipRows) && begins(c.Text, "payment slips") }) {
+			m.Field = slices.Index(roles, "seller")
+		}
+		marks = append(marks, m)
 	}
-	p.marks = marks
+	return marks
+}
+
+// assignRoles says which address is the seller's and which the buyer's: by the
+// nearest label, by what the site knows of itself, else by where it stands.
+func (r *Reader) assignRoles(ps *parties) {
 	far := map[*party]int{}
-	nearer := func(x, than *party) bool { return than == nil || far[x] < far[than] }
-	for i := range p.list {
-		x := &p.list[i]
-		if x.role, far[x] = r.roleOf(*x, p.list, marks); x.led != "" {
-			x.role, far[x] = x.led, 0
+	for _, p := range ps.list {
+		if p.role == "" {
+			p.role, far[p] = r.roleOf(p, ps)
 		}
-		if x.role == "seller" && nearer(x, p.seller) {
-			p.seller = x
+		if p.role == "seller" && (ps.seller == nil || far[p] < far[ps.seller]) {
+			ps.seller = p
 		}
-		if x.role == "buyer" && nearer(x, p.Buyer) {
-			p.Buyer = x
+		if p.role == "buyer" && (ps.buyer == nil || far[p] < far[ps.buyer]) {
+			ps.buyer = p
 		}
 	}
-	r.setOurs(p)
-	r.guessRoles(p, marks)
+	r.setOurs(ps)
+	r.guessRoles(ps)
+	ps.locateSeller()
 }
 
-// slipHead heads the part of an invoice that goes back with the payment.
-var slipHead = locale.NewPattern(`(?i)(?:^|\t){payment slips}`)
+// labelWithin is how many heights of letters over its address a label stands at most.
+const labelWithin = 9
 
-// onSlip says whether a row stands under the head of such a part: what is sent "to" somebody there
-// comes from the buyer.
-func (r *Reader) onSlip(rw *layout.Row) bool {
-	return slices.ContainsFunc(r.page.Layout.Rows[max(0, rw.Index-slipRows):rw.Index], func(o *layout.Row) bool { return o.Page == rw.Page && slipHead.MatchString(o.Text) })
-}
-
-const slipRows = 4 // from the head to the address
-
-// roleOf gives the role of the nearest label that stands over the address, or
-// left of it, and how far it is.
-func (r *Reader) roleOf(p party, all []party, marks []page.LabelMatch) (role string, best int) {
-	best = 1 << 30
+// roleOf gives the role of the nearest label that stands over an address, or left of it, and how far it is. One to the left is
+// not its own where its text follows in its cell, or another address stands right under it.
+func (r *Reader) roleOf(p *party, ps *parties) (role string, best int) {
+	best = math.MaxInt
 	h := r.page.Layout.Heights[p.page]
-	for _, m := range marks {
+	for _, m := range ps.marks {
 		b := m.Row.BoxOf(m.At)
-		if m.Row.Page != p.page || b[1] > p.box[3] || b[0] > p.box[2] {
+		dx, dy := max(0, p.box[0]-b[2]), max(0, p.box[1]-b[3])
+		if m.Row.Page != p.page || b[1] > p.box[3] || b[0] > p.box[2] || dy > labelWithin*h {
 			continue
 		}
-		dy := max(0, p.box[1]-b[3])
-		if dy > 9*h {
-			continue
+		cell := pieceAt(m.Row, m.At).cell()
+		ownText := value.HasLetters(m.Row.TextOf(layout.Span{From: m.At.To, To: cell.At.To}), 3) && p.box[0] >= cell.box()[2]
+		heads := func(q *party) bool {
+			return q.page == p.page && inColumn(q.box, b) && q.box[1] > b[1] && q.box[1]-b[3] < 2*h
 		}
-		dx := max(0, p.box[0]-b[2]) // a label to the left is farther than one above
-		if dx > 0 && hasOwnText(m, p) {
-			continue
-		}
-		if dx > 0 && slices.ContainsFunc(all, func(q party) bool { return heads(m, q, h) }) {
-			continue
-		}
-		if d := dy + dx/3; d < best {
+		if d := dy + dx/3; d < best && (dx == 0 || !ownText && !slices.ContainsFunc(ps.list, heads)) {
 			best, role = d, roles[m.Field]
 		}
 	}
 	return role, best
 }
 
-// hasOwnText says whether the text that a label speaks of follows in its cell, and p stands beside that.
-func hasOwnText(m page.LabelMatch, p party) bool {
-	cell := m.Row.Cells[m.Row.Tokens[m.At.From].Cell]
-	return m.At.To < cell.To && value.HasLetters(m.Row.TextOf(layout.Span{From: m.At.To, To: cell.To}), 3) && p.box[0] >= m.Row.BoxOf(cell)[2]
-}
-
-// heads says whether a label stands right over an address, whose alone it is then.
-func heads(m page.LabelMatch, p party, h int) bool {
-	b := m.Row.BoxOf(m.At)
-	return p.page == m.Row.Page && p.box[0] < b[2] && b[0] < p.box[2] && p.box[1] > b[1] && p.box[1]-b[3] < 2*h
-}
-
 // guessRoles fills in what labels did not say. A line in the window of the
 // envelope, the foot of the page, an address whose name is that of a web or mail
 // address, one with a telephone beside it, and one over a label of the buyer's are the seller's; one
 // that says who there shall get the letter, and what is left at the top, is the buyer's.
-func (r *Reader) guessRoles(p *parties, marks []page.LabelMatch) {
+func (r *Reader) guessRoles(ps *parties) {
 	first := func(want func(*party) bool) *party {
-		for i := range p.list {
-			if x := &p.list[i]; x.role == "" && x != p.seller && x != p.Buyer && want(x) {
-				return x
+		for _, p := range ps.list {
+			if p.role == "" && p != ps.seller && p != ps.buyer && want(p) {
+				return p
 			}
 		}
 		return nil
 	}
 	for _, want := range []func(*party) bool{
-		func(x *party) bool { return x.oneLine && !x.footer },
-		func(x *party) bool { return x.headed && !x.footer },
+		func(p *party) bool { return p.oneLine && !p.footer },
+		func(p *party) bool { return p.headed && !p.footer },
 		r.ownSite,
-		func(x *party) bool { return x.note && !x.footer },
-		func(x *party) bool { return p.Buyer == nil && overBuyer(x, marks) },
-		func(x *party) bool { return x.footer },
+		func(p *party) bool { return p.note && !p.footer },
+		func(p *party) bool { return ps.buyer == nil && ps.overBuyer(p) },
+		func(p *party) bool { return p.footer },
 	} {
-		if p.seller == nil {
-			p.seller = first(func(x *party) bool { return !x.addressed && want(x) })
+		if ps.seller == nil {
+			ps.seller = first(func(p *party) bool { return !p.addressed && want(p) })
 		}
 	}
-	if p.Buyer == nil {
-		p.Buyer = first(func(x *party) bool { return x.addressed && !x.same(p.seller) })
+	ps.buyer = cmp.Or(ps.buyer, first(func(p *party) bool { return p.addressed && !p.same(ps.seller) }))
+	head := first(func(p *party) bool { return !p.footer })
+	if ps.seller == nil && ps.buyer == nil && first(func(p *party) bool { return !p.footer && !p.same(head) }) != nil {
+		ps.seller = head // of two that nothing is said of, the letterhead comes first
 	}
-	if p.seller == nil && p.Buyer == nil { // of two that nothing is said of, the letterhead comes first
-		head := first(func(x *party) bool { return !x.footer })
-		if first(func(x *party) bool { return !x.footer && !x.same(head) }) != nil {
-			p.seller = head
-		}
-	}
-	if p.Buyer == nil {
-		p.Buyer = first(func(x *party) bool {
-			return !x.footer && !x.oneLine && !x.same(p.seller) && (p.seller == nil || !alikeParts(x.Name.Text, p.seller.Name.Text))
-		})
-	}
-	if p.seller == nil {
-		p.seller = first(func(x *party) bool { return !x.same(p.Buyer) })
-	}
-	p.locateSeller()
+	ps.buyer = cmp.Or(ps.buyer, first(func(p *party) bool {
+		return !p.footer && !p.oneLine && !p.same(ps.seller) && (ps.seller == nil || !alikeParts(p.name.Text, ps.seller.name.Text))
+	}))
+	ps.seller = cmp.Or(ps.seller, first(func(p *party) bool { return !p.same(ps.buyer) }))
 }
 
-// same says whether two addresses are one, printed twice.
-func (p *party) same(o *party) bool {
-	return o != nil && value.Compact(p.code) == value.Compact(o.code) && value.Squash(p.place.city) == value.Squash(o.place.city) &&
-		(alikeParts(shortStreet.ReplaceAllString(p.street.Text, "str"), shortStreet.ReplaceAllString(o.street.Text, "str")) || alikeParts(p.Name.Text, o.Name.Text))
+// overBuyer says whether a label of the buyer's stands lower on the page than p: what is
+// under it was not read as an address then.
+func (ps *parties) overBuyer(p *party) bool {
+	return slices.ContainsFunc(ps.marks, func(m page.LabelMatch) bool {
+		return roles[m.Field] == "buyer" && len(m.Form) > len("to") && m.Row.Page == p.page && m.Row.Index > p.row
+	})
 }
 
 // shortStreet is the word that is cut short on one of two prints of an address.
 var shortStreet = locale.NewPattern(`(?i){street}`)
 
+// same says whether two addresses are one, printed twice.
+func (p *party) same(o *party) bool {
+	return o != nil && alike(p.postcode, o.postcode) && alike(p.town, o.town) &&
+		(alikeParts(shortStreet.ReplaceAllString(p.street.Text, "str"), shortStreet.ReplaceAllString(o.street.Text, "str")) || alikeParts(p.name.Text, o.name.Text))
+}
+
 // locateSeller takes the address where the seller is, instead of that where its letters go or where
 // it is registered, and the country from wherever the address is printed with one.
-func (p *parties) locateSeller() {
-	if p.seller == nil {
+func (ps *parties) locateSeller() {
+	if ps.seller == nil {
 		return
 	}
-	elsewhere := func(x *party) bool { return x.registered || locale.Begins("post boxes", x.street.Text) }
-	if elsewhere(p.seller) {
-		for i := range p.list {
-			if x := &p.list[i]; !elsewhere(x) && x != p.Buyer && alikeParts(x.Name.Text, p.seller.Name.Text) {
-				p.seller = x
-				break
-			}
+	elsewhere := func(p *party) bool { return p.registered || begins(p.street.Text, "post boxes") }
+	for _, p := range ps.list {
+		if elsewhere(ps.seller) && !elsewhere(p) && p != ps.buyer && alikeParts(p.name.Text, ps.seller.name.Text) {
+			ps.seller = p
 		}
 	}
-	for i := range p.list {
-		if x := &p.list[i]; p.seller.place.country == "" && x.same(p.seller) && x.place.country != "" {
-			p.seller.place.country, p.seller.country = x.place.country, x.country
+	for _, p := range ps.list {
+		if ps.seller.country == "" && p.country != "" && p.same(ps.seller) {
+			ps.seller.country, ps.seller.land = p.country, p.land
 		}
 	}
-}
-
-// alikeParts says whether two names or streets are one, though one may be longer.
-func alikeParts(a, b string) bool {
-	x, y := value.Squash(a), value.Squash(b)
-	return min(len(x), len(y)) > 3 && (strings.Contains(x, y) || strings.Contains(y, x))
-}
-
-// overBuyer says whether a label of the buyer's stands lower on the page than x: what is
-// under it was not read as an address then.
-func overBuyer(x *party, marks []page.LabelMatch) bool {
-	return slices.ContainsFunc(marks, func(m page.LabelMatch) bool {
-		return roles[m.Field] == "buyer" && len(m.Form) > len("to") && m.Row.Page == x.page && m.Row.Index > x.row
-	})
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/trees"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -17,9 +16,10 @@ import (
 
 // Bounds of the search for runs of lines.
 const (
-	headRows     = 24 // rows of the first page that are its head
 	nameLines    = 3
 	AddressLines = 7
+	runGap       = 4  // heights of letters between two lines of a run
+	farApart     = 20 // the same, from which models see no difference
 )
 
 // SpanColumns are the columns of a view that only runs of lines have.
@@ -37,35 +37,6 @@ func kindColumns(at string) []string {
 	return out
 }
 
-// HeadLines gives the rows of the head with their kinds, down to headRows.
-func (r *Reader) HeadLines() []Line {
-	if r.lines != nil {
-		return r.lines
-	}
-	r.lines = []Line{}
-	for _, rw := range r.page.Layout.Rows {
-		if rw.Page > 0 || len(r.lines) >= headRows {
-			break
-		}
-		ln := r.rowLine(rw)
-		ln.lineFacts = factsOf(ln.Text)
-		r.lines = append(r.lines, ln)
-	}
-	settleKinds(r.lines)
-	return r.lines
-}
-
-// lineFacts is what the patterns say of a line, asked once.
-type lineFacts struct {
-	score                                        int // what speaks for an address
-	Postcode, state, Number, legal, trade, comma bool
-}
-
-func factsOf(text string) lineFacts {
-	return lineFacts{addressScore(text), hasPostcode(text), locale.Begins("areas", text), startsNo.MatchString(text),
-		value.LegalForm.MatchString(text), Trade.MatchString(text), strings.HasSuffix(strings.TrimSpace(text), ",")}
-}
-
 // HeadRuns gives the runs of lines of the head that may be a value of spec; the
 // rules have nothing to say about them.
 func (r *Reader) HeadRuns(spec doc.FieldSpec) []page.Scored {
@@ -76,19 +47,15 @@ func (r *Reader) HeadRuns(spec doc.FieldSpec) []page.Scored {
 	}
 	var out []page.Scored
 	for i := range ls {
-		strength := 0
-		for j := i; j < len(ls) && j < i+most; j++ {
-			if j > i && r.gapLines(ls[j-1], ls[j]) > 4 {
+		signs := 0
+		for j := i; j < min(len(ls), i+most); j++ {
+			signs += ls[j].score
+			if j > i && r.gapLines(ls[j-1], ls[j]) > runGap ||
+				spec.Type == doc.Address && ls[j].kind == stopLine && ls[j].score < addressSign ||
+				spec.Type == doc.Name && !ls[j].legal && inPlace(ls, j) {
 				break
 			}
-			if ls[j].kind == stopLine && spec.Type == doc.Address && ls[j].score < 2 {
-				break
-			}
-			if spec.Type == doc.Name && !ls[j].legal && inPlace(ls, j) {
-				break
-			}
-			strength += ls[j].score
-			if spec.Type == doc.Address && strength < 2 {
+			if spec.Type == doc.Address && signs < addressSign {
 				continue
 			}
 			if c, ok := r.HeadRun(spec, ls[i:j+1]); ok {
@@ -101,9 +68,10 @@ func (r *Reader) HeadRuns(spec doc.FieldSpec) []page.Scored {
 
 // inPlace says whether a line is a street over its postal code, or the place with that.
 func inPlace(ls []Line, i int) bool {
-	return ls[i].kind == addressLine && (beginsInCode.MatchString(ls[i].Text) || i+1 < len(ls) && overPostcode(ls[i].Text, ls[i+1].Text))
+	return isAddress(ls[i]) && (beginsWithPlace(ls[i].Text) || overPlace(ls[i].Text, lineOf(ls, i+1).Text))
 }
 
+// gapLines gives the blank between two lines, in usual heights of letters.
 func (r *Reader) gapLines(a, b Line) float64 {
 	return float64(b.Row.Box[1]-a.Row.Box[3]) / float64(max(1, r.page.Layout.Heights[0]))
 }
@@ -113,16 +81,16 @@ func (r *Reader) HeadRun(spec doc.FieldSpec, ls []Line) (page.Scored, bool) {
 	var parts, values []string
 	var out page.Scored
 	for k, l := range ls {
-		text := ""
+		text := l.Text
 		if spec.Type == doc.Address {
-			text = trimAddress(l.Text)
-		} else if text, _ = TrimName(l); len(ls) > 1 && k < len(ls)-1 {
-			text = strings.TrimSpace(l.Text)
+			text = trimAddress(text)
+		} else if k == len(ls)-1 {
+			text = l.name().Text
 		}
 		if text == "" || spec.Type != doc.Address && !value.HasLetters(text, 2) {
 			return page.Scored{}, false
 		}
-		v := r.page.LineValue(spec.Type, l.Row, l.At, text, 0)
+		v := r.candidate(spec.Type, l.saying(text), 0)
 		if k == 0 {
 			out = v
 		}
@@ -142,13 +110,9 @@ func (r *Reader) HeadRun(spec doc.FieldSpec, ls []Line) (page.Scored, bool) {
 
 // LinesOf finds the lines of the head that a candidate covers.
 func LinesOf(ls []Line, c *page.Scored) (from, to int, ok bool) {
-	from = -1
+	from = slices.IndexFunc(ls, func(l Line) bool { return l.Row.Index == c.Row })
 	for i, l := range ls {
-		mid := (l.Row.Box[1] + l.Row.Box[3]) / 2
-		if l.Row.Index == c.Row || from >= 0 && mid < c.Box[3] {
-			if from < 0 {
-				from = i
-			}
+		if from >= 0 && (i == from || i > from && (l.Row.Box[1]+l.Row.Box[3])/2 < c.Box[3]) {
 			to = i
 		}
 	}
@@ -162,77 +126,51 @@ func (r *Reader) SpanView(c *page.Scored) []float32 {
 	if !ok || c.Page > 0 {
 		return slices.Repeat([]float32{trees.Missing}, len(SpanColumns))
 	}
-	x := make([]float32, 0, len(SpanColumns))
-	put := func(vs ...float32) { x = append(x, vs...) }
-	at := func(i int) (Line, bool) {
-		if i < 0 || i >= len(ls) {
-			return Line{kind: -1}, false
-		}
-		return ls[i], true
-	}
-	before, hasBefore := at(from - 1)
-	after, hasAfter := at(to + 1)
-	first, last := ls[from], ls[to]
-	gap := func(a, b Line, ok bool) float32 {
-		if !ok {
+	before, first, last, after := lineOf(ls, from-1), ls[from], ls[to], lineOf(ls, to+1)
+	gap := func(a, b Line) float32 {
+		if a.Row == nil || b.Row == nil {
 			return trees.Missing
 		}
-		return float32(min(r.gapLines(a, b), 20))
+		return float32(min(r.gapLines(a, b), farApart))
 	}
-	inside, score, names := 0.0, 0, 0
-	codeInside, legalInside := false, false
-	kinds := [7]float32{}
-	for i := from; i <= to; i++ {
-		score += ls[i].score
-		if i > from {
-			inside = max(inside, r.gapLines(ls[i-1], ls[i]))
-		}
+	var widest float32
+	var inside [lineKinds]float32
+	score := first.score
+	for i := from + 1; i <= to; i++ {
+		score, widest = score+ls[i].score, max(widest, gap(ls[i-1], ls[i]))
 		if i < to {
-			codeInside = codeInside || ls[i].Postcode
-			legalInside = legalInside || ls[i].legal
-		}
-		if i > from && i < to {
-			kinds[ls[i].kind]++
+			inside[ls[i].kind]++
 		}
 	}
-	companyAbove := false
-	for i := 0; i < from; i++ {
-		companyAbove = companyAbove || ls[i].kind == companyLine
-		if ls[i].kind == plainLine || ls[i].kind == companyLine {
-			names++
+	names := slices.DeleteFunc(slices.Clone(ls[:from]), func(l Line) bool { return !l.mayName() })
+	some := func(ls []Line, is func(Line) bool) float32 { return trees.Flag(slices.ContainsFunc(ls, is)) }
+	n, h := float32(to-from+1), float64(max(1, r.page.Layout.Heights[0]))
+	digits, letters := value.Counts(c.Value)
+	x := []float32{n, float32(from), gap(before, first), gap(last, after), widest, float32(float64(first.Row.Box.H()) / h), float32(float64(last.Row.Box.H()) / h),
+		float32(score), float32(score) / n, float32(after.score), float32(before.score),
+		trees.Flag(last.Postcode), some(ls[from:to], func(l Line) bool { return l.Postcode }), trees.Flag(after.Postcode), trees.Flag(last.state), trees.Flag(after.state),
+		trees.Flag(last.comma), trees.Flag(before.comma), trees.Flag(first.Number), trees.Flag(after.Number),
+		trees.Flag(last.legal), some(ls[from:to], func(l Line) bool { return l.legal }), trees.Flag(last.trade),
+		upperShare(c.Value), float32(digits) / float32(max(1, digits+letters)), float32(c.Conf), trees.Flag(strings.Count(c.Value, "(") != strings.Count(c.Value, ")")),
+		some(names, func(l Line) bool { return l.kind == companyLine }), float32(len(names)), trees.Flag(last.state && !value.HasDigit(last.Text))}
+	for _, l := range []Line{before, first, last, after} {
+		for k := range lineKinds {
+			x = append(x, trees.Flag(l.kind == k))
 		}
 	}
-	h := float64(max(1, r.page.Layout.Heights[0]))
-	put(float32(to-from+1), float32(from), gap(before, first, hasBefore), gap(last, after, hasAfter), float32(min(inside, 20)))
-	put(float32(float64(first.Row.Box.H())/h), float32(float64(last.Row.Box.H())/h))
-	put(float32(score), float32(score)/float32(to-from+1), float32(after.score), float32(before.score))
-	put(trees.Flag(last.Postcode), trees.Flag(codeInside), trees.Flag(after.Postcode))
-	put(trees.Flag(last.state), trees.Flag(after.state))
-	put(trees.Flag(last.comma), trees.Flag(before.comma))
-	put(trees.Flag(first.Number), trees.Flag(after.Number))
-	put(trees.Flag(last.legal), trees.Flag(legalInside), trees.Flag(last.trade))
-	d, l := value.Counts(c.Value)
-	put(upperShare(c.Value), float32(d)/float32(max(1, d+l)), float32(c.Conf), trees.Flag(strings.Count(c.Value, "(") != strings.Count(c.Value, ")")))
-	put(trees.Flag(companyAbove), float32(names), trees.Flag(last.state && !value.HasDigit(last.Text)))
-	for _, s := range []Line{before, first, last, after} {
-		for k := range 7 {
-			put(trees.Flag(int(s.kind) == k))
-		}
-	}
-	put(kinds[:]...)
-	return x
+	return append(x, inside[:]...)
 }
 
+// upperShare gives the share of capitals among the letters A to Z of s.
 func upperShare(s string) float32 {
-	upper, letters := 0, 0
+	upper, lower := 0, 0
 	for _, r := range s {
 		switch {
 		case r >= 'A' && r <= 'Z':
 			upper++
-			letters++
 		case r >= 'a' && r <= 'z':
-			letters++
+			lower++
 		}
 	}
-	return float32(upper) / float32(max(1, letters))
+	return float32(upper) / float32(max(1, upper+lower))
 }
