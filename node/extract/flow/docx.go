@@ -1,76 +1,66 @@
 package flow
 
 import (
-	"archive/zip"
-	"cmp"
+	"path"
+	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/recto-edge/recto/node/extract/markup"
 )
 
 // docx reads a letter of Word: its heads first, then the text, then its feet.
-func docx(z *zip.Reader) ([]Block, error) {
-	main := cmp.Or(mainPart(z), "word/document.xml")
-	body, err := tree(z, main)
+func docx(p *pack) ([]Block, error) {
+	body, links, err := p.open("word/document.xml")
 	if err != nil {
 		return nil, err
 	}
-	links, err := relations(z, main)
+	heads, err := wordParts(p, links, "header")
 	if err != nil {
 		return nil, err
 	}
-	out, err := wordParts(z, links, "header")
-	if err != nil {
-		return nil, err
-	}
-	out = append(out, wordBlocks(body.find("document", "body"))...)
-	feet, err := wordParts(z, links, "footer")
-	return append(out, feet...), err
+	feet, err := wordParts(p, links, "footer")
+	return slices.Concat(heads, wordBlocks(body.First("document/body")), feet), err
 }
 
 // wordParts reads heads or feet. A document has one for the first page and one for the
 // others, which often say the same.
-func wordParts(z *zip.Reader, links []relation, kind string) (out []Block, err error) {
+func wordParts(p *pack, links []relation, kind string) (out []Block, err error) {
 	var names []string
 	for _, l := range links {
-		if l.kind == kind && len(names) < mostParts {
+		if l.kind == kind {
 			names = append(names, l.target)
 		}
 	}
-	if len(links) == 0 {
-		names = named(z, "word/"+kind+"*.xml")
+	for _, f := range p.z.File {
+		if usual, _ := path.Match("word/"+kind+"*.xml", partName(f)); usual && len(links) == 0 {
+			names = append(names, partName(f))
+		}
 	}
 	seen := map[string]bool{}
-	for _, name := range names {
-		t, err := tree(z, name)
+	for _, name := range names[:min(len(names), mostParts)] {
+		t, err := p.tree(name)
 		if err != nil {
 			return nil, err
 		}
-		if t == nil {
-			continue
-		}
-		for _, root := range t.kids {
-			blocks := wordBlocks(root)
-			var all strings.Builder
-			text(blocks, func(s string) { all.WriteString(s) })
-			if said := strings.TrimSpace(all.String()); said != "" && !seen[said] {
-				seen[said] = true
-				out = append(out, blocks...)
-			}
+		blocks := wordBlocks(t.First("*"))
+		var all strings.Builder
+		text(blocks, func(s string) { all.WriteString(s) })
+		if said := strings.TrimSpace(all.String()); said != "" && !seen[said] {
+			seen[said] = true
+			out = append(out, blocks...)
 		}
 	}
 	return out, nil
 }
 
 // wordBlocks reads the paragraphs and tables in n.
-func wordBlocks(n *node) (out []Block) {
-	if n == nil {
-		return nil
-	}
-	for _, k := range n.kids {
-		switch k.name {
+func wordBlocks(n *markup.Node) (out []Block) {
+	for k := range n.At("*") {
+		switch k.Name {
 		case "p":
 			p := &wordParagraph{}
-			p.properties(k.first("pPr"))
+			p.properties(k.First("pPr"))
 			p.runs(k)
 			p.Text = p.said.String()
 			out = append(append(out, p.boxes...), p.Block)
@@ -83,42 +73,32 @@ func wordBlocks(n *node) (out []Block) {
 	return out
 }
 
-func wordTable(n *node) Block {
-	var t Block
-	if grid := n.first("tblGrid"); grid != nil {
-		for _, c := range grid.kids {
-			if w, err := strconv.ParseFloat(c.get("w"), 64); c.name == "gridCol" && err == nil && w > 0 {
-				t.Widths = append(t.Widths, w)
-			}
+func wordTable(n *markup.Node) (t Block) {
+	for c := range n.At("tblGrid/gridCol") {
+		if w, err := strconv.ParseFloat(c.Attr("w"), 64); err == nil && w > 0 {
+			t.Widths = append(t.Widths, w)
 		}
 	}
-	var rows func(*node)
-	rows = func(n *node) {
-		for _, r := range n.kids {
-			if r.name == "sdt" || r.name == "sdtContent" || r.name == "ins" {
-				rows(r)
-			}
-			if r.name != "tr" {
-				continue
-			}
-			var row Row
-			for _, c := range r.kids {
-				if c.name == "sdt" {
-					c = c.find("sdtContent", "tc")
-				}
-				if c != nil && c.name == "tc" {
-					span, _ := strconv.Atoi(c.find("tcPr", "gridSpan").get("val"))
-					row = append(row, Cell{Blocks: wordBlocks(c), Span: span})
-				}
-			}
-			t.Rows = append(t.Rows, row)
+	for _, r := range within(n, "tr", "sdt|sdtContent|ins") {
+		var row Row
+		for _, c := range within(r, "tc", "sdt|sdtContent") {
+			row = append(row, Cell{Blocks: wordBlocks(c), Span: min(c.First("tcPr/gridSpan").Int("val"), lastColumn)})
 		}
-	}
-	rows(n)
-	if len(t.Rows) == 0 {
-		return Block{}
+		t.Rows = append(t.Rows, row)
 	}
 	return t
+}
+
+// within gives the elements of a name in n, also those inside wrappers, whose names stand between bars.
+func within(n *markup.Node, name, wrappers string) (out []*markup.Node) {
+	for k := range n.At(name + "|" + wrappers) {
+		if k.Name == name {
+			out = append(out, k)
+		} else {
+			out = append(out, within(k, name, wrappers)...)
+		}
+	}
+	return out
 }
 
 // wordParagraph is a paragraph while it is read.
@@ -131,27 +111,25 @@ type wordParagraph struct {
 // twip is the twentieth of a point in which Word measures.
 const twip = 1. / 20
 
-func (p *wordParagraph) properties(n *node) {
-	switch n.first("jc").get("val") {
+func (p *wordParagraph) properties(n *markup.Node) {
+	switch n.First("jc").Attr("val") {
 	case "center":
 		p.Align = Centre
 	case "right", "end":
 		p.Align = Right
 	}
-	if tabs := n.first("tabs"); tabs != nil {
-		for _, t := range tabs.kids {
-			if at, err := strconv.ParseFloat(t.get("pos"), 64); err == nil && t.get("val") != "clear" {
-				p.Stops = append(p.Stops, Stop{At: at * twip, Right: t.get("val") == "right" || t.get("val") == "decimal" || t.get("val") == "end"})
-			}
+	for t := range n.At("tabs/*") {
+		if at, err := strconv.ParseFloat(t.Attr("pos"), 64); err == nil && t.Attr("val") != "clear" {
+			p.Stops = append(p.Stops, Stop{At: at * twip, Right: slices.Contains([]string{"right", "decimal", "end"}, t.Attr("val"))})
 		}
 	}
 }
 
-func (p *wordParagraph) runs(n *node) {
-	for _, k := range n.kids {
-		switch k.name {
+func (p *wordParagraph) runs(n *markup.Node) {
+	for _, k := range n.Kids {
+		switch k.Name {
 		case "t":
-			p.said.WriteString(k.content())
+			p.said.WriteString(k.Text)
 		case "tab", "ptab":
 			p.said.WriteByte('\t')
 		case "br", "cr":
@@ -159,14 +137,14 @@ func (p *wordParagraph) runs(n *node) {
 		case "noBreakHyphen":
 			p.said.WriteByte('-')
 		case "sz":
-			if half, err := strconv.ParseFloat(k.get("val"), 64); err == nil {
+			if half, err := strconv.ParseFloat(k.Attr("val"), 64); err == nil {
 				p.Size = max(p.Size, half/2)
 			}
 		case "txbxContent":
 			p.boxes = append(p.boxes, wordBlocks(k)...)
 		case "pPr", "del", "moveFrom", "instrText", "delText", "Fallback": // what is not seen, or comes again
 		default:
-			if hidden := k.find("rPr", "vanish"); hidden == nil || hidden.get("val") != "" && !on(hidden.get("val")) {
+			if hidden := k.First("rPr/vanish"); hidden == nil || hidden.Attr("val") != "" && !on(hidden.Attr("val")) {
 				p.runs(k)
 			}
 		}

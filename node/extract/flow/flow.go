@@ -57,12 +57,11 @@ var (
 
 // Limits of one document.
 const (
-	maxBytes = 64 << 20 // of one part, unpacked
-	maxText  = 4 << 20  // bytes of all its text
-	maxDepth = 30       // tables in tables
-
-	mostNodes = 2_000_000 // of the XML of one part
-	mostParts = 20        // heads or feet
+	maxText    = 4 << 20 // bytes of all its text
+	maxDepth   = 30      // tables in tables
+	mostParts  = 20      // heads or feet
+	maxRows    = 5_000   // of a table
+	maxColumns = 60
 )
 
 // text gives all that is written in blocks, in order.

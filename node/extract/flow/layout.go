@@ -1,7 +1,9 @@
 package flow
 
 import (
+	"cmp"
 	"math"
+	"slices"
 	"strings"
 	"unicode/utf8"
 )
@@ -16,6 +18,14 @@ const (
 	gutter      = 6    // between columns
 	defaultTab  = 36
 	mostWords   = 200_000
+	stretch     = 1.6 // times as wide as it needs to be is a table at most: a narrow one stays narrow
+)
+
+// Measures of letters, as shares of their size.
+const (
+	meanWidth = 0.55
+	ascent    = 0.75
+	descent   = 0.22
 )
 
 // Page is a page with its words, in points from its upper left corner.
@@ -71,14 +81,10 @@ func (l *layout) table(t Block, from, to, y float64, depth int) float64 {
 	for _, row := range t.Rows {
 		bottom, x, col := y+textSize*leading/2, from, 0
 		for _, c := range row {
-			wide := 0.0
-			for range max(1, c.Span) {
-				if col < len(widths) {
-					wide += widths[col]
-				}
-				col++
-			}
-			bottom = math.Max(bottom, l.blocks(c.Blocks, x, math.Max(x+wide-gutter, x+10), y, depth+1))
+			end := col + min(max(1, c.Span), len(widths)-col)
+			wide := sum(widths[col:end])
+			col = end
+			bottom = max(bottom, l.blocks(c.Blocks, x, max(x+wide-gutter, x+10), y, depth+1))
 			x += wide
 		}
 		y = bottom + 2
@@ -96,31 +102,24 @@ func columns(t Block, room float64) []float64 {
 	for _, row := range t.Rows {
 		col := 0
 		for _, c := range row {
-			for len(need) <= col {
-				need = append(need, 0)
+			span := max(1, c.Span)
+			need = append(need, make([]float64, max(0, col+span-len(need)))...)
+			if span == 1 {
+				need[col] = max(need[col], wants(c.Blocks))
 			}
-			if c.Span <= 1 {
-				need[col] = math.Max(need[col], wants(c.Blocks))
-			}
-			col += max(1, c.Span)
-		}
-		for len(need) < col {
-			need = append(need, 0)
+			col += span
 		}
 	}
 	if len(t.Widths) > 0 {
-		need = append(append([]float64{}, t.Widths...), make([]float64, max(0, len(need)-len(t.Widths)))...)
+		need = slices.Concat(t.Widths, make([]float64, max(0, len(need)-len(t.Widths))))
 	}
-	total := 0.0
-	for _, w := range need {
-		total += w
-	}
+	total := sum(need)
 	if total == 0 {
 		return need
 	}
 	scale := room / total
-	if len(t.Widths) == 0 && scale > 1.6 { // a narrow table stays narrow
-		scale = 1.6
+	if len(t.Widths) == 0 {
+		scale = min(scale, stretch)
 	}
 	for i := range need {
 		need[i] *= scale
@@ -128,30 +127,28 @@ func columns(t Block, room float64) []float64 {
 	return need
 }
 
+func sum(widths []float64) (total float64) {
+	for _, w := range widths {
+		total += w
+	}
+	return total
+}
+
 // wants gives how wide blocks would like to be, in points; long texts can be broken.
 func wants(blocks []Block) (wide float64) {
 	const least, most = 12, 220
 	for _, b := range blocks {
 		for line := range strings.SplitSeq(b.Text, "\n") {
-			wide = math.Max(wide, float64(utf8.RuneCountInString(line))*size(b)*0.55)
+			wide = max(wide, float64(utf8.RuneCountInString(line))*size(b)*meanWidth)
 		}
 		if len(b.Rows) > 0 {
-			inner := 0.0
-			for _, w := range columns(Block{Rows: b.Rows}, math.Inf(1)) {
-				inner += w
-			}
-			wide = math.Max(wide, inner/1.6)
+			wide = max(wide, sum(columns(Block{Rows: b.Rows}, math.Inf(1)))/stretch)
 		}
 	}
-	return math.Min(math.Max(wide, least), most) + gutter
+	return min(max(wide, least), most) + gutter
 }
 
-func size(b Block) float64 {
-	if b.Size == 0 {
-		return textSize
-	}
-	return math.Min(math.Max(b.Size, 6), 28)
-}
+func size(b Block) float64 { return min(max(cmp.Or(b.Size, textSize), 6), 28) }
 
 // paragraph sets the lines of a paragraph.
 func (l *layout) paragraph(b Block, from, to, y float64) float64 {
@@ -190,7 +187,7 @@ func (l *layout) line(b Block, s float64, line string, from, to, y float64) floa
 			if x+wide > to+1 && len(l.words) > first {
 				next()
 			}
-			l.words = append(l.words, Word{Text: word, X: x, Y: base, Width: wide, Size: s, Fixed: b.Fixed, Ascent: 0.75 * s, Bottom: 0.22 * s})
+			l.words = append(l.words, Word{Text: word, X: x, Y: base, Width: wide, Size: s, Fixed: b.Fixed, Ascent: ascent * s, Bottom: descent * s})
 			x += wide
 		}
 	}
@@ -202,7 +199,7 @@ func (l *layout) line(b Block, s float64, line string, from, to, y float64) floa
 func (b Block) tab(next *int, f face, s float64, text string, from, x, to float64) float64 {
 	for ; *next < len(b.Stops); *next++ {
 		stop := b.Stops[*next]
-		at := math.Min(from+stop.At, to)
+		at := min(from+stop.At, to)
 		if stop.Right {
 			at -= f.width(text, s)
 		}
@@ -216,7 +213,7 @@ func (b Block) tab(next *int, f face, s float64, text string, from, x, to float6
 
 // align moves the line that begins with word first and ends at x.
 func (l *layout) align(a Align, first int, x, to float64) {
-	move := math.Max(to-x, 0)
+	move := max(to-x, 0)
 	switch a {
 	case Left:
 		return
@@ -231,9 +228,8 @@ func (l *layout) align(a Align, first int, x, to float64) {
 // cut makes pages of the endless sheet.
 func (l *layout) cut() []Page {
 	const room = paperHeight - 2*margin
-	var starts []float64
-	start, last := 0.0, 0.0
-	starts = append(starts, start)
+	var start, last float64
+	starts := []float64{start}
 	for _, at := range l.breaks {
 		for at-start > room {
 			if last <= start { // a row as long as a page is cut anywhere
@@ -246,10 +242,7 @@ func (l *layout) cut() []Page {
 	}
 	pages := make([]Page, len(starts))
 	for _, w := range l.words {
-		n := 0
-		for n+1 < len(starts) && w.Y > starts[n+1] {
-			n++
-		}
+		n, _ := slices.BinarySearch(starts[1:], w.Y)
 		w.Y += margin - starts[n]
 		pages[n].Words = append(pages[n].Words, w)
 	}

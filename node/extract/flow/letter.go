@@ -1,7 +1,10 @@
 package flow
 
 import (
+	"slices"
+	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"golang.org/x/net/html"
 )
@@ -9,10 +12,7 @@ import (
 // Plain gives a text whose lines stand as they were written: columns are made of
 // blanks there.
 func Plain(s string) []Block {
-	if len(s) > maxText {
-		s = s[:maxText]
-	}
-	s = strings.ReplaceAll(strings.ReplaceAll(s, "\r\n", "\n"), "\u00a0", " ")
+	s = strings.ReplaceAll(strings.ReplaceAll(s[:min(len(s), maxText)], "\r\n", "\n"), "\u00a0", " ")
 	var out []Block
 	for line := range strings.SplitSeq(s, "\n") {
 		line = strings.TrimRight(line, " \t\r")
@@ -23,23 +23,11 @@ func Plain(s string) []Block {
 
 // expand puts blanks in the place of tabs, which lead to every eighth column.
 func expand(line string) string {
-	if !strings.Contains(line, "\t") {
-		return line
+	pieces := strings.Split(line, "\t")
+	for i, p := range pieces[:len(pieces)-1] {
+		pieces[i] += strings.Repeat(" ", 8-utf8.RuneCountInString(p)%8)
 	}
-	var b strings.Builder
-	n := 0
-	for _, c := range line {
-		if c != '\t' {
-			b.WriteRune(c)
-			n++
-			continue
-		}
-		for once := true; once || n%8 != 0; once = false {
-			b.WriteByte(' ')
-			n++
-		}
-	}
-	return b.String()
+	return strings.Join(pieces, "")
 }
 
 // HTML reads a web page as e-mails have them: nested tables, and little else.
@@ -51,10 +39,15 @@ func HTML(s string) ([]Block, error) {
 	if err != nil {
 		return nil, err
 	}
+	return webBlocks(root, 0), nil
+}
+
+// webBlocks reads the paragraphs and tables in n.
+func webBlocks(n *html.Node, depth int) []Block {
 	w := &webPage{}
-	w.inside(root, 0)
+	w.inside(n, depth)
 	w.end()
-	return w.out, nil
+	return w.out
 }
 
 // webPage gathers text into paragraphs.
@@ -84,12 +77,7 @@ func (w *webPage) inside(n *html.Node, depth int) {
 	for k := range n.ChildNodes() {
 		switch {
 		case k.Type == html.TextNode:
-			w.line.WriteString(strings.Map(func(r rune) rune {
-				if r == '\n' || r == '\r' || r == '\t' || r == '\u200c' || r == '\u034f' || r == '\u00ad' {
-					return ' '
-				}
-				return r
-			}, k.Data))
+			w.line.WriteString(asBlanks.Replace(k.Data))
 		case k.Type != html.ElementNode || unseen(k):
 		case k.Data == "br":
 			w.line.WriteByte('\n')
@@ -108,6 +96,9 @@ func (w *webPage) inside(n *html.Node, depth int) {
 	}
 }
 
+// asBlanks makes blanks of what a browser shows as one, or not at all.
+var asBlanks = strings.NewReplacer("\n", " ", "\r", " ", "\t", " ", "\u200c", " ", "\u034f", " ", "\u00ad", " ")
+
 // breaks are the elements that begin a paragraph.
 var breaks = map[string]bool{
 	"p": true, "div": true, "h1": true, "h2": true, "h3": true, "h4": true, "h5": true, "h6": true, "li": true, "ul": true, "ol": true, "hr": true,
@@ -121,15 +112,19 @@ func unseen(n *html.Node) bool {
 	case "head", "script", "style", "title", "noscript", "template", "svg":
 		return true
 	}
+	style := attr(n, "style")
+	return strings.Contains(style, "display:none") || strings.Contains(style, "visibility:hidden") ||
+		slices.ContainsFunc(n.Attr, func(a html.Attribute) bool { return a.Key == "hidden" })
+}
+
+// attr gives an attribute in lower case and without blanks, "" when there is none.
+func attr(n *html.Node, key string) string {
 	for _, a := range n.Attr {
-		if a.Key == "hidden" {
-			return true
-		}
-		if style := strings.ReplaceAll(strings.ToLower(a.Val), " ", ""); a.Key == "style" && (strings.Contains(style, "display:none") || strings.Contains(style, "visibility:hidden")) {
-			return true
+		if a.Key == key {
+			return strings.ReplaceAll(strings.ToLower(a.Val), " ", "")
 		}
 	}
-	return false
+	return ""
 }
 
 // webTable reads a table. One that only frames its content is that content's place.
@@ -147,10 +142,8 @@ func webTable(n *html.Node, depth int) (t Block) {
 					if c.Type != html.ElementNode || c.Data != "td" && c.Data != "th" || unseen(c) {
 						continue
 					}
-					w := &webPage{}
-					w.inside(c, depth+1)
-					w.end()
-					row = append(row, Cell{Blocks: aligned(w.out, c), Span: spanOf(c)})
+					span, _ := strconv.Atoi(attr(c, "colspan"))
+					row = append(row, Cell{Blocks: aligned(webBlocks(c, depth+1), c), Span: min(span, maxColumns)})
 				}
 				if !emptyRow(row) {
 					t.Rows = append(t.Rows, row)
@@ -162,41 +155,16 @@ func webTable(n *html.Node, depth int) (t Block) {
 	return t
 }
 
-func emptyRow(row Row) bool {
-	for _, c := range row {
-		if !Empty(c.Blocks) {
-			return false
-		}
-	}
-	return true
-}
-
-func spanOf(n *html.Node) int {
-	span := 0
-	for _, a := range n.Attr {
-		if a.Key == "colspan" {
-			for _, c := range a.Val {
-				if c < '0' || c > '9' || span > maxColumns {
-					break
-				}
-				span = span*10 + int(c-'0')
-			}
-		}
-	}
-	return min(span, maxColumns)
-}
+func emptyRow(row Row) bool { return Empty([]Block{{Rows: []Row{row}}}) }
 
 // aligned puts the paragraphs of a cell where the cell wants them.
 func aligned(blocks []Block, cell *html.Node) []Block {
-	to := Left
-	for _, a := range cell.Attr {
-		v := strings.ReplaceAll(strings.ToLower(a.Val), " ", "")
-		switch {
-		case a.Key == "align" && v == "right", a.Key == "style" && strings.Contains(v, "text-align:right"):
-			to = Right
-		case a.Key == "align" && v == "center", a.Key == "style" && strings.Contains(v, "text-align:center"):
-			to = Centre
-		}
+	to := map[string]Align{"right": Right, "center": Centre}[attr(cell, "align")]
+	switch style := attr(cell, "style"); {
+	case strings.Contains(style, "text-align:right"):
+		to = Right
+	case strings.Contains(style, "text-align:center"):
+		to = Centre
 	}
 	for i := range blocks {
 		if len(blocks[i].Rows) == 0 {

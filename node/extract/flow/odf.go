@@ -1,64 +1,46 @@
 package flow
 
 import (
-	"archive/zip"
 	"fmt"
-	"strconv"
+	"slices"
 	"strings"
+
+	"github.com/recto-edge/recto/node/extract/markup"
 )
 
 // odf reads a text or sheets of LibreOffice, with the heads and feet of its pages.
-func odf(z *zip.Reader) ([]Block, error) {
-	content, err := tree(z, "content.xml")
+func odf(p *pack) ([]Block, error) {
+	content, err := p.tree("content.xml")
 	if err != nil {
-		if manifest, other := tree(z, "META-INF/manifest.xml"); other == nil && strings.Contains(names(manifest), "encryption-data") {
+		if manifest, _ := p.tree("META-INF/manifest.xml"); manifest.First("manifest/file-entry/encryption-data") != nil {
 			return nil, ErrLocked
 		}
 		return nil, err
 	}
-	body := content.find("document-content", "body")
+	body := content.First("document-content/body")
 	if body == nil {
 		return nil, fmt.Errorf("%w: it has no text", ErrDamaged)
 	}
-	styles, err := tree(z, "styles.xml")
-	if err != nil {
-		return nil, err
-	}
+	styles, err := p.tree("styles.xml")
 	var heads, feet []Block
-	if pages := styles.find("document-styles", "master-styles"); pages != nil {
-		for _, p := range pages.kids {
-			heads = append(heads, openBlocks(p.first("header"))...)
-			feet = append(feet, openBlocks(p.first("footer"))...)
-		}
+	for page := range styles.At("document-styles/master-styles/*") {
+		heads = append(heads, openBlocks(page.First("header"))...)
+		feet = append(feet, openBlocks(page.First("footer"))...)
 	}
-	return append(append(heads, openBlocks(body)...), feet...), nil
-}
-
-func names(n *node) string {
-	if n == nil {
-		return ""
-	}
-	all := n.name
-	for _, k := range n.kids {
-		all += " " + names(k)
-	}
-	return all
+	return slices.Concat(heads, openBlocks(body), feet), err
 }
 
 // openBlocks reads the paragraphs and tables in n.
-func openBlocks(n *node) (out []Block) {
-	if n == nil {
-		return nil
-	}
-	for _, k := range n.kids {
-		switch k.name {
+func openBlocks(n *markup.Node) (out []Block) {
+	for k := range n.At("*") {
+		switch k.Name {
 		case "p", "h":
 			var said strings.Builder
 			var boxes []Block
 			openText(k, &said, &boxes)
 			out = append(append(out, boxes...), Block{Text: said.String()})
 		case "table":
-			if k.get("display") != "false" {
+			if k.Attr("display") != "false" {
 				out = append(out, openTable(k))
 			}
 		case "tracked-changes", "sequence-decls", "forms", "calculation-settings", "annotation":
@@ -69,61 +51,49 @@ func openBlocks(n *node) (out []Block) {
 	return out
 }
 
-func openText(n *node, said *strings.Builder, boxes *[]Block) {
-	for _, k := range n.kids {
-		switch k.name {
-		case "":
-			said.WriteString(strings.ReplaceAll(strings.ReplaceAll(k.text, "\n", " "), "\t", " "))
+func openText(n *markup.Node, said *strings.Builder, boxes *[]Block) {
+	said.WriteString(onOneLine.Replace(n.Text))
+	for _, k := range n.Kids {
+		switch k.Name {
 		case "tab":
 			said.WriteByte('\t')
 		case "line-break":
 			said.WriteByte('\n')
 		case "s":
-			n, _ := strconv.Atoi(k.get("c"))
-			said.WriteString(strings.Repeat(" ", min(max(n, 1), 200)))
+			said.WriteString(strings.Repeat(" ", min(max(k.Int("c"), 1), 200)))
 		case "text-box":
 			*boxes = append(*boxes, openBlocks(k)...)
 		case "annotation", "note", "title", "desc":
 		default:
 			openText(k, said, boxes)
 		}
+		said.WriteString(onOneLine.Replace(k.Tail))
 	}
 }
 
-func openTable(n *node) (t Block) {
-	var rows func(*node)
-	rows = func(n *node) {
-		for _, r := range n.kids {
-			switch r.name {
-			case "table-header-rows", "table-rows", "table-row-group":
-				rows(r)
-			case "table-row":
-				if row := openRow(r); len(row) > 0 && len(t.Rows) < maxRows && r.get("visibility") != "collapse" {
-					t.Rows = append(t.Rows, row)
-				}
-			}
+// onOneLine makes blanks of tabs and line ends: those that count are elements.
+var onOneLine = strings.NewReplacer("\n", " ", "\t", " ")
+
+func openTable(n *markup.Node) (t Block) {
+	for _, r := range within(n, "table-row", "table-header-rows|table-rows|table-row-group") {
+		if row := openRow(r); len(row) > 0 && len(t.Rows) < maxRows && r.Attr("visibility") != "collapse" {
+			t.Rows = append(t.Rows, row)
 		}
 	}
-	rows(n)
 	return t
 }
 
 // openRow reads a row without the empty cells at its end; nil when all are empty.
-func openRow(n *node) (row Row) {
+func openRow(n *markup.Node) (row Row) {
 	used := 0
-	for _, c := range n.kids {
-		if c.name != "table-cell" {
-			continue
-		}
-		repeated, _ := strconv.Atoi(c.get("number-columns-repeated"))
-		span, _ := strconv.Atoi(c.get("number-columns-spanned"))
-		cell := Cell{Blocks: openBlocks(c), Span: span}
-		if c.get("value-type") != "" && c.get("value-type") != "string" {
+	for c := range n.At("table-cell") {
+		cell := Cell{Blocks: openBlocks(c), Span: min(c.Int("number-columns-spanned"), lastColumn)}
+		if c.Attr("value-type") != "" && c.Attr("value-type") != "string" {
 			for i := range cell.Blocks {
 				cell.Blocks[i].Align = Right
 			}
 		}
-		for range min(max(repeated, 1), maxColumns-len(row)) {
+		for range min(max(c.Int("number-columns-repeated"), 1), maxColumns-len(row)) {
 			row = append(row, cell)
 			if !Empty(cell.Blocks) {
 				used = len(row)

@@ -39,7 +39,7 @@ func faceOf(fixed bool) face {
 func (f face) width(text string, size float64) float64 {
 	const em = 1000
 	var buf sfnt.Buffer
-	sum := 0.0
+	var width float64
 	for _, c := range text {
 		advance := fixed.I(em / 2)
 		if g, err := f.font.GlyphIndex(&buf, c); err == nil {
@@ -47,9 +47,9 @@ func (f face) width(text string, size float64) float64 {
 				advance = a
 			}
 		}
-		sum += float64(advance) / 64
+		width += float64(advance) / 64
 	}
-	return sum / em * size
+	return width / em * size
 }
 
 // Size gives the pixels of a page.

@@ -31,13 +31,15 @@ var forms = []struct {
 	{Account, func(s string) bool { return value.IBANHolds(value.Compact(s)) }},
 	{Mail, func(s string) bool { return strings.Contains(s, "@") && value.EmailForm.MatchString(s) }},
 	{VAT, isVAT},
-	{Web, webForm.MatchString},
+	{Web, isWeb},
 }
 
-var (
-	webForm   = regexp.MustCompile(`(?i)^(https?://|www\.)\S+$`)
-	phoneForm = regexp.MustCompile(`^(\+|00?)[\d ()/.\-]{7,}$`)
-)
+var phoneForm = regexp.MustCompile(`^(\+|00?)[\d ()/.\-]{7,}$`)
+
+func isWeb(s string) bool {
+	s = strings.ToLower(s)
+	return !strings.Contains(s, " ") && (strings.HasPrefix(s, "www.") || strings.HasPrefix(s, "http://") || strings.HasPrefix(s, "https://"))
+}
 
 // isVAT says whether a text is a VAT number with the letters of its country, whose check digits don't fail.
 func isVAT(s string) bool {
@@ -133,13 +135,19 @@ func fieldOf(ms []meaning, cells []string) (Field, int) {
 
 // plausible says of fields that a heading alone doesn't make what stands in them.
 var plausible = map[Field]func(string) bool{
-	Account:  func(s string) bool { d, _ := value.Counts(s); return d >= 5 },
+	Account:  longNumber,
 	Country:  func(s string) bool { _, ok := value.CanonicalCountry(s); return ok },
 	Currency: func(s string) bool { _, ok := value.Canonical(doc.Currency, s, value.Hints{}); return ok },
-	Phone:    func(s string) bool { d, _ := value.Counts(s); return d >= 5 },
+	Phone:    longNumber,
 	Mail:     func(s string) bool { return strings.Contains(s, "@") },
 	Town:     func(s string) bool { return value.HasLetters(s, 2) },
 	Name:     func(s string) bool { return value.HasLetters(s, 2) },
+}
+
+// longNumber says whether a text has the digits of an account, a telephone or a tax number.
+func longNumber(s string) bool {
+	digits, _ := value.Counts(s)
+	return digits >= 5
 }
 
 // bare says what stands in the columns of a list without headings: as a program that we know orders them, else by what
@@ -151,7 +159,7 @@ func bare(rows []row) (columns, []row, bool) {
 		cells = max(cells, r.reach())
 	}
 	for _, l := range known().Layouts {
-		if l.Cells != cells || !slices.ContainsFunc(rows, func(r row) bool { return r.reach() == cells }) {
+		if l.Cells != cells {
 			continue
 		}
 		fits := true
@@ -190,10 +198,7 @@ func bare(rows []row) (columns, []row, bool) {
 // named says whether a text may name a company: it has several words, with letters.
 func named(s string) bool { return strings.Contains(s, " ") && value.HasLetters(s, 4) }
 
+// distinct says whether nineteen cells in twenty are different.
 func distinct(cells []string) bool {
-	seen := map[string]bool{}
-	for _, c := range cells {
-		seen[c] = true
-	}
-	return len(seen)*20 >= len(cells)*19
+	return len(slices.Compact(slices.Sorted(slices.Values(cells))))*20 >= len(cells)*19
 }

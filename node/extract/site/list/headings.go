@@ -70,13 +70,12 @@ var known = sync.OnceValue(func() *words {
 
 var (
 	inBrackets = regexp.MustCompile(`\([^)]*\)|\[[^\]]*\]`)
-	counted    = regexp.MustCompile(`[\s_.-]*\d+$`)
 	betweenBig = regexp.MustCompile(`(\p{Ll})(\p{Lu})`) // of PhoneNumber
 )
 
 // meanings gives what a heading may say; nil for one that is not known.
 func (w *words) meanings(heading string) []meaning {
-	bare := counted.ReplaceAllString(inBrackets.ReplaceAllString(heading, " "), "")
+	bare := strings.TrimRightFunc(inBrackets.ReplaceAllString(heading, " "), value.IsDigit) // "Phone 2"
 	for _, s := range []string{heading, bare, w.core(bare)} {
 		if ms := w.fields[value.Squash(s)]; len(ms) > 0 {
 			return ms
@@ -87,7 +86,7 @@ func (w *words) meanings(heading string) []meaning {
 
 // core leaves out the words of a heading that change nothing.
 func (w *words) core(heading string) string {
-	parts := strings.FieldsFunc(betweenBig.ReplaceAllString(heading, "$1 $2"), func(r rune) bool { return !isAlnum(r) && r != '\'' })
+	parts := strings.FieldsFunc(betweenBig.ReplaceAllString(heading, "$1 $2"), func(r rune) bool { return !value.IsAlnum(r) && r != '\'' })
 	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return contains(w.Around, p) }), " ")
 }
 

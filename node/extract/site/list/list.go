@@ -7,6 +7,7 @@ package list
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"strings"
 
@@ -101,12 +102,9 @@ func (c columns) taken(sheet string, rows []row) []Column {
 	var out []Column
 	for f, ks := range c.at {
 		for _, k := range ks {
-			col := Column{Sheet: sheet, Place: k + 1, Field: f}
+			col := Column{Sheet: sheet, Place: k + 1, Field: f, Example: cmp.Or(cellsOf(rows, k)...)}
 			if k < len(c.heading) {
 				col.Heading = c.heading[k]
-			}
-			if cells := cellsOf(rows, k); len(cells) > 0 {
-				col.Example = cells[0]
 			}
 			out = append(out, col)
 		}
@@ -120,21 +118,17 @@ const badShare = 10
 
 // check refuses a list of which too little can be read, and names the first thing to mend.
 func (r *Report) check(name string, tables []table) error {
-	count := map[Reason]int{}
-	first := map[Reason]Skip{}
-	for _, s := range r.Skipped {
-		if count[s.Reason]++; count[s.Reason] == 1 {
-			first[s.Reason] = s
-		}
+	count, first := map[Reason]int{}, map[Reason]Skip{}
+	for _, s := range slices.Backward(r.Skipped) {
+		count[s.Reason], first[s.Reason] = count[s.Reason]+1, s
 	}
 	if n, s := count[Shifted], first[Shifted]; n > 0 && n*badShare > r.Rows {
 		return doc.Errorf(doc.Invalid, "%d of %d rows have more or fewer cells than the others, the first in line %d (%q): export the list again with quotation marks around texts, or as .xlsx",
 			n, r.Rows, s.Line, short(s.Value))
 	}
-	if len(r.Suppliers) > 0 {
-		return nil
-	}
 	switch {
+	case len(r.Suppliers) > 0:
+		return nil
 	case count[IsCustomer] > 0:
 		return doc.Errorf(doc.Invalid, "%s has only customers, such as %q in line %d: export the list of suppliers", name, short(first[IsCustomer].Value), first[IsCustomer].Line)
 	case r.Rows > 0 || len(r.Columns) > 0:

@@ -1,6 +1,7 @@
 package list
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -8,6 +9,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // table is a text or the sheet of a workbook as rows of cells.
@@ -34,12 +36,7 @@ func (r row) filled() int {
 }
 
 // first gives the first cell of a row that is not empty.
-func (r row) first() string {
-	if i := slices.IndexFunc(r.cells, func(c string) bool { return c != "" }); i >= 0 {
-		return r.cells[i]
-	}
-	return ""
-}
+func (r row) first() string { return cmp.Or(r.cells...) }
 
 // reach gives how many cells a row has up to the last one that is not empty.
 func (r row) reach() int {
@@ -60,32 +57,33 @@ const tried = 400
 func rowsOf(text string) (table, error) {
 	text = strings.ReplaceAll(text, "\r\n", "\n")
 	text = strings.ReplaceAll(text, "\r", "\n")
-	lines := 1
 	if first, rest, ok := strings.Cut(text, "\n"); ok && len(first) == len("sep=;") && strings.EqualFold(first[:4], "sep=") {
-		rows, err := split(rest, first[4], 0, lines+1)
+		rows, err := split(rest, first[4], 0, 2)
 		return table{rows: rows}, err
 	}
-	best, even, wide := byte(0), 0, 0
+	best, even, wide := separators[0], 0, 0 // for a list of one column, too
 	for _, sep := range []byte(separators) {
-		rows, err := split(text, sep, tried, lines)
+		rows, err := split(text, sep, tried, 1)
 		if err != nil {
 			continue
 		}
-		count := map[int]int{}
-		for _, r := range rows {
-			count[len(r.cells)]++
-		}
-		for cells, n := range count {
+		for cells, n := range widths(rows) {
 			if cells > 1 && (n > even || n == even && cells > wide) {
 				best, even, wide = sep, n, cells
 			}
 		}
 	}
-	if best == 0 {
-		best = ';' // a list of one column
-	}
-	rows, err := split(text, best, 0, lines)
+	rows, err := split(text, best, 0, 1)
 	return table{rows: rows}, err
+}
+
+// widths counts rows by how many cells they have.
+func widths(rows []row) map[int]int {
+	count := map[int]int{}
+	for _, r := range rows {
+		count[len(r.cells)]++
+	}
+	return count
 }
 
 // mostLines is how many lines a value between quotation marks may have.
@@ -106,7 +104,7 @@ func split(text string, sep byte, most, line int) ([]row, error) {
 				return nil, doc.Errorf(doc.Invalid, "line %d has more than %d cells: a list may have %d columns", r.line, maxColumns, maxColumns)
 			}
 		}
-		if slices.ContainsFunc(r.cells, func(c string) bool { return strings.ContainsFunc(c, isAlnum) }) {
+		if slices.ContainsFunc(r.cells, func(c string) bool { return strings.ContainsFunc(c, value.IsAlnum) }) {
 			out = append(out, r)
 		}
 		if len(out) > maxRows {
@@ -119,10 +117,7 @@ func split(text string, sep byte, most, line int) ([]row, error) {
 // cellAt reads the cell at the beginning of a text: how many bytes it takes with the separator behind it, and whether
 // another one follows on the row. A quotation mark that does not end before a separator is part of the value.
 func cellAt(s string, sep byte) (cell string, n int, more bool) {
-	open := 0
-	for open < len(s) && s[open] == ' ' {
-		open++
-	}
+	open := len(s) - len(strings.TrimLeft(s, " "))
 	if strings.HasPrefix(s[open:], `"`) {
 		lines := 0
 		for i := open + 1; i < len(s) && lines < mostLines; i++ {
@@ -133,10 +128,7 @@ func cellAt(s string, sep byte) (cell string, n int, more bool) {
 			case i+1 < len(s) && s[i+1] == '"':
 				i++
 			default:
-				end := i + 1
-				for end < len(s) && s[end] == ' ' {
-					end++
-				}
+				end := len(s) - len(strings.TrimLeft(s[i+1:], " "))
 				if end == len(s) || s[end] == sep || s[end] == '\n' {
 					return strings.ReplaceAll(s[open+1:i], `""`, `"`), min(end+1, len(s)), end < len(s) && s[end] == sep
 				}
@@ -166,5 +158,3 @@ func tidy(s string) string {
 	}
 	return strings.TrimPrefix(s, "'")
 }
-
-func isAlnum(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }

@@ -1,6 +1,7 @@
 package list
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -16,6 +17,8 @@ import (
 // taker makes suppliers of rows.
 type taker struct {
 	*Report
+	columns  // of the table that is being taken
+	sheet    string
 	ours     *site.Site
 	byNumber map[string]int // index in Suppliers
 	earlier  int            // suppliers of the sheets before this one
@@ -33,24 +36,19 @@ func (c columns) cells(r row, f Field) []string {
 	return out
 }
 
-func (c columns) first(r row, f Field) string {
-	if all := c.cells(r, f); len(all) > 0 {
-		return all[0]
-	}
-	return ""
+func (c columns) first(r row, f Field) string { return cmp.Or(c.cells(r, f)...) }
+
+func (t *taker) skip(r row, v string, why Reason) {
+	t.Skipped = append(t.Skipped, Skip{t.sheet, r.line, v, why})
 }
 
-func (t *taker) skip(sheet string, r row, v string, why Reason) {
-	t.Skipped = append(t.Skipped, Skip{sheet, r.line, v, why})
-}
-
-func (t *taker) doubt(sheet string, r row, v string, why Reason) {
-	t.Doubts = append(t.Doubts, Skip{sheet, r.line, v, why})
+func (t *taker) doubt(r row, v string, why Reason) {
+	t.Doubts = append(t.Doubts, Skip{t.sheet, r.line, v, why})
 }
 
 // take takes the rows of a table.
 func (t *taker) take(sheet string, c columns, rows []row) {
-	t.earlier, t.last = len(t.Suppliers), -1
+	t.sheet, t.columns, t.earlier, t.last = sheet, c, len(t.Suppliers), -1
 	full, cells := 0, 0
 	if sheet == "" { // a workbook has its cells where they belong
 		full = width(rows)
@@ -62,14 +60,14 @@ func (t *taker) take(sheet string, c columns, rows []row) {
 		case r.filled() == 0:
 			continue
 		case r.hidden:
-			t.skip(sheet, r, name, IsHidden)
+			t.skip(r, name, IsHidden)
 		case cells > 0 && r.reach() > cells || full > 0 && len(r.cells) < full-1 && !isTotal(strings.Join(r.cells, " ")):
-			t.skip(sheet, r, strings.Join(r.cells, " "), Shifted)
+			t.skip(r, strings.Join(r.cells, " "), Shifted)
 			t.last = -1
 		case r.filled() == 1 && usual >= leastFilled && len(c.cells(r, Account)) == 0, r.filled() < usual && isTotal(r.first()):
-			t.skip(sheet, r, r.first(), IsTotal)
+			t.skip(r, r.first(), IsTotal)
 		default:
-			t.row(sheet, c, r, name)
+			t.row(r, name)
 		}
 		t.Rows++
 	}
@@ -93,11 +91,7 @@ func filledMostly(rows []row) int {
 
 // width gives how many cells nearly all rows of a text have; 0 where they have as many as they need.
 func width(rows []row) int {
-	count := map[int]int{}
-	for _, r := range rows {
-		count[len(r.cells)]++
-	}
-	for cells, n := range count {
+	for cells, n := range widths(rows) {
 		if n*10 >= len(rows)*9 && len(rows) > 1 {
 			return cells
 		}
@@ -106,29 +100,24 @@ func width(rows []row) int {
 }
 
 func isTotal(s string) bool {
-	word := strings.TrimFunc(s, func(r rune) bool { return !isAlnum(r) || r >= '0' && r <= '9' })
+	word := strings.TrimFunc(s, func(r rune) bool { return !value.IsAlnum(r) || r >= '0' && r <= '9' })
 	first, _, _ := strings.Cut(word, " ")
 	return contains(known().Totals, first)
 }
 
 // name gives the name of a row: the legal one, that of a company, or that of a person.
 func (c columns) name(r row) string {
-	for _, f := range []Field{Legal, Name} {
-		if s := c.first(r, f); s != "" {
-			return s
-		}
-	}
-	return strings.TrimSpace(c.first(r, First) + " " + c.first(r, Last))
+	return cmp.Or(c.first(r, Legal), c.first(r, Name), strings.TrimSpace(c.first(r, First)+" "+c.first(r, Last)))
 }
 
-func (t *taker) row(sheet string, c columns, r row, name string) {
-	printed := c.first(r, Number)
+func (t *taker) row(r row, name string) {
+	printed := t.first(r, Number)
 	number, whole := wholeNumber(printed)
 	if !whole {
-		t.doubt(sheet, r, printed, Cut)
+		t.doubt(r, printed, Cut)
 	}
-	country := t.country(sheet, c, r)
-	accounts := t.accounts(sheet, c, r)
+	country := t.country(r)
+	accounts := t.accounts(r)
 	k, again := t.byNumber[number]
 	switch {
 	case number != "" && again && (name == "" || k < t.earlier || site.SameName(name, t.Suppliers[k].Name)):
@@ -138,27 +127,27 @@ func (t *taker) row(sheet string, c columns, r row, name string) {
 		t.add(t.last, accounts)
 		return
 	case name == "":
-		t.skip(sheet, r, number, HasNoName)
+		t.skip(r, number, HasNoName)
 		return
-	case c.isCustomer(r, printed):
-		t.skip(sheet, r, name, IsCustomer)
+	case t.isCustomer(r, printed):
+		t.skip(r, name, IsCustomer)
 		t.last = -1
 		return
 	case number != "" && again:
-		t.doubt(sheet, r, number, Twice)
+		t.doubt(r, number, Twice)
 	}
-	s := site.Supplier{Number: number, Accounts: accounts, DaysToPay: daysIn(c.first(r, Days))}
-	s.Name, s.Street, s.Town, s.Country = name, c.first(r, Street), c.first(r, Town), country
-	if short := c.first(r, Name); short != "" && short != name {
+	s := site.Supplier{Number: number, Accounts: accounts, DaysToPay: daysIn(t.first(r, Days))}
+	s.Name, s.Street, s.Town, s.Country = name, t.first(r, Street), t.first(r, Town), country
+	if short := t.first(r, Name); short != "" && short != name {
 		s.Also = []string{short}
 	}
-	if said := c.first(r, Currency); said != "" {
+	if said := t.first(r, Currency); said != "" {
 		s.Currency, _ = value.Canonical(doc.Currency, said, value.Hints{})
 	}
-	t.identify(sheet, c, r, &s)
-	s.Postcode = postcodeIn(c.first(r, Postcode), s.Country)
+	t.identify(r, &s)
+	s.Postcode = postcodeIn(t.first(r, Postcode), s.Country)
 	if t.ours.IsOurs(s) {
-		t.skip(sheet, r, name, IsOurs)
+		t.skip(r, name, IsOurs)
 		t.last = -1
 		return
 	}
@@ -170,34 +159,33 @@ func (t *taker) row(sheet string, c columns, r row, name string) {
 }
 
 // identify adds the numbers and addresses by which a supplier is known.
-func (t *taker) identify(sheet string, c columns, r row, s *site.Supplier) {
-	letters := c.first(r, VATLand)
-	for _, v := range c.cells(r, VAT) {
+func (t *taker) identify(r row, s *site.Supplier) {
+	letters := t.first(r, VATLand)
+	for _, v := range t.cells(r, VAT) {
 		number, ok := vatOf(v, letters, s.Country)
-		digits, _ := value.Counts(v)
 		switch {
 		case cutShort.MatchString(v):
-			t.doubt(sheet, r, v, Cut)
+			t.doubt(r, v, Cut)
 		case ok && !slices.Contains(s.VAT, number):
 			s.VAT = append(s.VAT, number)
 			if holds, known := value.CheckVAT(number); known && !holds {
-				t.doubt(sheet, r, v, BadVAT)
+				t.doubt(r, v, BadVAT)
 			}
-		case !ok && digits >= 5: // many lists have one column for both
+		case !ok && longNumber(v): // many lists have one column for both
 			s.Numbers = append(s.Numbers, v)
 		}
 	}
-	for _, v := range c.cells(r, TaxNo) {
-		if digits, _ := value.Counts(v); digits >= 5 && !cutShort.MatchString(v) && !slices.Contains(s.Numbers, v) {
+	for _, v := range t.cells(r, TaxNo) {
+		if longNumber(v) && !cutShort.MatchString(v) && !slices.Contains(s.Numbers, v) {
 			s.Numbers = append(s.Numbers, v)
 		}
 	}
-	for _, v := range c.cells(r, Phone) {
+	for _, v := range t.cells(r, Phone) {
 		if p, ok := value.Canonical(doc.Phone, v, value.Hints{}); ok && !slices.Contains(s.Phones, p) {
 			s.Phones = append(s.Phones, p)
 		}
 	}
-	for _, v := range append(c.cells(r, Web), c.cells(r, Mail)...) {
+	for _, v := range append(t.cells(r, Web), t.cells(r, Mail)...) {
 		if d := site.DomainOf(v); d != "" && !slices.Contains(s.Domains, d) {
 			s.Domains = append(s.Domains, d)
 		}
@@ -221,27 +209,24 @@ func vatOf(v, letters, country string) (string, bool) {
 	return value.Canonical(doc.VATID, v, value.Hints{Country: country})
 }
 
-func (t *taker) country(sheet string, c columns, r row) string {
-	said := c.first(r, Country)
+func (t *taker) country(r row) string {
+	said := t.first(r, Country)
 	code, ok := value.CanonicalCountry(said)
 	if said != "" && !ok {
-		t.doubt(sheet, r, said, BadCountry)
+		t.doubt(r, said, BadCountry)
 	}
 	return code
 }
 
-// How spreadsheets show the number 70001 that is none to them.
-var (
-	grouped   = regexp.MustCompile(`^\d{1,3}([ ,]\d{3})+$`)
-	withPlace = regexp.MustCompile(`^(\d+)[.,]0$`)
-)
+// grouped is how spreadsheets show the number 70001 that is none to them: 70,001.
+var grouped = regexp.MustCompile(`^\d{1,3}([ ,]\d{3})+$`)
 
 // wholeNumber gives the number of a supplier as it was before a spreadsheet showed it otherwise; false where digits are lost.
 func wholeNumber(s string) (string, bool) {
 	switch {
 	case grouped.MatchString(s):
 		return strings.NewReplacer(" ", "", ",", "").Replace(s), true
-	case withPlace.MatchString(s):
+	case len(s) > 2 && (strings.HasSuffix(s, ".0") || strings.HasSuffix(s, ",0")) && value.DigitsOnly(s[:len(s)-2]):
 		return s[:len(s)-2], true
 	case !cutShort.MatchString(s):
 		return s, true
@@ -259,21 +244,20 @@ func wholeNumber(s string) (string, bool) {
 var cutShort = regexp.MustCompile(`^\d([.,]\d+)?E\+?\d+$|^#+$`)
 
 // accounts gives the accounts of a row. Where there are IBANs, older numbers of the same accounts are left out.
-func (t *taker) accounts(sheet string, c columns, r row) []site.Account {
+func (t *taker) accounts(r row) []site.Account {
 	var ibans, others []site.Account
-	for _, cell := range c.cells(r, Account) {
+	for _, cell := range t.cells(r, Account) {
 		for _, v := range strings.FieldsFunc(cell, func(r rune) bool { return strings.ContainsRune(",;|/", r) }) {
 			number := value.Compact(v)
-			digits, _ := value.Counts(v)
 			switch {
 			case value.IBANHolds(number):
 				ibans = append(ibans, site.Account{Number: number, From: site.FromList, Trusted: true})
 			case cutShort.MatchString(strings.TrimSpace(v)):
-				t.doubt(sheet, r, v, Cut)
+				t.doubt(r, v, Cut)
 			case site.LikeIBAN(number):
-				t.doubt(sheet, r, v, BadAccount)
-			case digits >= 5:
-				others = append(others, site.Account{Number: value.Compact(c.first(r, Sort)) + number, From: site.FromList, Trusted: true})
+				t.doubt(r, v, BadAccount)
+			case longNumber(v):
+				others = append(others, site.Account{Number: value.Compact(t.first(r, Sort)) + number, From: site.FromList, Trusted: true})
 			}
 		}
 	}
@@ -296,7 +280,7 @@ func (t *taker) add(k int, accounts []site.Account) {
 // isCustomer says whether a row is about somebody who only buys.
 func (c columns) isCustomer(r row, number string) bool {
 	if kind := c.first(r, Kind); kind != "" {
-		said := strings.FieldsFunc(kind, func(r rune) bool { return !isAlnum(r) })
+		said := strings.FieldsFunc(kind, func(r rune) bool { return !value.IsAlnum(r) })
 		if len(said) > 0 && !slices.ContainsFunc(said, func(w string) bool { return !contains(known().Customers, w) }) {
 			return true
 		}

@@ -2,6 +2,7 @@ package list
 
 import (
 	"bytes"
+	"math"
 	"regexp"
 	"strings"
 	"unicode"
@@ -34,7 +35,7 @@ func decoded(b []byte) (text, name string) {
 		return text, "utf-8"
 	}
 	sample := foreign(b)
-	best, most := pages()[0], -1<<31
+	best, most := pages()[0], math.MinInt
 	for _, p := range pages() {
 		out, err := p.enc.NewDecoder().Bytes(sample)
 		if err != nil {
@@ -129,11 +130,11 @@ type codePage struct {
 // home gives what speaks for a code page where the letters alone may not tell: lines from its countries that say something else
 // in Windows-1252, less those from elsewhere.
 func (p codePage) home(sample []byte) int {
+	if p.at == nil {
+		return 0
+	}
 	n := 0
 	for line := range bytes.Lines(sample) {
-		if p.at == nil {
-			break
-		}
 		own, err := p.enc.NewDecoder().Bytes(line)
 		west, _ := charmap.Windows1252.NewDecoder().Bytes(line) // it has a letter for each byte
 		switch {

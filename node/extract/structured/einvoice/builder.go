@@ -85,19 +85,15 @@ func (b *builder) places() int {
 // whether raw has that form.
 func canonical(t doc.FieldType, raw string, places int) (string, bool) {
 	switch t {
-	case doc.Money:
+	case doc.Money, doc.Number, doc.Percent:
 		r, ok := decimal(raw)
-		if !ok {
+		switch {
+		case !ok:
 			return raw, false
+		case t == doc.Money:
+			return r.FloatString(places), true
 		}
-		return r.FloatString(places), true
-	case doc.Number, doc.Percent:
-		r, ok := decimal(raw)
-		if !ok {
-			return raw, false
-		}
-		s := r.FloatString(8)
-		return strings.TrimSuffix(strings.TrimRight(s, "0"), "."), true
+		return strings.TrimSuffix(strings.TrimRight(r.FloatString(8), "0"), "."), true
 	case doc.Date:
 		return isoDate(raw)
 	case doc.Identifier, doc.VATID, doc.Currency, doc.Country:
@@ -124,16 +120,16 @@ var (
 // Exponents and fractions, which big.Rat would take, are not decimals (and "1e999999999" is an attack).
 func decimal(s string) (*big.Rat, bool) {
 	s = strings.TrimSpace(s)
-	if strings.Contains(s, ",") {
-		switch {
-		case len(s) > 40:
-		case commaDecimal.MatchString(s):
-			s = strings.ReplaceAll(strings.ReplaceAll(s, ".", ""), ",", ".")
-		case commaGroups.MatchString(s):
-			s = strings.ReplaceAll(s, ",", "")
-		}
+	switch {
+	case s == "" || len(s) > 40:
+		return nil, false
+	case !strings.Contains(s, ","):
+	case commaDecimal.MatchString(s):
+		s = strings.ReplaceAll(strings.ReplaceAll(s, ".", ""), ",", ".")
+	case commaGroups.MatchString(s):
+		s = strings.ReplaceAll(s, ",", "")
 	}
-	if len(s) == 0 || len(s) > 40 || strings.Trim(s, "+-.0123456789") != "" {
+	if strings.Trim(s, "+-.0123456789") != "" {
 		return nil, false
 	}
 	return new(big.Rat).SetString(s)

@@ -1,11 +1,13 @@
 package einvoice
 
 import (
+	"cmp"
 	"fmt"
 	"math/big"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/markup"
 )
 
 // Names of the sums that are checked; a field carries those it takes part in.
@@ -20,6 +22,7 @@ const (
 )
 
 var (
+	zero     = new(big.Rat)
 	one      = big.NewRat(1, 1)
 	twoCents = big.NewRat(2, 100)
 	hundred  = big.NewRat(100, 1)
@@ -31,10 +34,10 @@ var (
 func (b *builder) check() {
 	b.checkRows()
 	lines, taxes := b.find("line_items"), b.find("taxes")
-	line, allow, charge := b.amount("line_total"), b.orZero("allowance_total"), b.orZero("charge_total")
+	line, allow, charge := b.amount("line_total"), cmp.Or(b.amount("allowance_total"), zero), cmp.Or(b.amount("charge_total"), zero)
 	net, tax, gross := b.amount("net_total"), b.amount("tax_total"), b.amount("gross_total")
-	prepaid, rounding, due := b.orZero("prepaid_total"), b.orZero("rounding"), b.amount("due_total")
-	others := b.orZero("third_party_total") // what the seller collects for somebody else
+	prepaid, rounding, due := cmp.Or(b.amount("prepaid_total"), zero), cmp.Or(b.amount("rounding"), zero), b.amount("due_total")
+	others := cmp.Or(b.amount("third_party_total"), zero) // what the seller collects for somebody else
 
 	if lines != nil {
 		b.sum(checkLines, columnSum(lines.Rows, "line_total", true), line, "line_items", "line_total")
@@ -83,12 +86,9 @@ func (b *builder) checkRows() {
 	}
 	if lines := b.find("line_items"); lines != nil {
 		for _, row := range lines.Rows {
-			per := cellValue(row, "price_quantity")
-			if per == nil {
-				per = one
-			}
+			per := cmp.Or(cellValue(row, "price_quantity"), one)
 			computed := div(mul(cellValue(row, "quantity"), cellValue(row, "unit_price")), per)
-			computed = add(computed, neg(orZero(cellValue(row, "allowances"))), orZero(cellValue(row, "charges")))
+			computed = add(computed, neg(cmp.Or(cellValue(row, "allowances"), zero)), cmp.Or(cellValue(row, "charges"), zero))
 			checkRow(row, "line_total", checkQuantity, computed, add(twoCents, mul(halfUnit(row), div(cellValue(row, "quantity"), per))))
 		}
 	}
@@ -106,41 +106,17 @@ func halfUnit(row []doc.Field) *big.Rat {
 }
 
 func checkRow(row []doc.Field, name, check string, computed, allowed *big.Rat) {
-	f := cellOf(row, name)
 	stated := cellValue(row, name)
-	if f == nil || stated == nil || computed == nil || allowed == nil {
+	if stated == nil || computed == nil || allowed == nil {
 		return
 	}
 	diff := new(big.Rat).Sub(computed, stated)
-	note(f, check, diff.Abs(diff).Cmp(allowed.Abs(allowed)) <= 0)
+	note(cellOf(row, name), check, diff.Abs(diff).Cmp(allowed.Abs(allowed)) <= 0)
 }
 
-func (b *builder) find(name string) *doc.Field {
-	for i := range b.fields {
-		if b.fields[i].Name == name {
-			return &b.fields[i]
-		}
-	}
-	return nil
-}
+func (b *builder) find(name string) *doc.Field { return cellOf(b.fields, name) }
 
-func (b *builder) amount(name string) *big.Rat {
-	f := b.find(name)
-	if f == nil {
-		return nil
-	}
-	r, _ := decimal(f.Value)
-	return r
-}
-
-func (b *builder) orZero(name string) *big.Rat { return orZero(b.amount(name)) }
-
-func orZero(r *big.Rat) *big.Rat {
-	if r == nil {
-		return new(big.Rat)
-	}
-	return r
-}
+func (b *builder) amount(name string) *big.Rat { return cellValue(b.fields, name) }
 
 func cellOf(row []doc.Field, name string) *doc.Field {
 	for i := range row {
@@ -164,34 +140,25 @@ func cellValue(row []doc.Field, name string) *big.Rat {
 // that only group or inform (EXTENDED profile) are left out, because the lines
 // below them count.
 func columnSum(rows [][]doc.Field, name string, details bool) *big.Rat {
-	sum := new(big.Rat)
+	var terms []*big.Rat
 	for _, row := range rows {
-		if kind := cellOf(row, "kind"); details && kind != nil && (kind.Value == "group" || kind.Value == "information") {
-			continue
+		if kind := cellOf(row, "kind"); !details || kind == nil || kind.Value != "group" && kind.Value != "information" {
+			terms = append(terms, cellValue(row, name))
 		}
-		v := cellValue(row, name)
-		if v == nil {
-			return nil
-		}
-		sum.Add(sum, v)
 	}
-	return sum
+	return add(terms...)
 }
 
-// total adds decimals up; "" when there are none or one is not a decimal.
-func total(amounts []string, places int) string {
-	if len(amounts) == 0 {
-		return ""
+// total adds amounts up; "" when there are none or one is not a decimal.
+func (b *builder) total(amounts []*markup.Node) string {
+	terms := make([]*big.Rat, len(amounts))
+	for i, a := range amounts {
+		terms[i], _ = decimal(a.Value())
 	}
-	sum := new(big.Rat)
-	for _, a := range amounts {
-		r, ok := decimal(a)
-		if !ok {
-			return ""
-		}
-		sum.Add(sum, r)
+	if sum := add(terms...); sum != nil && len(amounts) > 0 {
+		return sum.FloatString(b.places())
 	}
-	return sum.FloatString(places)
+	return ""
 }
 
 // The arithmetic below passes an unknown operand (nil) on.

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/markup"
 )
 
 const ublSpace = "urn:oasis:names:specification:ubl:schema:xsd:"
@@ -26,7 +27,7 @@ const ublSpace = "urn:oasis:names:specification:ubl:schema:xsd:"
 // is not an invoice.
 func Parse(xml []byte) (fields []doc.Field, profile string, warnings []string, err error) {
 	root, err := parseTree(xml)
-	if errors.Is(err, errBounds) {
+	if errors.Is(err, markup.ErrLimits) {
 		return nil, "", nil, doc.Unreadable(doc.DetailDamaged, "This XML is larger or more deeply nested than an invoice may be.", err)
 	}
 	if err != nil {
@@ -37,10 +38,10 @@ func Parse(xml []byte) (fields []doc.Field, profile string, warnings []string, e
 	switch {
 	case root == nil:
 		return nil, "", nil, doc.Unreadable(doc.DetailUnsupported, "This XML file is not an electronic invoice that Recto knows (CII, ZUGFeRD, Factur-X, XRechnung, UBL).", nil)
-	case strings.HasPrefix(root.space, ublSpace):
-		b.ubl, b.profile = true, root.str("CustomizationID")
+	case strings.HasPrefix(root.Space, ublSpace):
+		b.ubl, b.profile = true, root.Str("CustomizationID")
 	default:
-		b.profile = root.str("ExchangedDocumentContext|SpecifiedExchangedDocumentContext/GuidelineSpecifiedDocumentContextParameter/ID")
+		b.profile = root.Str("ExchangedDocumentContext|SpecifiedExchangedDocumentContext/GuidelineSpecifiedDocumentContextParameter/ID")
 	}
 	b.invoice(root)
 	b.check()
@@ -52,28 +53,21 @@ func Parse(xml []byte) (fields []doc.Field, profile string, warnings []string, e
 
 // unwrap gives the invoice's own element: the root, or what a Peppol envelope
 // (StandardBusinessDocument) holds, or nil.
-func unwrap(root *node) *node {
-	if isInvoice(root) {
-		return root
-	}
-	if root.name == "StandardBusinessDocument" {
-		for _, c := range root.children {
-			if isInvoice(c) {
-				return c
-			}
+func unwrap(root *markup.Node) *markup.Node {
+	for _, n := range append([]*markup.Node{root}, root.Kids...) {
+		if isInvoice(n) && (n == root || root.Name == "StandardBusinessDocument") {
+			return n
 		}
 	}
 	return nil
 }
 
-func isInvoice(n *node) bool {
-	switch n.name {
-	case "CrossIndustryInvoice":
-		return strings.Contains(n.space, "CrossIndustryInvoice")
-	case "CrossIndustryDocument":
-		return strings.Contains(n.space, "CrossIndustryDocument")
+func isInvoice(n *markup.Node) bool {
+	switch n.Name {
+	case "CrossIndustryInvoice", "CrossIndustryDocument":
+		return strings.Contains(n.Space, n.Name)
 	case "Invoice", "CreditNote":
-		return strings.HasPrefix(n.space, ublSpace)
+		return strings.HasPrefix(n.Space, ublSpace)
 	}
 	return false
 }

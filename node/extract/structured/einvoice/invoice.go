@@ -1,49 +1,48 @@
 package einvoice
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/markup"
 )
 
 // invoice reads a CrossIndustryInvoice (CrossIndustryDocument in ZUGFeRD 1), or a UBL 2 Invoice or CreditNote.
-func (b *builder) invoice(root *node) {
+func (b *builder) invoice(root *markup.Node) {
 	b.currency = noBlanks(b.text(root, currency))
-	if isTrue(root.str("ExchangedDocumentContext|SpecifiedExchangedDocumentContext/TestIndicator/Indicator")) {
+	if isTrue(root.Str("ExchangedDocumentContext|SpecifiedExchangedDocumentContext/TestIndicator/Indicator")) {
 		b.warnings = append(b.warnings, "The e-invoice is marked as a test.")
 	}
 	b.entries("", root, heading)
-	if b.find("type_code") == nil && root.name == "CreditNote" {
+	if b.find("type_code") == nil && root.Name == "CreditNote" {
 		b.add("type_code", doc.Identifier, "381")
 	}
-	b.party(seller.name, root.get(b.path(seller)))
-	b.party(buyer.name, root.get(b.path(buyer)))
+	b.party(seller.name, root.First(b.path(seller)))
+	b.party(buyer.name, root.First(b.path(buyer)))
 	b.accounts(b.text(root, payee), b.text(root, payer))
 	b.entries("", root, body)
 	if b.ubl {
 		b.ublAlone(root)
 	}
 	b.dueDate(b.terms(root))
-	b.foreignTax(noBlanks(b.text(root, taxMoney)), root.all(b.path(taxTotal)))
+	b.foreignTax(noBlanks(b.text(root, taxMoney)), root.All(b.path(taxTotal)))
 	for _, g := range grids {
 		b.table(g.name, b.rows(root, g))
 	}
 }
 
 // ublAlone reads what UBL has in a way of its own.
-func (b *builder) ublAlone(root *node) {
-	for _, id := range append(root.all("PayeeParty/PartyIdentification/ID"), root.all(seller.ubl+"/PartyIdentification/ID")...) {
-		if id.attr("schemeID") == "SEPA" {
-			b.add("creditor_id", doc.Identifier, id.value())
+func (b *builder) ublAlone(root *markup.Node) {
+	for _, id := range root.All("PayeeParty/PartyIdentification/ID", seller.ubl+"/PartyIdentification/ID") {
+		if id.Attr("schemeID") == "SEPA" {
+			b.add("creditor_id", doc.Identifier, id.Value())
 			break
 		}
 	}
 	if strings.Contains(b.profile, ":extension:") { // elsewhere these are payments that PrepaidAmount has already
-		var paid []string
-		for _, n := range root.all("PrepaidPayment/PaidAmount") {
-			paid = append(paid, n.value())
-		}
-		b.add("third_party_total", doc.Money, total(paid, b.places()))
+		b.add("third_party_total", doc.Money, b.total(root.All("PrepaidPayment/PaidAmount")))
 	}
 }
 
@@ -55,21 +54,25 @@ func (b *builder) path(e entry) string {
 }
 
 // text gives what an entry says; "" for nothing.
-func (b *builder) text(n *node, e entry) string {
+func (b *builder) text(n *markup.Node, e entry) string {
 	paths := strings.Fields(b.path(e))
 	if between, ok := joined[e.name]; ok {
-		return n.join(between, paths...)
+		var said []string
+		for _, k := range n.All(paths...) {
+			said = append(said, k.Value())
+		}
+		return joinSome(between, said...)
 	}
 	for _, p := range paths {
 		p, attr, ok := strings.Cut(p, "@")
 		s := ""
 		switch {
 		case ok:
-			s = n.get(p).attr(attr)
+			s = n.First(p).Attr(attr)
 		case inMoney(e.name, e.kind):
-			s = b.ours(n.all(p))
+			s = b.ours(n.All(p))
 		default:
-			s = n.str(p)
+			s = n.Str(p)
 		}
 		if s != "" {
 			return s
@@ -79,7 +82,7 @@ func (b *builder) text(n *node, e entry) string {
 }
 
 // entries adds the entries that a part of the invoice has, whose names begin with who.
-func (b *builder) entries(who string, n *node, es []entry) {
+func (b *builder) entries(who string, n *markup.Node, es []entry) {
 	for _, e := range es {
 		s := b.text(n, e)
 		switch {
@@ -92,21 +95,21 @@ func (b *builder) entries(who string, n *node, es []entry) {
 	}
 }
 
-func (b *builder) party(who string, p *node) {
+func (b *builder) party(who string, p *markup.Node) {
 	b.entries(who+"_", p, partyNames)
-	for _, id := range append(p.all("GlobalID|ID"), p.all("PartyIdentification/ID")...) {
-		if id.value() != "" && id.attr("schemeID") != "SEPA" { // that one is the creditor identifier of direct debits
-			b.add(who+"_id", doc.Identifier, id.value())
+	for _, id := range p.All("GlobalID|ID", "PartyIdentification/ID") {
+		if id.Value() != "" && id.Attr("schemeID") != "SEPA" { // that one is the creditor identifier of direct debits
+			b.add(who+"_id", doc.Identifier, id.Value())
 			break
 		}
 	}
 	b.address(who)
-	for _, tax := range p.all("SpecifiedTaxRegistration/ID") {
-		b.taxNumber(who, tax.attr("schemeID") == "VA", tax.value())
+	for _, tax := range p.All("SpecifiedTaxRegistration/ID") {
+		b.taxNumber(who, tax.Attr("schemeID") == "VA", tax.Value())
 	}
-	for _, t := range p.all("PartyTaxScheme") {
-		scheme := strings.ToUpper(t.str("TaxScheme/ID"))
-		b.taxNumber(who, scheme == "VAT" || scheme == "VA" || scheme == "", t.str("CompanyID"))
+	for _, t := range p.All("PartyTaxScheme") {
+		scheme := strings.ToUpper(t.Str("TaxScheme/ID"))
+		b.taxNumber(who, scheme == "VAT" || scheme == "VA" || scheme == "", t.Str("CompanyID"))
 	}
 }
 
@@ -118,13 +121,12 @@ func (b *builder) address(who string) {
 		}
 		return ""
 	}
-	var parts []string
-	for _, s := range []string{said("street"), strings.TrimSpace(said("postcode") + " " + said("city"))} {
-		if s != "" {
-			parts = append(parts, s)
-		}
-	}
-	b.add(who+"_address", doc.Address, strings.Join(parts, ", "))
+	b.add(who+"_address", doc.Address, joinSome(", ", said("street"), joinSome(" ", said("postcode"), said("city"))))
+}
+
+// joinSome joins the parts that are not empty.
+func joinSome(between string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), between)
 }
 
 // taxNumber adds a VAT identifier or another tax number; the first of each counts.
@@ -145,10 +147,7 @@ func (b *builder) accounts(to, from string) {
 	if b.ubl && !looksIBAN(to) {
 		to = ""
 	}
-	if to == "" {
-		to = from
-	}
-	b.add(payee.name, payee.kind, to)
+	b.add(payee.name, payee.kind, cmp.Or(to, from))
 	b.add(payer.name, payer.kind, from)
 }
 
@@ -160,30 +159,30 @@ func looksIBAN(s string) bool {
 
 // ours picks the amount in the invoice's own currency. An amount that names
 // no currency is in that one; a foreign one is better than none.
-func (b *builder) ours(amounts []*node) string {
+func (b *builder) ours(amounts []*markup.Node) string {
 	for _, a := range amounts {
-		if c := a.attr("currencyID"); (c == "" || strings.EqualFold(c, b.currency)) && a.value() != "" {
-			return a.value()
+		if c := a.Attr("currencyID"); (c == "" || strings.EqualFold(c, b.currency)) && a.Value() != "" {
+			return a.Value()
 		}
 	}
 	if len(amounts) > 0 {
-		return amounts[0].value()
+		return amounts[0].Value()
 	}
 	return ""
 }
 
 // foreignTax adds the tax total in the currency that taxes are declared in,
 // when that differs from the invoice's.
-func (b *builder) foreignTax(currency string, amounts []*node) {
+func (b *builder) foreignTax(currency string, amounts []*markup.Node) {
 	if currency == "" || currency == b.currency {
 		return
 	}
 	b.add(taxMoney.name, taxMoney.kind, currency)
 	for _, a := range amounts {
-		if !strings.EqualFold(a.attr("currencyID"), currency) {
+		if !strings.EqualFold(a.Attr("currencyID"), currency) {
 			continue
 		}
-		if f, ok := b.field("tax_total_in_tax_currency", doc.Money, a.value()); ok {
+		if f, ok := b.field("tax_total_in_tax_currency", doc.Money, a.Value()); ok {
 			f.Currency = currency
 			b.fields = append(b.fields, f)
 			return
@@ -192,10 +191,10 @@ func (b *builder) foreignTax(currency string, amounts []*node) {
 }
 
 // rows reads a table: for each row the cells that hold something.
-func (b *builder) rows(root *node, g grid) [][]doc.Field {
+func (b *builder) rows(root *markup.Node, g grid) [][]doc.Field {
 	var rows [][]doc.Field
-	for _, n := range root.all(b.path(entry{cii: g.cii, ubl: g.ubl})) {
-		if c := n.get("TaxAmount").attr("currencyID"); c != "" && !strings.EqualFold(c, b.currency) {
+	for _, n := range root.All(b.path(entry{cii: g.cii, ubl: g.ubl})) {
+		if c := n.First("TaxAmount").Attr("currencyID"); c != "" && !strings.EqualFold(c, b.currency) {
 			continue // the same taxes again, in the currency they are declared in
 		}
 		var row []doc.Field
@@ -203,7 +202,7 @@ func (b *builder) rows(root *node, g grid) [][]doc.Field {
 			s := ""
 			switch e.name {
 			case "allowances", "charges":
-				s = b.adjusted(n.all(b.path(e)), e.name == "charges")
+				s = b.adjusted(n.All(b.path(e)), e.name == "charges")
 			case "kind":
 				s = b.kindOf(n, e)
 			case "price_quantity":
@@ -221,9 +220,9 @@ func (b *builder) rows(root *node, g grid) [][]doc.Field {
 }
 
 // kindOf says what a row is: an allowance or a charge, or of a line whether it only groups others.
-func (b *builder) kindOf(n *node, e entry) string {
+func (b *builder) kindOf(n *markup.Node, e entry) string {
 	switch {
-	case strings.Contains(n.name, "Line"):
+	case strings.Contains(n.Name, "Line"):
 		return strings.ToLower(b.text(n, e))
 	case isCharge(n):
 		return "charge"
@@ -231,19 +230,19 @@ func (b *builder) kindOf(n *node, e entry) string {
 	return "allowance"
 }
 
-func isCharge(n *node) bool {
-	return n.name == "SpecifiedLogisticsServiceCharge" || isTrue(n.str("ChargeIndicator/Indicator")) || isTrue(n.str("ChargeIndicator"))
+func isCharge(n *markup.Node) bool {
+	return n.Name == "SpecifiedLogisticsServiceCharge" || isTrue(n.Str("ChargeIndicator/Indicator")) || isTrue(n.Str("ChargeIndicator"))
 }
 
 // adjusted sums the allowances or the charges of one line.
-func (b *builder) adjusted(all []*node, charges bool) string {
-	var amounts []string
+func (b *builder) adjusted(all []*markup.Node, charges bool) string {
+	var amounts []*markup.Node
 	for _, a := range all {
 		if isCharge(a) == charges {
-			amounts = append(amounts, a.str("ActualAmount|Amount"))
+			amounts = append(amounts, a.First("ActualAmount|Amount"))
 		}
 	}
-	return total(amounts, b.places())
+	return b.total(amounts)
 }
 
 func isTrue(s string) bool { return s == "true" || s == "1" }

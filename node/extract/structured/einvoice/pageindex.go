@@ -6,12 +6,15 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // wholePage is a band without bounds.
@@ -21,7 +24,7 @@ var wholePage = doc.Box{math.MinInt32, math.MinInt32, math.MaxInt32, math.MaxInt
 type pageIndex struct {
 	number     int
 	words      []doc.Word
-	squashed   []string         // of each word
+	squashed   []string         // the letters and digits of each word, in upper case
 	starts     map[string][]int // words by the first two letters of squashed
 	amounts    map[string][]span
 	all        string // squashed words, one after the other
@@ -46,7 +49,7 @@ func indexPage(p doc.Page) *pageIndex {
 	heights := make([]int, len(p.Words))
 	var all strings.Builder
 	for i, w := range p.Words {
-		s := squash(w.Text)
+		s := value.Compact(w.Text)
 		x.squashed = append(x.squashed, s)
 		all.WriteString(s)
 		heights[i] = w.Box.H()
@@ -122,10 +125,10 @@ func (x *pageIndex) runOf(text string, i int) (int, bool) {
 	return i - 1, text == ""
 }
 
-// findAmount gives the box of the last number within band that equals value
+// findAmount gives the box of the last number within band that equals amount
 // whatever its sign; zero is not looked for.
-func (x *pageIndex) findAmount(value string, band doc.Box) (doc.Box, bool) {
-	key := amountKey(value)
+func (x *pageIndex) findAmount(amount string, band doc.Box) (doc.Box, bool) {
+	key := amountKey(amount)
 	if key == "" {
 		return doc.Box{}, false
 	}
@@ -141,26 +144,28 @@ func (x *pageIndex) contains(text string) bool { return strings.Contains(x.all, 
 
 // Labels that leave no doubt. A plain "total" may be a subtotal.
 var (
-	grossLabel = regexp.MustCompile(`^(GESAMTBETRAG|BRUTTOBETRAG|RECHNUNGSBETRAG|BRUTTOSUMME|ENDBETRAG|ZAHLBETRAG|TOTALTTC|MONTANTTTC|NETÀPAYER|NETAPAYER|GRANDTOTAL|AMOUNTDUE|TOTALDUE|INVOICETOTAL|GROSSTOTAL|GROSSAMOUNT)$`)
-	// besideAmount may stand between such a label and its amount.
-	besideAmount = regexp.MustCompile(`^(|\d+|EUR|EURO|USD|GBP|CHF|SEK|BRUTTO|TTC|GROSS)$`)
-	numberLabel  = regexp.MustCompile(`^(RECHNUNGSNUMMER|RECHNUNGSNR|RECHNUNGNR|INVOICENUMBER|INVOICENO|NUMÉRODEFACTURE|FACTUREN|FACTURENO)$`)
-	numberForm   = regexp.MustCompile(`^[A-Z0-9][A-Z0-9./_-]*[0-9][A-Z0-9./_-]*$`)
+	grossLabels = strings.Fields("GESAMTBETRAG BRUTTOBETRAG RECHNUNGSBETRAG BRUTTOSUMME ENDBETRAG ZAHLBETRAG TOTALTTC MONTANTTTC NETÀPAYER NETAPAYER GRANDTOTAL AMOUNTDUE TOTALDUE INVOICETOTAL GROSSTOTAL GROSSAMOUNT")
+	// besideAmount may stand between such a label and its amount, as numbers and marks may.
+	besideAmount = strings.Fields("EUR EURO USD GBP CHF SEK BRUTTO TTC GROSS")
+	numberLabels = strings.Fields("RECHNUNGSNUMMER RECHNUNGSNR RECHNUNGNR INVOICENUMBER INVOICENO NUMÉRODEFACTURE FACTUREN FACTURENO")
 )
+
+// numberSigns are what an invoice number is made of.
+const numberSigns = "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789./_-"
 
 // labelledAmount gives the last amount that follows a label for the gross total
 // in its row, as printed, and the label.
 func (x *pageIndex) labelledAmount() (label, amount string) {
 	for i := range x.words {
-		last := x.labelAt(grossLabel, i)
+		last := x.labelAt(grossLabels, i)
 		if last < 0 {
 			continue
 		}
 		for _, w := range x.rightOf(last) {
 			text := x.words[w].Text
-			if amountOf(text) != "" && centsForm.MatchString(text) {
+			if amountOf(text) != "" && value.CentsForm.MatchString(text) {
 				label, amount = x.joined(i, last), text
-			} else if !besideAmount.MatchString(x.squashed[w]) {
+			} else if value.HasLetters(x.squashed[w], 1) && !slices.Contains(besideAmount, x.squashed[w]) {
 				break // another text: the label goes on, or the row has other columns
 			}
 		}
@@ -185,11 +190,11 @@ func (x *pageIndex) rightOf(i int) []int {
 // labelledNumber gives the word right after a label for the invoice number.
 func (x *pageIndex) labelledNumber() (label, number string) {
 	for i := range x.words {
-		last := x.labelAt(numberLabel, i)
+		last := x.labelAt(numberLabels, i)
 		if last < 0 || last+1 >= len(x.words) || !x.sameRow(last, last+1) {
 			continue
 		}
-		if w := strings.ToUpper(x.words[last+1].Text); len(w) >= 3 && numberForm.MatchString(w) {
+		if w := strings.ToUpper(x.words[last+1].Text); len(w) >= 3 && value.IsAlnum(rune(w[0])) && value.HasDigit(w[1:]) && strings.Trim(w, numberSigns) == "" {
 			return x.joined(i, last), x.words[last+1].Text
 		}
 	}
@@ -198,26 +203,15 @@ func (x *pageIndex) labelledNumber() (label, number string) {
 
 // labelAt says where a label that starts at word i ends, at most three words
 // on; -1 when none does.
-func (x *pageIndex) labelAt(label *regexp.Regexp, i int) int {
+func (x *pageIndex) labelAt(labels []string, i int) int {
 	text := ""
 	for n := i; n < len(x.words) && n < i+3; n++ {
 		text += x.squashed[n]
-		if label.MatchString(text) {
+		if slices.Contains(labels, text) {
 			return n
 		}
 	}
 	return -1
-}
-
-// squash is the form in which texts are compared: letters and digits, NFKC,
-// upper case.
-func squash(s string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) {
-			return unicode.ToUpper(r)
-		}
-		return -1
-	}, norm.NFKC.String(s))
 }
 
 func firstTwo(s string) string {
@@ -227,7 +221,6 @@ func firstTwo(s string) string {
 
 var (
 	numeral   = regexp.MustCompile(`^[-+]?(\d{1,3}(?:[.,'’ ]\d{3})+|\d+)(?:[.,](\d{1,4}))?-?$`)
-	centsForm = regexp.MustCompile(`[.,]\d{2}(\D|$)`)
 	unitSigns = regexp.MustCompile(`(?i)(EUR|USD|GBP|CHF|SEK|DKK|NOK|PLN|CZK|[€$£%])`)
 )
 
@@ -247,18 +240,12 @@ func amountOf(text string) string {
 	if m == nil {
 		return ""
 	}
-	whole := strings.Map(func(r rune) rune {
-		if unicode.IsDigit(r) {
-			return r
-		}
-		return -1
-	}, m[1])
-	return amountKey(whole + "." + m[2])
+	return amountKey(value.Compact(m[1]) + "." + m[2])
 }
 
 // amountKey is a decimal without sign and trailing zeros; "" for zero.
-func amountKey(value string) string {
-	r, ok := decimal(value)
+func amountKey(amount string) string {
+	r, ok := decimal(amount)
 	if !ok || r.Sign() == 0 {
 		return ""
 	}
@@ -273,15 +260,18 @@ func forms(f doc.Field) []string {
 	case doc.Country, doc.Currency:
 		return nil // "DE" and "EUR" stand everywhere and say nothing
 	}
-	return []string{squash(f.Value)}
+	return []string{value.Compact(f.Value)}
 }
 
-var months = [][12]string{
-	{"JANUARY", "FEBRUARY", "MARCH", "APRIL", "MAY", "JUNE", "JULY", "AUGUST", "SEPTEMBER", "OCTOBER", "NOVEMBER", "DECEMBER"},
-	{"JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC"},
-	{"JANUAR", "FEBRUAR", "MÄRZ", "APRIL", "MAI", "JUNI", "JULI", "AUGUST", "SEPTEMBER", "OKTOBER", "NOVEMBER", "DEZEMBER"},
-	{"JANVIER", "FÉVRIER", "MARS", "AVRIL", "MAI", "JUIN", "JUILLET", "AOÛT", "SEPTEMBRE", "OCTOBRE", "NOVEMBRE", "DÉCEMBRE"},
-}
+// months holds the names of each month in all languages, squashed.
+var months = sync.OnceValue(func() (names [12][]string) {
+	for _, e := range locale.All() {
+		for i, forms := range e.Months {
+			names[i] = slices.Compact(slices.Sorted(slices.Values(append(names[i], strings.Fields(value.Fold(forms))...))))
+		}
+	}
+	return names
+})
 
 func dateForms(iso string) []string {
 	t, err := time.Parse(time.DateOnly, iso)
@@ -289,8 +279,7 @@ func dateForms(iso string) []string {
 		return nil
 	}
 	out := []string{t.Format("02012006"), t.Format("20060102"), t.Format("212006"), t.Format("01022006"), t.Format("122006"), t.Format("020106")}
-	for _, names := range months {
-		name := names[t.Month()-1]
+	for _, name := range months()[t.Month()-1] {
 		for _, day := range []string{t.Format("2"), t.Format("02")} {
 			out = append(out, fmt.Sprintf("%s%s%d", day, name, t.Year()), fmt.Sprintf("%s%s%d", name, day, t.Year()))
 		}

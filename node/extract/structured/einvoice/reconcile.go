@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 const checkFound = "found-on-page"
@@ -43,28 +44,30 @@ func Reconcile(fields []doc.Field, pages []doc.Page) ([]doc.Field, []string) {
 // locate sets Page and Box of f where its value stands. Amounts are looked for
 // from the end, where totals are, all else from the start.
 func locate(f *doc.Field, index []*pageIndex) {
+	pages := slices.All(index)
 	if f.Type == doc.Money {
-		for _, p := range slices.Backward(index) {
-			if at, ok := p.findAmount(f.Value, wholePage); ok {
-				found(f, p, at)
-				return
-			}
-		}
-		return
+		pages = slices.Backward(index)
 	}
-	for _, p := range index {
-		for _, form := range forms(*f) {
-			if at, ok := p.findText(form, wholePage); ok {
-				found(f, p, at)
-				return
-			}
+	for _, p := range pages {
+		if p.place(f, f.Type == doc.Money, wholePage) {
+			return
 		}
 	}
 }
 
-func found(f *doc.Field, p *pageIndex, at doc.Box) {
-	f.Page, f.Box = p.number, &at
-	f.Checks = append(slices.Clone(f.Checks), checkFound)
+// place sets Page and Box of f where its value stands within a band of the page, as an amount or as a text.
+func (x *pageIndex) place(f *doc.Field, amount bool, band doc.Box) bool {
+	find, ways := x.findAmount, []string{f.Value}
+	if !amount {
+		find, ways = x.findText, forms(*f)
+	}
+	for _, way := range ways {
+		if at, ok := find(way, band); ok {
+			f.Page, f.Box, f.Checks = x.number, &at, append(slices.Clone(f.Checks), checkFound)
+			return true
+		}
+	}
+	return false
 }
 
 // placeRows finds each row by its description or its number and then the other
@@ -98,8 +101,8 @@ func placeRows(rows [][]doc.Field, index []*pageIndex) [][]doc.Field {
 // rowAnchor is what a row is found by: "" when it has nothing that stands out.
 func rowAnchor(row []doc.Field) string {
 	for _, name := range []string{"description", "article_no"} {
-		if c := cellOf(row, name); c != nil && len(squash(c.Value)) >= 4 {
-			return squash(c.Value)
+		if c := cellOf(row, name); c != nil && len(value.Compact(c.Value)) >= 4 {
+			return value.Compact(c.Value)
 		}
 	}
 	return ""
@@ -111,21 +114,8 @@ func placeCells(row []doc.Field, p *pageIndex, anchor doc.Box) {
 		height = p.lineHeight
 	}
 	band := doc.Box{0, anchor[1] - height, wholePage[2], anchor[1] + 2*height}
-	for i := range row {
-		c := &row[i]
-		switch c.Type {
-		case doc.Money, doc.Number, doc.Percent:
-			if at, ok := p.findAmount(c.Value, band); ok {
-				found(c, p, at)
-			}
-		default:
-			for _, form := range forms(*c) {
-				if at, ok := p.findText(form, band); ok {
-					found(c, p, at)
-					break
-				}
-			}
-		}
+	for i, c := range row {
+		p.place(&row[i], c.Type == doc.Money || c.Type == doc.Number || c.Type == doc.Percent, band)
 	}
 }
 
@@ -161,7 +151,7 @@ func otherNumber(fields []doc.Field, index []*pageIndex) string {
 		if f.Name != "invoice_number" {
 			continue
 		}
-		want := squash(f.Value)
+		want := value.Compact(f.Value)
 		for _, p := range index {
 			if p.contains(want) {
 				return ""

@@ -1,6 +1,7 @@
 package einvoice
 
 import (
+	"cmp"
 	"regexp"
 	"strconv"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/markup"
 )
 
 // term is one of the terms under which an invoice is paid.
@@ -17,13 +19,8 @@ type term struct {
 	days     int    // from the invoice on, for which the discount is given; 0: not said
 }
 
-var (
-	// cashDiscount is how German invoices write one into the text of the terms.
-	cashDiscount = regexp.MustCompile(`(?i)#SKONTO#(?:TAGE=(\d{1,3})#)?`)
-	// inWords is a discount that only the text speaks of, and inFull that there is none.
-	inWords = locale.NewPattern(`(?i){discounts}|{cash discounts}`)
-	inFull  = locale.NewPattern(`(?i){whole sum}`)
-)
+// cashDiscount is how German invoices write one into the text of the terms.
+var cashDiscount = regexp.MustCompile(`(?i)#SKONTO#(?:TAGE=(\d{1,3})#)?`)
 
 // dueDate adds the day by which all is to be paid: the first one without a discount. The last day of a
 // discount is none, and where nothing else is stated a person has to look.
@@ -32,7 +29,7 @@ func (b *builder) dueDate(terms []term) {
 	for _, t := range terms {
 		day, _ := isoDate(t.due)
 		before, _ := isoDate(last.due)
-		if t.due != "" && (last.due == "" || last.discount && !t.discount || last.discount && t.discount && day > before) {
+		if t.due != "" && (last.due == "" || last.discount && (!t.discount || day > before)) {
 			last = t
 		}
 	}
@@ -52,25 +49,22 @@ func (b *builder) dueDate(terms []term) {
 const inDoubt = 0.5
 
 // terms gives those that the invoice states. UBL has the day with the invoice, or, of a credit note, with the payment.
-func (b *builder) terms(root *node) []term {
-	if due := root.str("DueDate"); due != "" {
+func (b *builder) terms(root *markup.Node) []term {
+	if due := root.Str("DueDate"); due != "" {
 		return []term{{due: due}}
 	}
 	var out []term
-	for _, n := range append(root.all(strings.TrimSuffix(terms, "/")), root.all("PaymentTerms")...) {
-		t := term{due: n.str("DueDateDateTime" + day)}
-		if t.due == "" {
-			t.due = n.str("PaymentDueDate")
+	for _, n := range root.All(strings.TrimSuffix(terms, "/"), "PaymentTerms") {
+		t := term{due: cmp.Or(n.Str("DueDateDateTime"+day), n.Str("PaymentDueDate"))}
+		d := n.First("ApplicableTradePaymentDiscountTerms")
+		t.discount = d != nil || n.Str("SettlementDiscountPercent|SettlementDiscountAmount") != ""
+		if period := d.First("BasisPeriodMeasure"); period.Attr("unitCode") == "DAY" {
+			t.days, _ = strconv.Atoi(period.Value())
 		}
-		d := n.get("ApplicableTradePaymentDiscountTerms")
-		t.discount = d != nil || n.str("SettlementDiscountPercent|SettlementDiscountAmount") != ""
-		if period := d.get("BasisPeriodMeasure"); period.attr("unitCode") == "DAY" {
-			t.days, _ = strconv.Atoi(period.value())
-		}
-		out = append(out, t.said(n.str("Description|Note")))
+		out = append(out, t.said(n.Str("Description|Note")))
 	}
-	for _, n := range root.all("PaymentMeans/PaymentDueDate") {
-		out = append(out, term{due: n.value()})
+	for _, n := range root.All("PaymentMeans/PaymentDueDate") {
+		out = append(out, term{due: n.Value()})
 	}
 	return out
 }
@@ -81,6 +75,7 @@ func (t term) said(text string) term {
 	if m != nil && t.days == 0 {
 		t.days, _ = strconv.Atoi(m[1])
 	}
-	t.discount = t.discount || m != nil || inWords.MatchString(text) && !inFull.MatchString(text)
+	inWords := (locale.Has("discounts", text) || locale.Has("cash discounts", text)) && !locale.Has("whole sum", text)
+	t.discount = t.discount || m != nil || inWords
 	return t
 }

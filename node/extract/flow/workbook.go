@@ -1,0 +1,191 @@
+package flow
+
+import (
+	"archive/zip"
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+	"unicode/utf16"
+
+	"github.com/recto-edge/recto/node/extract/markup"
+)
+
+// Workbook is an open workbook of Excel.
+type Workbook struct {
+	Sheets []Sheet // those that are shown
+
+	p       *pack
+	clean   func(string) string
+	shared  []string  // texts that cells refer to
+	formats []string  // by style
+	since   time.Time // the day from which dates count
+}
+
+// Sheet is a sheet of a workbook.
+type Sheet struct{ Name, part string }
+
+// Line is a row of a sheet.
+type Line struct {
+	Number int // 1 for the first
+	Hidden bool
+	Values []Value
+}
+
+// Value is what a cell holds.
+type Value struct {
+	Column int // 0 for the first
+	Text   string
+	Failed bool // its formula did: the text is #REF! or the like
+	// IsNumber says that Text is Number as it is stored. The sheet shows it in Format.
+	IsNumber bool
+	Number   float64
+	Format   string
+}
+
+// OpenWorkbook opens a workbook whose sheets may be far longer than those of a document. Each text goes through clean.
+func OpenWorkbook(z *zip.Reader, clean func(string) string) (*Workbook, error) {
+	p := newPack(z)
+	p.most, p.limits.Elements, p.limits.Text = MaxUnpacked, MaxUnpacked, MaxUnpacked
+	return openWorkbook(p, clean)
+}
+
+func openWorkbook(p *pack, clean func(string) string) (*Workbook, error) {
+	book, links, err := p.open("xl/workbook.xml")
+	if err != nil {
+		return nil, err
+	}
+	if book.First("workbook/sheets") == nil {
+		return nil, fmt.Errorf("%w: it has no sheets", ErrDamaged)
+	}
+	b := &Workbook{p: p, clean: clean, since: time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)}
+	if on(book.First("workbook/workbookPr").Attr("date1904")) {
+		b.since = time.Date(1904, 1, 1, 0, 0, 0, 0, time.UTC)
+	}
+	target := map[string]string{}
+	for _, l := range links {
+		target[l.id] = l.target
+	}
+	for s := range book.At("workbook/sheets/sheet") {
+		if state := s.Attr("state"); state != "hidden" && state != "veryHidden" {
+			b.Sheets = append(b.Sheets, Sheet{s.Attr("name"), target[s.Attr("id")]})
+		}
+	}
+	return b, b.read(links)
+}
+
+// read reads the texts and formats that sheets refer to.
+func (b *Workbook) read(links []relation) error {
+	if _, err := b.p.stream(related(links, "sharedStrings", "xl/sharedStrings.xml"), "si", func(n *markup.Node) error {
+		b.shared = append(b.shared, b.phrase(n))
+		return nil
+	}); err != nil {
+		return err
+	}
+	styles, err := b.p.tree(related(links, "styles", "xl/styles.xml"))
+	codes := maps.Clone(builtin)
+	for f := range styles.At("styleSheet/numFmts/numFmt") {
+		codes[f.Attr("numFmtId")] = f.Attr("formatCode")
+	}
+	for x := range styles.At("styleSheet/cellXfs/xf") {
+		b.formats = append(b.formats, codes[x.Attr("numFmtId")])
+	}
+	return err
+}
+
+// builtin are the formats that Excel knows by number, as far as they matter.
+var builtin = map[string]string{
+	"1": "0", "2": "0.00", "3": "#,##0", "4": "#,##0.00", "5": "$0", "6": "$0", "7": "$0.00", "8": "$0.00", "9": "0%", "10": "0.00%",
+	"14": "yyyy-mm-dd", "15": "yyyy-mm-dd", "16": "yyyy-mm-dd", "17": "yyyy-mm-dd", "18": "hh:mm", "19": "hh:mm", "20": "hh:mm", "21": "hh:mm",
+	"22": "yyyy-mm-dd hh:mm", "37": "0", "38": "0", "39": "0.00", "40": "0.00", "41": "0", "42": "0", "43": "0.00", "44": "0.00",
+	"45": "hh:mm", "46": "hh:mm", "47": "hh:mm",
+}
+
+// Lines hands the rows of a sheet to see, until it gives an error. What else the sheet holds is given as a tree.
+func (b *Workbook) Lines(s Sheet, see func(Line) error) (*markup.Node, error) {
+	number := 0
+	return b.p.stream(s.part, "row", func(row *markup.Node) error {
+		number = cmp.Or(max(row.Int("r"), 0), number+1)
+		line, next := Line{Number: number, Hidden: on(row.Attr("hidden"))}, 0
+		for c := range row.At("c") {
+			v := b.value(c)
+			v.Column = column(c.Attr("r"), next)
+			line.Values, next = append(line.Values, v), v.Column+1
+		}
+		return see(line)
+	})
+}
+
+// lastColumn is the number of the last column that Excel has.
+const lastColumn = 1 << 14
+
+// column gives the number of the column in a name such as C7, 0 for the first.
+func column(ref string, next int) int {
+	n := 0
+	for _, c := range ref {
+		if c < 'A' || c > 'Z' || n > lastColumn {
+			break
+		}
+		n = n*26 + int(c-'A') + 1
+	}
+	if n == 0 {
+		return next
+	}
+	return n - 1
+}
+
+func (b *Workbook) value(c *markup.Node) Value {
+	v := c.Str("v")
+	switch kind := c.Attr("t"); kind {
+	case "s":
+		if i, err := strconv.Atoi(v); err == nil && i >= 0 && i < len(b.shared) {
+			return Value{Text: b.shared[i]}
+		}
+		return Value{}
+	case "inlineStr":
+		return Value{Text: b.phrase(c.First("is"))}
+	case "str", "e":
+		return Value{Text: b.clean(decoded(v)), Failed: kind == "e"}
+	case "d":
+		return Value{Text: strings.TrimSuffix(v, "T00:00:00")}
+	case "b":
+		return Value{Text: map[string]string{"1": "TRUE", "0": "FALSE"}[v]}
+	}
+	x, err := strconv.ParseFloat(v, 64)
+	out := Value{Text: v, IsNumber: err == nil, Number: x}
+	if style := c.Int("s"); style >= 0 && style < len(b.formats) {
+		out.Format = b.formats[style]
+	}
+	return out
+}
+
+// phrase gives the text of a string, without how it is to be spoken.
+func (b *Workbook) phrase(n *markup.Node) string {
+	var text strings.Builder
+	for _, t := range n.All("t", "r/t") {
+		text.WriteString(t.Text)
+	}
+	return b.clean(decoded(text.String()))
+}
+
+var coded = regexp.MustCompile(`(?:_x[0-9A-Fa-f]{4}_)+`)
+
+// decoded gives a text of Excel, which writes some characters by their number: _x000D_ ends a line,
+// and _x005F_ is the _ before what is no such number.
+func decoded(s string) string {
+	if !strings.Contains(s, "_x") {
+		return s
+	}
+	s = coded.ReplaceAllStringFunc(s, func(all string) string {
+		var units []uint16
+		for i := 0; i < len(all); i += len("_x0000_") {
+			n, _ := strconv.ParseUint(all[i+2:i+6], 16, 16) // it has four such digits
+			units = append(units, uint16(n))
+		}
+		return string(utf16.Decode(units))
+	})
+	return strings.ReplaceAll(strings.ReplaceAll(s, "\r\n", "\n"), "\r", "\n")
+}
