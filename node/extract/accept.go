@@ -5,7 +5,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/page"
 )
 
 // exactAccept is the confidence from which a value of an exact source is
@@ -19,8 +18,8 @@ const exactAccept = 0.99
 // an identity paper.
 func accept(t doc.Type, fs []doc.Field, k lesson.Knowledge) {
 	acceptValues(fs, k)
-	if len(t.Needed) > 0 {
-		acceptProven(fs)
+	for i := range fs { // no promise is needed for what the page itself proves, whoever wrote the document
+		fs[i].Accepted = fs[i].Accepted || len(t.Needed) > 0 && proven(fs[i]) && len(fs[i].FailedChecks) == 0
 	}
 	t.AcceptTables(fs)
 	if len(t.Needed) > 0 {
@@ -35,15 +34,6 @@ func acceptValues(fs []doc.Field, k lesson.Knowledge) {
 		f.Accepted = exact && f.Confidence >= exactAccept && len(f.FailedChecks) == 0 || k.Accepts(*f)
 		for _, row := range f.Rows {
 			acceptValues(row, lesson.Knowledge{}) // cells picked from words are not accepted one by one
-		}
-	}
-}
-
-// acceptProven accepts what the page itself proves: no promise is needed for it, whoever wrote the document.
-func acceptProven(fs []doc.Field) {
-	for i := range fs {
-		if f := &fs[i]; slices.Contains(f.Checks, page.Proven) && len(f.FailedChecks) == 0 {
-			f.Accepted = true
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package extract
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,7 +13,6 @@ import (
 	"github.com/recto-edge/recto/node/extract/kind"
 	"github.com/recto-edge/recto/node/extract/legible"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/party"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/split"
@@ -57,9 +57,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	if legible.Empty(w.Reading.Pages) {
 		warnings = append(warnings, legible.NothingThere)
 	}
-	if zone, ok := mrz.Read(zones(w.Reading.Pages)); ok {
-		known.mrz = zone
-	}
+	known.mrz, _ = mrz.Read(zones(w.Reading.Pages))
 	t, verdict, err := choose(q, known, w.Reading.Pages)
 	if err != nil {
 		return Output{}, err
@@ -74,13 +72,11 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	accept(t, res.Fields, learned)
 	res.Fields = withPaper(t, res.Fields, w.Reading.Pages)
 	way, warnings := route(t, res.Fields), res.Warnings
-	if way == doc.RouteLocal && provesKind(t, res.Fields, w.Reading) {
-		verdict.Confidence = max(verdict.Confidence, kind.Sure)
+	if way == doc.RouteLocal && verdict.Confidence < kind.Sure && provesKind(t, res.Fields, w.Reading) {
+		verdict.Confidence = kind.Sure
 	}
-	if res.Route != "" {
-		way = res.Route
-	}
-	for _, doubt := range slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), otherwise(q, w.Reading.Pages), notToPost(t, res.Fields, w.Reading.Pages)) {
+	way = cmp.Or(res.Route, way)
+	for _, doubt := range slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), notToPost(q, t, res.Fields, w.Reading.Pages)) {
 		way, warnings = doc.RouteReview, append(warnings, doubt)
 	}
 	stop()
@@ -109,12 +105,12 @@ func (f facts) answer(t doc.Type) bool {
 const (
 	typeInvoice  = "invoice"
 	typeIdentity = "identity"
-	typeGeneric  = "generic"
+	typeGeneric  = kind.Generic
 )
 
 // choose gives the type a document is read as, and how sure that is.
 func choose(q Question, f facts, pages []doc.Page) (doc.Type, kind.Verdict, error) {
-	types, err := q.candidates()
+	types, err := q.Asked()
 	if err != nil {
 		return doc.Type{}, kind.Verdict{}, err
 	}
@@ -128,11 +124,11 @@ func choose(q Question, f facts, pages []doc.Page) (doc.Type, kind.Verdict, erro
 	default:
 		v = asForm(q, noticed(plainly(kind.Classify(doc.Reading{Pages: pages}, types), types, pages), types, pages), types, pages)
 	}
-	i := slices.IndexFunc(types, func(t doc.Type) bool { return t.Name == v.Type })
-	if i < 0 {
+	t, ok := typeNamed(types, v.Type)
+	if !ok {
 		return doc.Type{}, v, doc.Errorf(doc.Internal, "there is no document type %s", v.Type)
 	}
-	return types[i], v, nil
+	return t, v, nil
 }
 
 // typeInDoubt says in a person's words why a recognised type needs a look; nothing
@@ -167,10 +163,8 @@ func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.Si
 		fs, sender = fields.PickAt(rest, t, k, at)
 	}
 	doubtStrangers(f.code, fs)
-	for _, exact := range [][]doc.Field{f.xml, ofDocument(f.code, fs), f.form} {
-		for _, e := range exact {
-			fs = overrule(fs, t, e)
-		}
+	for _, exact := range slices.Concat(f.xml, ofDocument(f.code, fs), f.form) {
+		fs = overrule(fs, t, exact)
 	}
 	if t.OpenKeys {
 		fs = append(open(reading, f, fs), fs...)
@@ -197,20 +191,19 @@ func overrule(fs []doc.Field, t doc.Type, exact doc.Field) []doc.Field {
 		fs = slices.DeleteFunc(fs, func(x doc.Field) bool { return x.Name == exact.Name && x.Value == exact.Value })
 		return append(fs, exact)
 	}
-	j := slices.IndexFunc(fs, func(x doc.Field) bool { return x.Name == exact.Name })
-	if j < 0 {
+	picked := named(fs, exact.Name)
+	if picked == nil {
 		return append(fs, exact)
 	}
-	if exact.Confidence < exactAccept && exact.Value != fs[j].Value && slices.Contains(fs[j].Checks, "sum") {
+	switch same, weak := picked.Value == exact.Value, exact.Confidence < exactAccept; {
+	case weak && !same && slices.Contains(picked.Checks, "sum"):
 		return fs // a code for payment says what is due, which is less than the total where something was paid
-	}
-	if exact.Confidence < exactAccept && exact.Value == fs[j].Value && slices.Contains(fs[j].Checks, page.Proven) {
+	case weak && same && proven(*picked):
 		return fs // the page says so, too, and proves it
+	case same && exact.Box == nil: // seen on the page too
+		exact.Page, exact.Box, exact.Raw = picked.Page, picked.Box, picked.Raw
 	}
-	if exact.Box == nil && fs[j].Value == exact.Value { // seen on the page too
-		exact.Page, exact.Box, exact.Raw = fs[j].Page, fs[j].Box, fs[j].Raw
-	}
-	fs[j] = exact
+	*picked = exact
 	return fs
 }
 
@@ -237,33 +230,18 @@ const maxOpen = 1000
 // open gives what exact sources say beside the fields of the type: form fields
 // and barcodes. Pairs of key and value come with the picked fields.
 func open(reading doc.Reading, f facts, known []doc.Field) []doc.Field {
-	var out []doc.Field
-	taken := map[string]bool{}
-	for _, k := range known {
-		taken[k.Name] = true
-	}
-	add := func(fs []doc.Field) {
-		for _, x := range fs {
-			if len(out) < maxOpen && !taken[x.Name] {
-				out = append(out, x)
-			}
-		}
-	}
-	add(f.form)
-	add(f.code)
+	out := slices.Concat(f.form, f.code)
 	for _, p := range reading.Pages {
 		for _, s := range p.Symbols {
-			if strings.HasPrefix(s.Format, split.PatchFormat) {
-				continue // bars for the scanner, without content
+			if !strings.HasPrefix(s.Format, split.PatchFormat) { // those are bars for the scanner, without content
+				out = append(out, doc.Field{
+					Name: "barcode", Value: s.Text, Raw: s.Text, Type: doc.Text, Confidence: sureCode(s.Format), Page: p.Number, Box: &s.Box,
+					Source: doc.FromBarcode, Method: s.Format, Checks: []string{"decoded"},
+				})
 			}
-			box := s.Box
-			add([]doc.Field{{
-				Name: "barcode", Value: s.Text, Raw: s.Text, Type: doc.Text, Confidence: sureCode(s.Format), Page: p.Number, Box: &box,
-				Source: doc.FromBarcode, Method: s.Format, Checks: []string{"decoded"},
-			}})
 		}
 	}
-	return out
+	return slices.DeleteFunc(out, func(x doc.Field) bool { return named(known, x.Name) != nil })
 }
 
 const (

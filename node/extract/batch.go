@@ -42,7 +42,7 @@ func (r *Reader) answerBatch(w Words, q Question, sw *stopwatch) Output {
 	out := Output{Reading: w.Reading, Parts: slices.Clone(w.Parts)}
 	warnings := slices.Clone(w.warnings)
 	for i, d := range w.plan.Documents {
-		if d.Type != "" && !slices.ContainsFunc(q.Types, func(t doc.Type) bool { return t.Name == d.Type }) {
+		if _, ok := typeNamed(q.Types, d.Type); d.Type != "" && !ok {
 			warnings = append(warnings, fmt.Sprintf("the separator sheet before page %d asks for document type %q, which does not exist; the type is recognised instead", d.Pages[0], d.Type))
 			d.Type = ""
 		}

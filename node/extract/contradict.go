@@ -25,19 +25,11 @@ func contradictions(t doc.Type, data []doc.Field, pages []doc.Page) (warnings []
 		return nil
 	}
 	seen := fields.Pick(doc.Reading{Pages: pages}, t)
-	for i := range data {
-		f := &data[i]
-		if shownToo[f.Name] == "" || f.Page > 0 {
-			continue
+	for i, f := range data {
+		if shown := copyOf(seen, f.Name); shownToo[f.Name] != "" && f.Page == 0 && shown.Value != f.Value && shown.Confidence >= clearly {
+			data[i].FailedChecks = with(f.FailedChecks, page.FoundOnPage)
+			warnings = append(warnings, fmt.Sprintf("Page %d shows %q as %s; the e-invoice data says %s.", shown.Page, shown.Raw, shownToo[f.Name], f.Value))
 		}
-		k := slices.IndexFunc(seen, func(s doc.Field) bool { return s.Name == f.Name })
-		if k < 0 || seen[k].Value == f.Value || seen[k].Confidence < clearly {
-			continue
-		}
-		if !slices.Contains(f.FailedChecks, page.FoundOnPage) {
-			f.FailedChecks = append(slices.Clone(f.FailedChecks), page.FoundOnPage)
-		}
-		warnings = append(warnings, fmt.Sprintf("Page %d shows %q as %s; the e-invoice data says %s.", seen[k].Page, seen[k].Raw, shownToo[f.Name], f.Value))
 	}
 	return warnings
 }

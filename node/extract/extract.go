@@ -18,7 +18,6 @@ import (
 	"context"
 	"image"
 	"io"
-	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
@@ -140,20 +139,20 @@ func (r *Reader) Recognisers() []string { return r.cfg.OCR.Digests() }
 // so that answers cached before are not taken for today's.
 const Revision = "reader@4"
 
-// candidates gives the types to choose from: the one asked for, or all.
-func (q Question) candidates() ([]doc.Type, error) {
+// Asked gives the types the document may be of: the one asked for, or all.
+func (q Question) Asked() ([]doc.Type, error) {
 	if q.Type == "" {
 		return q.Types, nil
 	}
-	i := slices.IndexFunc(q.Types, func(t doc.Type) bool { return t.Name == q.Type })
-	if i < 0 {
-		return nil, doc.Unreadable(doc.DetailUnknownType, "there is no document type "+q.Type+"; choose another and retry", nil)
+	if t, ok := typeNamed(q.Types, q.Type); ok {
+		return []doc.Type{t}, nil
 	}
-	return q.Types[i : i+1], nil
+	return nil, doc.Unreadable(doc.DetailUnknownType, "there is no document type "+q.Type+"; choose another and retry", nil)
 }
 
-// Asked gives the types the document may be of: the one asked for, or all.
-func (q Question) Asked() ([]doc.Type, error) { return q.candidates() }
+func (r *Reader) open(ctx context.Context, in Input) (*decode.File, error) {
+	return decode.Open(ctx, decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password}, r.cfg.Limits, r.cfg.PDF)
+}
 
 func (in Input) step(stage string, page, pages int) {
 	if in.Progress != nil {

@@ -17,10 +17,8 @@ import (
 // A machine-readable zone has no century, its names have no check digit, and letters pass for fillers in it. What is printed
 // beside it for people says the same in full.
 
-const (
-	zoneInDoubt = 0.6 // the confidence in what the zone leaves open and the page does not tell
-	oldest      = 110 // years that a holder has at most when the paper expires
-)
+// oldest is how many years a holder has at most when the paper expires.
+const oldest = 110
 
 // besideZone completes what a zone says by the rest of the page, and holds both against each other.
 func besideZone(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field, warnings []string) {
@@ -35,29 +33,23 @@ func besideZone(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field,
 			fs = numbered(fs, rw, reading)
 		}
 	}
-	expiry := ""
-	for _, f := range fs {
-		if f.Name == "expiry_date" {
-			expiry = f.Value
-		}
-	}
 	for i := range fs {
 		switch f := &fs[i]; f.Name {
 		case "birth_date":
-			century(f, expiry, rows)
+			century(f, copyOf(fs, "expiry_date").Value, rows)
 		case "surname", "given_names":
 			lastName(f, rows)
 		}
 	}
 	if others := contradicted(fs, fields.Pick(reading, t)); len(others) > 0 {
 		for _, i := range others {
-			fs[i].FailedChecks = append(slices.Clone(fs[i].FailedChecks), page.FoundOnPage)
+			fs[i].FailedChecks = with(fs[i].FailedChecks, page.FoundOnPage)
 		}
 		warnings = append(warnings, "The machine-readable zone names another person than the page beside it.")
 	}
 	if mrz.Holders(zones(pages)) > 1 {
 		for i := range fs {
-			fs[i].FailedChecks = append(slices.Clone(fs[i].FailedChecks), "one-person")
+			fs[i].FailedChecks = with(fs[i].FailedChecks, "one-person")
 		}
 		warnings = append(warnings, "There are papers of several people on the pages, and only one of them was read: scan each by itself.")
 	}
@@ -70,29 +62,25 @@ var licenceField = regexp.MustCompile(`^\W{0,2}([123])\s?[.,]\s?(\S.*)$`)
 // numbered adds what a driving licence says on a line and its zone does not: names in full, and the day of birth.
 func numbered(fs []doc.Field, rw *layout.Row, in doc.Reading) []doc.Field {
 	m := licenceField.FindStringSubmatch(rw.Text)
-	if m == nil || !slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Name == "mrz_format" && f.Value == "FRA-DL" }) {
+	if m == nil || copyOf(fs, "mrz_format").Value != "FRA-DL" {
 		return fs
 	}
 	box := rw.Box
 	f := doc.Field{Raw: m[2], Value: value.Tidy(m[2]), Type: doc.Name, Page: in.Pages[rw.Page].Number, Box: &box, Source: layout.SourceOf(in.Pages[rw.Page]),
-		Method: "label", Confidence: zoneInDoubt, Checks: []string{page.FoundOnPage}}
-	switch f.Name = map[string]string{"1": "surname", "2": "given_names", "3": "birth_date"}[m[1]]; f.Name {
-	case "birth_date":
+		Method: "label", Confidence: inDoubt, Checks: []string{page.FoundOnPage}}
+	f.Name = map[string]string{"1": "surname", "2": "given_names", "3": "birth_date"}[m[1]]
+	if short := named(fs, f.Name); short != nil {
+		if f.Name == "surname" && len(f.Value) > len(short.Value) && strings.HasPrefix(value.Squash(f.Value), value.Squash(short.Value)) {
+			short.Value = strings.ToUpper(f.Value) // the zone has room for eight letters
+		}
+		return fs
+	}
+	if f.Name == "birth_date" {
 		days := value.FindDates(m[2], value.Hints{})
 		if len(days) == 0 {
 			return fs
 		}
 		f.Type, f.Value = doc.Date, days[0].Value
-	case "surname":
-		if k := slices.IndexFunc(fs, func(o doc.Field) bool { return o.Name == f.Name }); k >= 0 {
-			if short := value.Squash(fs[k].Value); len(f.Value) > len(fs[k].Value) && strings.HasPrefix(value.Squash(f.Value), short) {
-				fs[k].Value = strings.ToUpper(f.Value) // the zone has room for eight letters
-			}
-			return fs
-		}
-	}
-	if slices.ContainsFunc(fs, func(o doc.Field) bool { return o.Name == f.Name }) {
-		return fs
 	}
 	return append(fs, f)
 }
@@ -110,7 +98,7 @@ func century(f *doc.Field, expiry string, rows []string) {
 	case said[before]:
 		f.Value = before
 	case value.Int(expiry[:4])-(year-100) <= oldest:
-		f.Confidence = min(f.Confidence, zoneInDoubt)
+		f.Confidence = min(f.Confidence, inDoubt)
 	}
 }
 
@@ -142,7 +130,7 @@ func lastName(f *doc.Field, rows []string) {
 		seen = seen || strings.HasSuffix(row, short)
 	}
 	if !seen {
-		f.Confidence = min(f.Confidence, zoneInDoubt)
+		f.Confidence = min(f.Confidence, inDoubt)
 	}
 }
 
@@ -150,28 +138,23 @@ func lastName(f *doc.Field, rows []string) {
 // the number or the day of birth.
 func contradicted(zone, seen []doc.Field) []int {
 	var out []int
-	named := false
-	for i, f := range zone {
-		k := slices.IndexFunc(seen, func(s doc.Field) bool { return s.Name == f.Name && s.Confidence >= clearly })
-		if k < 0 || f.Value == "" {
-			continue
-		}
-		a, b := value.Squash(f.Value), value.Squash(seen[k].Value)
-		far := 2*value.Distance(a, b, max(len(a), len(b))) > max(len(a), len(b)) && !strings.Contains(a, b) && !strings.Contains(b, a)
-		switch f.Name {
-		case "surname":
-			named = far
-		case "number", "birth_date":
-			far = a != b && far || f.Name == "birth_date" && f.Value[4:] != seen[k].Value[4:]
-		default:
-			continue
-		}
-		if far {
+	for _, name := range []string{"surname", "number", "birth_date"} {
+		i, shown := slices.IndexFunc(zone, func(f doc.Field) bool { return f.Name == name && f.Value != "" }), copyOf(seen, name)
+		if i >= 0 && shown.Confidence >= clearly && isOther(zone[i], shown) {
 			out = append(out, i)
+		} else if name == "surname" {
+			return nil
 		}
 	}
-	if !named || len(out) < 2 {
+	if len(out) < 2 {
 		return nil
 	}
 	return out
+}
+
+// isOther says whether two values differ by more than misreading explains. Years of birth may differ by their century.
+func isOther(f, shown doc.Field) bool {
+	a, b := value.Squash(f.Value), value.Squash(shown.Value)
+	longer := max(len(a), len(b))
+	return 2*value.Distance(a, b, longer) > longer && !strings.Contains(a, b) && !strings.Contains(b, a) || f.Name == "birth_date" && f.Value[4:] != shown.Value[4:]
 }

@@ -16,13 +16,12 @@ const sellerTaxNo = "seller_tax_no"
 
 // senderOf says who sent a document by its fields, where an exact source gave them and nothing was read off the pages.
 func senderOf(s *site.Site, t doc.Type, fs []doc.Field) party.Sender {
-	out := party.Sender{}
 	if s == nil {
-		return out
+		return party.Sender{}
 	}
 	kinds := map[string]site.Kind{"seller vat": site.ByVAT, "seller name": site.ByName, "seller postcode": site.ByPostcode, "buyer vat": site.ByVAT, "buyer name": site.ByName}
 	var marks []site.Mark
-	sellerOurs, buyerOurs := (*site.Company)(nil), (*site.Company)(nil)
+	var sellerOurs, buyerOurs *site.Company
 	for _, f := range fs {
 		spec, _ := t.Field(f.Name)
 		k := kinds[spec.Hint]
@@ -43,13 +42,10 @@ func senderOf(s *site.Site, t doc.Type, fs []doc.Field) party.Sender {
 			sellerOurs = c
 		}
 	}
-	out.For = buyerOurs
 	if sellerOurs != nil && buyerOurs == nil {
-		out.Own = sellerOurs
-		return out
+		return party.Sender{Own: sellerOurs}
 	}
-	out.Sender = s.Sender(marks)
-	return out
+	return party.Sender{Sender: s.Sender(marks), For: buyerOurs}
 }
 
 // AtSite holds the finished result of a document against what the site knows: whom it is from and for, and whether the account
@@ -90,13 +86,13 @@ func CheckAccounts(out *doc.Result, at *site.Site, s *site.Supplier) (changed bo
 		}
 		trusted, other := s.Pays(f.Value)
 		other = other || at.Ours(site.Mark{Kind: site.ByAccount, Value: f.Value}) != nil
-		f.FailedChecks = slices.DeleteFunc(slices.Clone(f.FailedChecks), func(c string) bool { return c == site.AccountChanged })
+		f.FailedChecks = without(f.FailedChecks, site.AccountChanged)
 		switch {
 		case other:
 			f.FailedChecks, f.Accepted, changed = append(f.FailedChecks, site.AccountChanged), false, true
-			f.Checks = slices.DeleteFunc(slices.Clone(f.Checks), func(c string) bool { return c == page.Proven })
-		case trusted && len(f.FailedChecks) == 0 && !slices.Contains(f.Checks, page.Proven):
-			f.Checks = append(slices.Clone(f.Checks), page.Proven)
+			f.Checks = without(f.Checks, page.Proven)
+		case trusted && len(f.FailedChecks) == 0:
+			f.Checks = with(f.Checks, page.Proven)
 		}
 	}
 	return changed
@@ -122,11 +118,8 @@ func Completed(out *doc.Result, at *site.Site) {
 		return
 	}
 	out.Route = doc.RouteReview
-	if s == nil {
-		return
-	}
-	if warning := changedAccount(s); !slices.Contains(out.Warnings, warning) {
-		out.Warnings = append(slices.Clone(out.Warnings), warning)
+	if s != nil {
+		out.Warnings = with(out.Warnings, changedAccount(s))
 	}
 }
 

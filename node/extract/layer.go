@@ -5,7 +5,6 @@ import (
 	"errors"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/decode"
 )
 
 // TextLayer gives the pages of a file whose text layer agrees with the picture and
@@ -14,7 +13,7 @@ import (
 // no pages at all.
 func (r *Reader) TextLayer(ctx context.Context, in Input) (doc.Reading, error) {
 	out := doc.Reading{Pages: []doc.Page{}}
-	f, err := decode.Open(ctx, decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password}, r.cfg.Limits, r.cfg.PDF)
+	f, err := r.open(ctx, in)
 	if err != nil {
 		return out, err
 	}

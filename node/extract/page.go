@@ -4,21 +4,20 @@ import (
 	"context"
 	"fmt"
 	"image"
-	"image/color"
 	"slices"
 	"strings"
 	"sync"
 
-	"golang.org/x/image/draw"
-
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
+	"github.com/recto-edge/recto/node/extract/grey"
 	"github.com/recto-edge/recto/node/extract/legible"
 	"github.com/recto-edge/recto/node/extract/ocr"
 	"github.com/recto-edge/recto/node/extract/split"
 	"github.com/recto-edge/recto/node/extract/structured/mrz"
 	"github.com/recto-edge/recto/node/extract/structured/symbol"
 	"github.com/recto-edge/recto/node/extract/ticks"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // readPage reads one decoded page: its words from the text layer when that can
@@ -59,9 +58,6 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 			return out, err
 		}
 	}
-	if !useText || sheet {
-		places = []image.Rectangle{img.Bounds()}
-	}
 	if !useText {
 		if err := r.recognise(ctx, img, &out, sw); err != nil {
 			return out, err
@@ -69,7 +65,11 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 	}
 	defer sw.stage("symbols")()
 	if in.batch {
-		findPatches(img, &out)
+		img = grey.Of(img) // once, for bars and for codes
+		addSymbols(&out, split.Patches(img), img, img)
+	}
+	if !useText || sheet {
+		places = []image.Rectangle{img.Bounds()}
 	}
 	for _, place := range places {
 		if err := r.findCodes(ctx, img, place, &out); err != nil {
@@ -81,14 +81,22 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 	return out, nil
 }
 
-// findPatches looks for the bars of separator sheets.
-func findPatches(img image.Image, out *doc.Page) {
+// addSymbols adds what was found on a part of the picture, with its place on the upright page.
+func addSymbols(out *doc.Page, found []doc.Symbol, part, img image.Image) {
 	whole := img.Bounds()
-	for _, s := range split.Patches(img) {
-		s.Box = turn(s.Box, out.Turned, whole.Dx(), whole.Dy())
+	for _, s := range found {
+		s.Box = turn(placed(s.Box, 1, part.Bounds().Min.Sub(whole.Min)), out.Turned, whole.Dx(), whole.Dy())
 		out.Symbols = append(out.Symbols, s)
 	}
 }
+
+// placed gives the place on the whole picture of a box on a part of it, which begins at a point and was enlarged so many times.
+func placed(b doc.Box, times int, at image.Point) doc.Box {
+	return doc.Box{b[0]/times + at.X, b[1]/times + at.Y, b[2]/times + at.X, b[3]/times + at.Y}
+}
+
+// around gives a box with a margin.
+func around(b doc.Box, x, y int) image.Rectangle { return image.Rect(b[0]-x, b[1]-y, b[2]+x, b[3]+y) }
 
 // A code is not smaller than minCode pixels across, and a picture that covers
 // more than half of a page of text is its background.
@@ -100,7 +108,7 @@ func codePlaces(page *decode.Page) []image.Rectangle {
 	for _, b := range page.Pictures {
 		if b.W() >= minCode && b.H() >= minCode/2 && 2*b.W()*b.H() <= page.Width*page.Height {
 			quiet := minCode / 4 // a code needs some white around it
-			place := image.Rect(b[0]-quiet, b[1]-quiet, b[2]+quiet, b[3]+quiet).Intersect(image.Rect(0, 0, page.Width, page.Height))
+			place := around(b, quiet, quiet).Intersect(image.Rect(0, 0, page.Width, page.Height))
 			if !page.Shaded(doc.Box{place.Min.X, place.Min.Y, place.Max.X, place.Max.Y}) {
 				out = append(out, place)
 			}
@@ -118,7 +126,7 @@ func twoToned(img image.Image) bool {
 	dark, between, all := 0, 0, 0
 	for y := b.Min.Y; y < b.Max.Y; y += 3 {
 		for x := b.Min.X; x < b.Max.X; x += 3 {
-			switch luma := color.GrayModel.Convert(img.At(x, y)).(color.Gray).Y; {
+			switch luma := grey.At(img, x, y); {
 			case luma < 80:
 				dark++
 			case luma < 176:
@@ -146,14 +154,7 @@ func (r *Reader) findCodes(ctx context.Context, img image.Image, place image.Rec
 	if err != nil {
 		return err
 	}
-	shift := part.Bounds().Min.Sub(whole.Min)
-	for _, s := range found {
-		for i := range s.Box {
-			s.Box[i] += [2]int{shift.X, shift.Y}[i%2]
-		}
-		s.Box = turn(s.Box, out.Turned, whole.Dx(), whole.Dy())
-		out.Symbols = append(out.Symbols, s)
-	}
+	addSymbols(out, found, part, img)
 	return nil
 }
 
@@ -164,10 +165,7 @@ func (r *Reader) recognise(ctx context.Context, img image.Image, out *doc.Page, 
 	if err != nil {
 		return fmt.Errorf("recognise page %d: %w", out.Number, err)
 	}
-	out.Source, out.Words = doc.FromOCR, words
-	if out.Words == nil {
-		out.Words = []doc.Word{}
-	}
+	out.Source, out.Words = doc.FromOCR, orEmpty(words)
 	if rotation%180 != 0 {
 		out.Width, out.Height = out.Height, out.Width
 	}
@@ -179,7 +177,7 @@ func (r *Reader) recognise(ctx context.Context, img image.Image, out *doc.Page, 
 		out.Ticks = ticks.Apart(ticks.Find(upright, ticks.High(words)), words, false)
 	}
 	out.Warnings = append(out.Warnings, legible.Wrong(upright, words)...)
-	return r.lookCloser(ctx, img, out)
+	return r.lookCloser(ctx, upright, out)
 }
 
 // closer is how much larger a machine-readable zone is looked at again, and
@@ -191,29 +189,11 @@ const (
 
 // lookCloser reads a machine-readable zone a second time, enlarged: its lines have
 // no words a reader could guess from, and each wrong character costs a field.
-func (r *Reader) lookCloser(ctx context.Context, img image.Image, out *doc.Page) error {
-	band, ok := mrz.Band(*out)
-	if !ok || band.W() > smallZone {
-		return nil
-	}
-	if out.Turned != 0 {
-		img = ocr.Upright(img, out.Turned)
-	}
-	from := image.Rect(band[0], band[1], band[2], band[3]).Add(img.Bounds().Min)
-	large := image.NewRGBA(image.Rect(0, 0, closer*from.Dx(), closer*from.Dy()))
-	draw.CatmullRom.Scale(large, large.Rect, img, from, draw.Src, nil)
-	words, turned, err := r.cfg.OCR.Read(ctx, large)
-	if err != nil {
-		return fmt.Errorf("look closer at the zone of page %d: %w", out.Number, err)
-	}
-	if turned != 0 {
-		return nil // not what it seemed
-	}
-	for _, w := range words {
-		for i := range w.Box {
-			w.Box[i] = w.Box[i]/closer + band[i%2]
+func (r *Reader) lookCloser(ctx context.Context, upright image.Image, out *doc.Page) (err error) {
+	if band, ok := mrz.Band(*out); ok && band.W() <= smallZone {
+		if out.Zone, err = r.piece(ctx, upright, around(band, 0, 0), closer); err != nil {
+			return fmt.Errorf("look closer at the zone of page %d: %w", out.Number, err)
 		}
-		out.Zone = append(out.Zone, w)
 	}
 	return nil
 }
@@ -252,10 +232,9 @@ func formOf(page *decode.Page) []doc.Field {
 		if name == "" || strings.TrimSpace(f.Value) == "" {
 			continue
 		}
-		box := f.Box
 		out = append(out, doc.Field{
 			Name: name, Value: strings.TrimSpace(f.Value), Raw: f.Value, Type: doc.Text, Confidence: 1,
-			Page: f.Page, Box: &box, Source: doc.FromForm, Method: "form",
+			Page: f.Page, Box: &f.Box, Source: doc.FromForm, Method: "form",
 		})
 	}
 	return out
@@ -263,17 +242,8 @@ func formOf(page *decode.Page) []doc.Field {
 
 // slug makes a field name of what a form calls its field.
 func slug(s string) string {
-	var b strings.Builder
-	for _, r := range strings.ToLower(s) {
-		switch {
-		case r >= 'a' && r <= 'z', r >= '0' && r <= '9':
-			b.WriteRune(r)
-		case b.Len() > 0 && !strings.HasSuffix(b.String(), "_"):
-			b.WriteByte('_')
-		}
-	}
-	out := strings.Trim(b.String(), "_")
-	if out != "" && (out[0] < 'a' || out[0] > 'z') {
+	out := strings.Join(strings.FieldsFunc(strings.ToLower(s), func(r rune) bool { return (r < 'a' || r > 'z') && !value.IsDigit(r) }), "_")
+	if out != "" && value.IsDigit(rune(out[0])) {
 		out = "field_" + out
 	}
 	return out[:min(len(out), 63)]

@@ -1,6 +1,7 @@
 package extract
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -16,7 +17,7 @@ import (
 // costs little, few enough that the last ones are not waited for long.
 const sharedAtOnce = 4
 
-// pool hands out the pages of one document to those who read them. A page that a
+// pool hands out the pages of one document, 1 for the first, to those who read them. A page that a
 // helper holds is handed out here again when nothing else is left: who is first
 // wins, and a late answer changes nothing.
 type pool struct {
@@ -24,7 +25,6 @@ type pool struct {
 	pages []doc.Page
 	state []pageState
 	done  int
-	moved chan struct{} // closed and made anew when a page is done or given back
 }
 
 type pageState int
@@ -37,7 +37,7 @@ const (
 )
 
 func newPool(n int) *pool {
-	return &pool{pages: make([]doc.Page, n), state: make([]pageState, n), moved: make(chan struct{})}
+	return &pool{pages: make([]doc.Page, n), state: make([]pageState, n)}
 }
 
 // share gives up to n waiting pages to a helper, from the end: those at the
@@ -49,50 +49,35 @@ func (p *pool) share(n int) []int {
 	for i := len(p.state) - 1; i >= 0 && len(out) < n; i-- {
 		if p.state[i] == pageWaits {
 			p.state[i] = pageAway
-			out = append(out, i)
+			out = append(out, i+1)
 		}
 	}
 	return out
 }
 
-// waiting gives a page that nobody has begun, or -1.
-func (p *pool) waiting() int {
+// take gives a page to read here, or 0: the first one in one of some states, which are tried in their order.
+func (p *pool) take(states ...pageState) int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	i := slices.Index(p.state, pageWaits)
-	if i >= 0 {
-		p.state[i] = pageHere
-	}
-	return i
-}
-
-// take gives a page to read here, or a channel when there may be one later; -1
-// without one means that all are done.
-func (p *pool) take() (page int, again <-chan struct{}) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	for _, want := range []pageState{pageWaits, pageAway} {
+	for _, want := range states {
 		if i := slices.Index(p.state, want); i >= 0 {
 			p.state[i] = pageHere
-			return i, nil
+			return i + 1
 		}
 	}
-	if p.done == len(p.state) {
-		return -1, nil
-	}
-	return -1, p.moved
+	return 0
 }
 
 // put keeps a page that was read and says how many are done; 0 when it was there.
-func (p *pool) put(i int, page doc.Page) int {
+func (p *pool) put(n int, page doc.Page) int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	i := n - 1
 	if i < 0 || i >= len(p.state) || p.state[i] == pageDone {
 		return 0
 	}
 	p.pages[i], p.state[i] = page, pageDone
 	p.done++
-	p.wake()
 	return p.done
 }
 
@@ -100,17 +85,11 @@ func (p *pool) put(i int, page doc.Page) int {
 func (p *pool) back(pages []int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, i := range pages {
-		if p.state[i] == pageAway {
-			p.state[i] = pageWaits
+	for _, n := range pages {
+		if p.state[n-1] == pageAway {
+			p.state[n-1] = pageWaits
 		}
 	}
-	p.wake()
-}
-
-func (p *pool) wake() {
-	close(p.moved)
-	p.moved = make(chan struct{})
 }
 
 // readPages reads every page; several at once when in.Parallel says so, and some
@@ -122,12 +101,10 @@ func (r *Reader) readPages(ctx context.Context, in Input, f *decode.File, sw *st
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	var helpers sync.WaitGroup
-	var share []Helper
 	if in.Share != nil {
-		share = in.Share(f.NumPages)
-	}
-	for _, h := range share {
-		helpers.Go(func() { reading.help(ctx, h) })
+		for _, h := range in.Share(f.NumPages) {
+			helpers.Go(func() { reading.help(ctx, h) })
+		}
 	}
 	g, gctx := errgroup.WithContext(ctx)
 	reading.spread = func() { reading.useSpare(gctx, g) }
@@ -162,27 +139,19 @@ type pageReader struct {
 	first  error
 }
 
-// run reads pages here until none is left.
+// run reads pages here until none is left that waits or is away: a page that is being read here is never given back.
 func (p *pageReader) run(ctx context.Context) error {
-	for {
-		i, again := p.pool.take()
-		switch {
-		case ctx.Err() != nil:
-			return context.Cause(ctx)
-		case again != nil:
-			select {
-			case <-again:
-			case <-ctx.Done():
-			}
-			continue
-		case i < 0:
+	for ctx.Err() == nil {
+		n := p.pool.take(pageWaits, pageAway)
+		if n == 0 {
 			return nil
 		}
 		p.spread()
-		if err := p.read(ctx, i); err != nil {
+		if err := p.read(ctx, n); err != nil {
 			return err
 		}
 	}
+	return context.Cause(ctx)
 }
 
 // useSpare has each worker that has nothing else to do read one page, and asks again
@@ -193,13 +162,13 @@ func (p *pageReader) useSpare(ctx context.Context, g *errgroup.Group) {
 		if !ok {
 			return
 		}
-		i := p.pool.waiting()
-		if i < 0 {
+		n := p.pool.take(pageWaits)
+		if n == 0 {
 			done()
 			return
 		}
 		g.Go(func() error {
-			err := p.read(ctx, i)
+			err := p.read(ctx, n)
 			done()
 			if err == nil {
 				p.useSpare(ctx, g)
@@ -209,16 +178,16 @@ func (p *pageReader) useSpare(ctx context.Context, g *errgroup.Group) {
 	}
 }
 
-// read reads page i, 0 for the first, and keeps it. Only the end of ctx is an error.
-func (p *pageReader) read(ctx context.Context, i int) error {
-	page, err := p.one(ctx, i+1)
+// read reads page n, 1 for the first, and keeps it. Only the end of ctx is an error.
+func (p *pageReader) read(ctx context.Context, n int) error {
+	page, err := p.one(ctx, n)
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
 	if err != nil {
-		page = p.fail(i+1, err)
+		page = p.fail(n, err)
 	}
-	p.keep(i, page)
+	p.keep(n, page)
 	return nil
 }
 
@@ -240,14 +209,12 @@ func (p *pageReader) fail(n int, err error) doc.Page {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.failed++
-	if p.first == nil {
-		p.first = err
-	}
+	p.first = cmp.Or(p.first, err)
 	return doc.Page{Number: n, Words: []doc.Word{}, Warnings: []string{"could not be read: " + message(err)}}
 }
 
-func (p *pageReader) keep(i int, page doc.Page) {
-	if done := p.pool.put(i, page); done > 0 {
+func (p *pageReader) keep(n int, page doc.Page) {
+	if done := p.pool.put(n, page); done > 0 {
 		p.in.step("pages", done, p.f.NumPages)
 	}
 }
@@ -259,13 +226,9 @@ func (p *pageReader) help(ctx context.Context, h Helper) {
 		if len(held) == 0 {
 			return
 		}
-		numbers := make([]int, len(held))
-		for k, i := range held {
-			numbers[k] = i + 1
-		}
-		got, err := h(ctx, numbers)
+		got, err := h(ctx, slices.Clone(held))
 		for _, page := range got {
-			p.keep(page.Number-1, page)
+			p.keep(page.Number, page)
 		}
 		p.pool.back(held)
 		if err != nil {
@@ -278,7 +241,7 @@ func (p *pageReader) help(ctx context.Context, h Helper) {
 // large document. A page that cannot be read is left out: who asked reads it.
 func (r *Reader) Pages(ctx context.Context, in Input, numbers []int) ([]doc.Page, error) {
 	sw := newStopwatch()
-	f, err := decode.Open(ctx, decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password}, r.cfg.Limits, r.cfg.PDF)
+	f, err := r.open(ctx, in)
 	if err != nil {
 		return nil, err
 	}

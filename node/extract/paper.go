@@ -42,22 +42,26 @@ func withPaper(t doc.Type, fs []doc.Field, pages []doc.Page) []doc.Field {
 }
 
 // notToPost says why a paper that was read as an invoice may be none, or may have come before.
-func notToPost(t doc.Type, fs []doc.Field, pages []doc.Page) []string {
+func notToPost(q Question, t doc.Type, fs []doc.Field, pages []doc.Page) (why []string) {
 	if t.Name != typeInvoice {
 		return nil
 	}
+	if q.Type == typeInvoice { // else it would be a notice
+		if p, ok := kind.PaperOf(pages); ok {
+			why = append(why, "this paper calls itself a "+p.Name+": reject it if it is not an invoice")
+		}
+	}
 	if _, ok := kind.CopyOf(pages); ok {
-		return []string{"this invoice calls itself a copy: reject it if the first one was booked"}
+		return append(why, "this invoice calls itself a copy: reject it if the first one was booked")
 	}
 	if slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Source == doc.FromXML }) {
-		return nil
+		return why
 	}
-	_, disclaims := kind.Disclaims(pages)
 	heading, other := kind.OtherHeading(pages, t, subjectFrom(fs), subjectTo(fs))
-	if disclaims || other && !namesParty(fs, heading) {
-		return []string{"this paper may not be an invoice: check its heading and notes, and reject it if it is not one"}
+	if kind.Disclaims(pages) || other && !namesParty(fs, heading) {
+		return append(why, "this paper may not be an invoice: check its heading and notes, and reject it if it is not one")
 	}
-	return nil
+	return why
 }
 
 // nameLetters is how many letters a word has that tells a name.
@@ -94,15 +98,4 @@ func subjectTo(fs []doc.Field) int {
 		}
 	}
 	return y
-}
-
-// otherwise says why a document that was asked for as an invoice may be none.
-func otherwise(q Question, pages []doc.Page) []string {
-	if q.Type != typeInvoice {
-		return nil
-	}
-	if p, ok := kind.PaperOf(pages); ok {
-		return []string{"this paper calls itself a " + p.Name + ": reject it if it is not an invoice"}
-	}
-	return nil
 }

@@ -13,9 +13,6 @@ import (
 // A code for payment says where money goes, not whose invoice it stands on: shops have their money collected by others,
 // and slips for a donation lie beside what is to be paid.
 
-// strangerCode is the most that is believed of a code which nothing on the page ties to the document.
-const strangerCode = 0.6
-
 // isPayment says whether a field is of a code for payment.
 func isPayment(f doc.Field) bool { return f.Method == "epc-qr" || f.Method == "swiss-qr-bill" }
 
@@ -24,17 +21,12 @@ func isPayment(f doc.Field) bool { return f.Method == "epc-qr" || f.Method == "s
 func ofDocument(codes, seen []doc.Field) []doc.Field {
 	var out []doc.Field
 	for _, f := range codes {
-		if !isPayment(f) {
-			out = append(out, f)
-			continue
-		}
-		on := slices.IndexFunc(seen, func(s doc.Field) bool { return s.Name == f.Name })
-		tied := isTied(codeOf(codes, f), seen)
+		shown, stranger, payee := named(seen, f.Name), isStranger(f, codes, seen), isPayment(f) && f.Name == "seller_name"
 		switch {
-		case f.Name == "seller_name" && on >= 0 && (!sameName(f.Value, seen[on].Value) || seen[on].Method == fields.BySupplier), !tied && on >= 0:
+		case shown != nil && (stranger || payee && (!sameName(f.Value, shown.Value) || shown.Method == fields.BySupplier)):
 			continue
-		case !tied, f.Name == "seller_name" && on < 0:
-			f.Confidence = min(f.Confidence, strangerCode)
+		case stranger, payee && shown == nil:
+			f.Confidence = min(f.Confidence, inDoubt)
 		}
 		out = append(out, f)
 	}
@@ -44,13 +36,12 @@ func ofDocument(codes, seen []doc.Field) []doc.Field {
 // doubtStrangers takes back that a page proves the name and the account of who is paid by a code that has nothing to do with the document.
 func doubtStrangers(codes, seen []doc.Field) {
 	for _, f := range codes {
-		if !isPayment(f) || f.Name != "seller_name" && f.Name != "iban" || isTied(codeOf(codes, f), seen) {
+		if f.Name != "seller_name" && f.Name != "iban" || !isStranger(f, codes, seen) {
 			continue
 		}
 		for i := range seen {
 			if s := &seen[i]; s.Name == f.Name && sameName(s.Value, f.Value) {
-				s.Checks = slices.DeleteFunc(slices.Clone(s.Checks), func(c string) bool { return c == page.Proven || c == page.FoundOnPage })
-				s.Checks = append(s.Checks, "derived")
+				s.Checks = append(without(s.Checks, page.Proven, page.FoundOnPage), "derived")
 			}
 		}
 	}
@@ -64,7 +55,7 @@ const slipCode, overCode = 46, 17
 func withoutSlip(reading doc.Reading, codes, seen []doc.Field) (doc.Reading, bool) {
 	out, left := doc.Reading{Pages: slices.Clone(reading.Pages)}, false
 	for _, f := range codes {
-		if f.Method != "swiss-qr-bill" || f.Name != "seller_name" || f.Box == nil || isTied(codeOf(codes, f), seen) {
+		if f.Method != "swiss-qr-bill" || f.Name != "seller_name" || f.Box == nil || !isStranger(f, codes, seen) {
 			continue
 		}
 		top := f.Box[1] - f.Box.H()*overCode/slipCode
@@ -79,9 +70,10 @@ func withoutSlip(reading doc.Reading, codes, seen []doc.Field) (doc.Reading, boo
 	return out, left
 }
 
-// codeOf gives all fields of the code that has f.
-func codeOf(codes []doc.Field, f doc.Field) []doc.Field {
-	return slices.DeleteFunc(slices.Clone(codes), func(o doc.Field) bool { return o.Method != f.Method || o.Page != f.Page || *o.Box != *f.Box })
+// isStranger says whether f is of a code for payment that nothing ties to the document.
+func isStranger(f doc.Field, codes, seen []doc.Field) bool {
+	other := func(o doc.Field) bool { return o.Method != f.Method || o.Page != f.Page || *o.Box != *f.Box }
+	return isPayment(f) && !isTied(slices.DeleteFunc(slices.Clone(codes), other), seen)
 }
 
 // isTied says whether a code asks for what the page does, names its number, or pays who sends it.

@@ -30,7 +30,7 @@ func TestOfDocument(t *testing.T) {
 		for _, f := range ofDocument(c.code, page) {
 			got[f.Name] = f
 		}
-		if f := got["iban"]; f.Value != "DE89370400440532013000" || f.Confidence < c.iban || c.iban == 0 && f.Confidence > strangerCode {
+		if f := got["iban"]; f.Value != "DE89370400440532013000" || f.Confidence < c.iban || c.iban == 0 && f.Confidence > inDoubt {
 			t.Errorf("%s: account %+v", name, f)
 		}
 		if got["seller_name"].Value != c.seller || got["due_total"].Value != c.paid || c.paid != "" && got["currency"].Value != "EUR" {

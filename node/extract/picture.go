@@ -15,7 +15,7 @@ import (
 // as it was read), turned clockwise by turned degrees as reading its words asked
 // for (doc.Page.Turned).
 func (r *Reader) Picture(ctx context.Context, in Input, n, turned, width int) ([]byte, error) {
-	f, err := decode.Open(ctx, decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password}, r.cfg.Limits, r.cfg.PDF)
+	f, err := r.open(ctx, in)
 	if err != nil {
 		return nil, err
 	}
@@ -23,11 +23,8 @@ func (r *Reader) Picture(ctx context.Context, in Input, n, turned, width int) ([
 	if err = errors.Join(err, f.Close()); err != nil {
 		return nil, err
 	}
-	if turned != 0 {
-		img = ocr.Upright(img, turned)
-	}
 	var out bytes.Buffer
-	if err := decode.EncodeJPEG(&out, img, width); err != nil {
+	if err := decode.EncodeJPEG(&out, ocr.Upright(img, turned), width); err != nil {
 		return nil, err
 	}
 	return out.Bytes(), nil

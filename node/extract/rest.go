@@ -51,9 +51,8 @@ func (r *Reader) besideText(ctx context.Context, in Input, img image.Image, page
 // where that was in doubt. A word that cannot be read proves nothing.
 func (r *Reader) contradicted(ctx context.Context, img image.Image, page *decode.Page) (bool, error) {
 	for _, b := range page.Doubts[:min(len(page.Doubts), specimens)] {
-		around := max(2*b.H(), leastAround) // so little that the lines beside it cost nothing
-		line := doc.Box{b[0] - 2*around, b[1] - around, b[2] + 2*around, b[3] + around}
-		words, err := r.piece(ctx, img, line)
+		margin := max(2*b.H(), leastAround) // so little that the lines beside it cost nothing
+		words, err := r.piece(ctx, img, around(b, 2*margin, margin), 1)
 		if err != nil {
 			return false, err
 		}
@@ -82,23 +81,24 @@ func said(words []doc.Word, at doc.Box) string {
 	return strings.Trim(b.String(), ".,")
 }
 
-// piece reads a part of an upright picture. Its words have their places on the whole.
-func (r *Reader) piece(ctx context.Context, img image.Image, at doc.Box) ([]doc.Word, error) {
-	from := image.Rect(at[0], at[1], at[2], at[3]).Add(img.Bounds().Min).Intersect(img.Bounds())
+// piece reads a part of an upright picture, enlarged so many times. Its words have their places on the whole.
+func (r *Reader) piece(ctx context.Context, img image.Image, at image.Rectangle, times int) ([]doc.Word, error) {
+	from := at.Add(img.Bounds().Min).Intersect(img.Bounds())
 	if from.Dx() < 8 || from.Dy() < 8 {
 		return nil, nil
 	}
-	part := image.NewRGBA(image.Rect(0, 0, from.Dx(), from.Dy()))
-	draw.Draw(part, part.Rect, img, from.Min, draw.Src)
+	part := image.NewRGBA(image.Rectangle{Max: from.Size().Mul(times)})
+	if times == 1 {
+		draw.Draw(part, part.Rect, img, from.Min, draw.Src)
+	} else {
+		draw.CatmullRom.Scale(part, part.Rect, img, from, draw.Src, nil)
+	}
 	words, turned, err := r.cfg.OCR.Read(ctx, part)
 	if err != nil || turned != 0 { // so little text does not tell which side is up
 		return nil, err
 	}
-	shift := from.Min.Sub(img.Bounds().Min)
 	for i := range words {
-		for k := range words[i].Box {
-			words[i].Box[k] += [2]int{shift.X, shift.Y}[k%2]
-		}
+		words[i].Box = placed(words[i].Box, times, from.Min.Sub(img.Bounds().Min))
 	}
 	return words, nil
 }
@@ -107,8 +107,7 @@ func (r *Reader) piece(ctx context.Context, img image.Image, at doc.Box) ([]doc.
 func (r *Reader) readRest(ctx context.Context, img image.Image, page *decode.Page, out *doc.Page) error {
 	var found []doc.Word
 	for _, b := range page.Rest {
-		margin := 8
-		words, err := r.piece(ctx, img, doc.Box{b[0] - margin, b[1] - margin, b[2] + margin, b[3] + margin})
+		words, err := r.piece(ctx, img, around(b, 8, 8), 1)
 		if err != nil {
 			return err
 		}
@@ -134,7 +133,7 @@ func covers(text, read doc.Box) bool {
 // inLines puts words that were found beside others into their lines.
 func inLines(words, found []doc.Word) []doc.Word {
 	type row struct{ middle, high float64 }
-	type placed struct {
+	type inRow struct {
 		w    doc.Word
 		line row
 	}
@@ -143,27 +142,27 @@ func inLines(words, found []doc.Word) []doc.Word {
 	for _, w := range words {
 		r, n := rows[w.Line], count[w.Line]
 		r.middle = (r.middle*n + float64(w.Box[1]+w.Box[3])/2) / (n + 1)
-		r.high = math.Max(r.high, float64(w.Box.H()))
+		r.high = max(r.high, float64(w.Box.H()))
 		rows[w.Line], count[w.Line] = r, n+1
 	}
-	all := make([]placed, 0, len(words)+len(found))
+	all := make([]inRow, 0, len(words)+len(found))
 	for _, w := range words {
-		all = append(all, placed{w, rows[w.Line]})
+		all = append(all, inRow{w, rows[w.Line]})
 	}
 	for _, w := range found {
 		own := row{float64(w.Box[1]+w.Box[3]) / 2, float64(w.Box.H())}
 		near := own
 		for _, r := range rows {
-			if away := math.Abs(r.middle - own.middle); away < sameRow*math.Min(math.Max(r.high, own.high), 2*own.high) && (near == own || away < math.Abs(near.middle-own.middle)) {
+			if away := math.Abs(r.middle - own.middle); away < sameRow*min(max(r.high, own.high), 2*own.high) && (near == own || away < math.Abs(near.middle-own.middle)) {
 				near = r
 			}
 		}
 		if near == own { // a line of its own, which further words may join
 			rows[-len(rows)-1] = own
 		}
-		all = append(all, placed{w, near})
+		all = append(all, inRow{w, near})
 	}
-	slices.SortStableFunc(all, func(a, b placed) int {
+	slices.SortStableFunc(all, func(a, b inRow) int {
 		return cmp.Or(cmp.Compare(a.line.middle, b.line.middle), cmp.Compare(a.w.Box[0], b.w.Box[0]))
 	})
 	out := make([]doc.Word, len(all))

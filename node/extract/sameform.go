@@ -17,7 +17,8 @@ func asForm(q Question, v kind.Verdict, types []doc.Type, pages []doc.Page) kind
 	}
 	reading, _ := layout.Straight(doc.Reading{Pages: pages})
 	text := layout.Of(reading)
-	best, next, name := 0.0, 0.0, ""
+	var best, next float64
+	name := ""
 	for _, t := range types {
 		if t.Name == typeGeneric || kind.Trained(t.Name) || kind.Files(t) {
 			continue

@@ -39,7 +39,7 @@ type Words struct {
 func (r *Reader) Words(ctx context.Context, in Input) (Words, error) {
 	sw := newStopwatch()
 	stop := sw.stage("open")
-	f, err := decode.Open(ctx, decode.Input{Name: in.Name, R: in.R, Size: in.Size, Password: in.Password}, r.cfg.Limits, r.cfg.PDF)
+	f, err := r.open(ctx, in)
 	stop()
 	if err != nil {
 		return Words{}, err
@@ -141,8 +141,7 @@ func invoicesXML(in Input, f *decode.File) (out []einvoice.File, warnings []stri
 }
 
 func message(err error) string {
-	var e *doc.Error
-	if errors.As(err, &e) {
+	if e, ok := errors.AsType[*doc.Error](err); ok {
 		return e.Message
 	}
 	return err.Error()

@@ -6,12 +6,11 @@
 package kind
 
 import (
-	"cmp"
-	"math"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/linear"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -48,7 +47,7 @@ func Classify(reading doc.Reading, types []doc.Type) Verdict {
 // Classify is the function of that name with a model other than the shipped one.
 func (m *Classes) Classify(reading doc.Reading, types []doc.Type) Verdict {
 	known := slices.DeleteFunc(slices.Clone(types), func(t doc.Type) bool { return t.Name == Generic || Files(t) }) // a notice is told by its heading: see PaperOf
-	generic := slices.ContainsFunc(types, func(t doc.Type) bool { return t.Name == Generic })
+	generic := indexOf(types, Generic) >= 0
 	switch {
 	case len(known) == 0 && generic:
 		return Verdict{Type: Generic, Confidence: 1}
@@ -61,29 +60,22 @@ func (m *Classes) Classify(reading doc.Reading, types []doc.Type) Verdict {
 		return Verdict{Type: Generic, Confidence: undecided}
 	}
 	p, none := m.probabilities(s, known)
-	best := 0
-	for i := range p {
-		if p[i] > p[best] {
-			best = i
-		}
-	}
+	best := slices.Index(p, slices.Max(p))
 	v := Verdict{Type: known[best].Name, Confidence: value.Rounded(p[best]), Closest: known[best].Name, Closeness: value.Rounded(p[best])}
 	if none >= p[best] && generic {
 		v.Type, v.Confidence = Generic, value.Rounded(none)
 	}
-	if k := slices.IndexFunc(known, func(t doc.Type) bool { return t.Name == invoice }); k >= 0 && v.Type != invoice && s.headedInvoice() {
+	if indexOf(known, invoice) >= 0 && v.Type != invoice && s.headedInvoice() {
 		v = Verdict{Type: invoice, Confidence: headed, Closest: invoice, Closeness: headed}
 	}
 	return v
 }
 
 const (
-	invoice = "invoice"
-	headed  = 0.7 // confidence in it where only the heading says so: too little to need no look
+	invoice   = "invoice"
+	headed    = 0.7 // confidence in it where only the heading says so: too little to need no look
+	undecided = 0.5 // confidence in a type for and against which nothing speaks
 )
-
-// invoiceHeading is a cell that holds nothing but what invoices are called.
-var invoiceHeading = locale.NewPattern(`(?i)^\W*{invoices}\W*$`)
 
 // sheetCells are cells side by side that no till has room for.
 const sheetCells = 5
@@ -93,7 +85,7 @@ const sheetCells = 5
 func (s *features) headedInvoice() bool {
 	return !s.words[invoice] && slices.ContainsFunc(s.rows, func(r *layout.Row) bool { return len(r.Cells) >= sheetCells }) && slices.ContainsFunc(s.rows, func(r *layout.Row) bool {
 		return r.Page == s.rows[0].Page && r.Box[3] < s.l.Pages[r.Page].Height/2 && slices.ContainsFunc(r.Cells, func(c layout.Span) bool {
-			return invoiceHeading.MatchString(r.TextOf(c))
+			return locale.Is("invoices", r.TextOf(c))
 		})
 	})
 }
@@ -102,44 +94,22 @@ func (s *features) headedInvoice() bool {
 // of them.
 func (m *Classes) probabilities(s *features, types []doc.Type) (p []float64, none float64) {
 	matches := m.matches(s, types)
-	learned := m.logits(s, matches, types)
-	z := make([]float64, 0, len(types)+len(m.Names))
-	for i, t := range types {
-		if k := slices.Index(m.Names, t.Name); k >= 0 {
-			z = append(z, learned[k])
-			continue
-		}
-		z = append(z, matches[i]) // a type nobody trained: its own words decide
-	}
-	// What the model knows and this node has no type for is none of its types.
-	rest := []float64{0}
+	learned := linear.LogOdds(m.Weights, m.describe(s, matches, types))
+	z := append(matches, learned[0]) // a type nobody trained: its own words decide
 	for k, name := range m.Names {
-		if !slices.ContainsFunc(types, func(t doc.Type) bool { return t.Name == name }) {
-			rest = append(rest, learned[k])
+		if i := indexOf(types, name); i >= 0 {
+			z[i] = learned[k+1]
+		} else {
+			z = append(z, learned[k+1]) // what the model knows and this node has no type for is none of its types
 		}
 	}
-	all := softmax(append(z, rest...), m.Temperature)
+	all := linear.Softmax(z, m.Temperature)
 	for _, v := range all[len(types):] {
 		none += v
 	}
 	return all[:len(types)], none
 }
 
-// softmax turns log-odds into probabilities that sum to one; a temperature above
-// one makes them less sure.
-func softmax(z []float64, temperature float64) []float64 {
-	top := slices.MaxFunc(z, cmp.Compare[float64])
-	sum := 0.0
-	out := make([]float64, len(z))
-	for i, v := range z {
-		out[i] = math.Exp((v - top) / temperature)
-		sum += out[i]
-	}
-	for i := range out {
-		out[i] /= sum
-	}
-	return out
+func indexOf(types []doc.Type, name string) int {
+	return slices.IndexFunc(types, func(t doc.Type) bool { return t.Name == name })
 }
-
-// undecided is the confidence in a type for and against which nothing speaks.
-const undecided = 0.5

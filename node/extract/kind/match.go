@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/linear"
 )
 
 // matchNames name what a type's own words say about a document, in the order of
@@ -16,12 +17,12 @@ var matchNames = []string{
 	"keywords_lead", "labels_lead", "machine_zone",
 }
 
-// typeWords is a type's words, each with how many of the types have it too.
+// typeWords is a type's words as phrases, each with its share: 1 for a word of this type alone.
 type typeWords struct {
-	keywords, titles map[string]float64 // phrase to its share: 1 for a word of this type alone
-	labels           []map[string]float64
-	required         []bool
-	zone             bool
+	keywords map[string]float64
+	labels   []map[string]float64 // of each field that has any
+	required []bool
+	zone     bool
 }
 
 // lastWords holds the words of the types that were asked about last: types change seldom, and have thousands.
@@ -49,44 +50,35 @@ func wordsOfTypes(types []doc.Type) []typeWords {
 // weighWords gathers the words of each type. A word that several types have says
 // less about each.
 func weighWords(types []doc.Type) []typeWords {
-	owners := map[string]int{}
+	owners := map[string]float64{}
 	out := make([]typeWords, len(types))
 	for i, t := range types {
-		seen := map[string]bool{}
-		count := func(p string) {
-			if p != "" && !seen[p] {
-				seen[p] = true
-				owners[p]++
-			}
-		}
-		o := typeWords{keywords: map[string]float64{}, titles: map[string]float64{}}
-		for _, k := range append([]string{t.Title, strings.ReplaceAll(t.Name, "_", " ")}, t.Keywords...) {
-			p := phrase(k)
-			o.keywords[p], o.titles[p] = 1, 1
-			count(p)
-		}
-		for _, f := range t.Fields {
+		own := map[string]bool{}
+		phrases := func(words []string) map[string]float64 {
 			set := map[string]float64{}
-			for _, label := range ownLabels(f) {
-				if p := phrase(label); p != "" {
-					set[p] = 1
-					count(p)
+			for _, w := range words {
+				if p := phrase(w); p != "" {
+					set[p], own[p] = 1, true
 				}
 			}
-			if len(set) > 0 {
-				o.labels = append(o.labels, set)
-				o.required = append(o.required, f.Required)
+			return set
+		}
+		o := &out[i]
+		o.keywords = phrases(append([]string{t.Title, strings.ReplaceAll(t.Name, "_", " ")}, t.Keywords...))
+		for _, f := range t.Fields {
+			if set := phrases(ownLabels(f)); len(set) > 0 {
+				o.labels, o.required = append(o.labels, set), append(o.required, f.Required)
 			}
 			o.zone = o.zone || f.Name == "mrz"
 		}
-		out[i] = o
+		for p := range own {
+			owners[p]++
+		}
 	}
 	for _, o := range out {
-		for _, set := range append(o.labels, o.keywords, o.titles) {
+		for _, set := range append(o.labels, o.keywords) {
 			for p := range set {
-				if n := owners[p]; n > 1 {
-					set[p] = 1 / float64(n)
-				}
+				set[p] = 1 / owners[p]
 			}
 		}
 	}
@@ -96,12 +88,7 @@ func weighWords(types []doc.Type) []typeWords {
 // ownLabels gives the labels of a field, or its title where nobody named any; of
 // a table those of its columns.
 func ownLabels(f doc.FieldSpec) []string {
-	var out []string
-	for _, l := range f.Labels {
-		if !strings.HasPrefix(l, "!") {
-			out = append(out, l)
-		}
-	}
+	out := slices.DeleteFunc(slices.Clone(f.Labels), func(l string) bool { return strings.HasPrefix(l, "!") })
 	if len(out) == 0 && f.Title != "" {
 		out = append(out, f.Title)
 	}
@@ -119,34 +106,19 @@ func matchVectors(s *features, types []doc.Type) [][]float64 {
 	for i, o := range wordsOfTypes(types) {
 		for p, share := range o.keywords {
 			if s.has(p) {
-				words[i] += share * (1 + 0.5*float64(min(strings.Count(p, " ")-2, 2)))
+				words[i] += share * (1 + furtherWord*float64(min(strings.Count(p, " ")-2, 2)))
 			}
 		}
-		labelled, required, wanted := 0.0, 0.0, 0.0
+		var labelled, required, wanted float64
 		for j, set := range o.labels {
-			best := 0.0
-			for p, share := range set {
-				if share > best && s.labels(p) {
-					best = share
-				}
-			}
+			best := bestShare(set, s.labels)
 			labels[i] += best
-			labelled += truth(best > 0)
-			if o.required[j] {
-				wanted++
-				required += truth(best > 0)
-			}
+			labelled += linear.Flag(best > 0)
+			wanted += linear.Flag(o.required[j])
+			required += linear.Flag(o.required[j] && best > 0)
 		}
-		title := 0.0
-		for p, share := range o.titles {
-			if share > title && s.titles[p] {
-				title = share
-			}
-		}
-		zone := 0.0
-		if o.zone {
-			zone = float64(min(mrzLines(s.l), 2))
-		}
+		title := bestShare(o.keywords, func(p string) bool { return s.titles[p] })
+		zone := linear.Flag(o.zone) * s.zoneLines
 		words[i], labels[i] = math.Log1p(words[i]), math.Log1p(labels[i])
 		out[i] = []float64{1, words[i], labels[i], labelled / max(float64(len(o.labels)), 1), required / max(wanted, 1), title, 0, 0, zone}
 	}
@@ -156,15 +128,24 @@ func matchVectors(s *features, types []doc.Type) [][]float64 {
 	return out
 }
 
-// lead is by how much value i is larger than the largest of the others.
-func lead(values []float64, i int) float64 {
-	other := 0.0
-	for j, v := range values {
-		if j != i {
-			other = max(other, v)
+// furtherWord is what the second and the third word of a keyword add to the first.
+const furtherWord = 0.5
+
+// bestShare gives the largest share of the phrases that are found, 0 for none.
+func bestShare(phrases map[string]float64, found func(string) bool) (best float64) {
+	for p, share := range phrases {
+		if share > best && found(p) {
+			best = share
 		}
 	}
-	return values[i] - other
+	return best
+}
+
+// lead is by how much value i is larger than the largest of the others.
+func lead(values []float64, i int) float64 {
+	others := slices.Clone(values)
+	others[i] = 0
+	return values[i] - slices.Max(others)
 }
 
 // matches gives for each type the log-odds of its own words that the document is
@@ -172,9 +153,7 @@ func lead(values []float64, i int) float64 {
 func (m *Classes) matches(s *features, types []doc.Type) []float64 {
 	out := make([]float64, len(types))
 	for i, x := range matchVectors(s, types) {
-		for j, v := range x {
-			out[i] += m.Match[j] * v
-		}
+		out[i] = linear.Dot(m.Match, x)
 	}
 	return out
 }

@@ -5,10 +5,10 @@ import (
 	_ "embed"
 	"encoding/json"
 	"math"
-	"slices"
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/linear"
 )
 
 // Classes is a learned model that tells document types apart: a multinomial
@@ -34,7 +34,7 @@ var classesJSON []byte
 var shippedClasses = sync.OnceValue(func() *Classes {
 	m, err := Parse(classesJSON)
 	if err != nil {
-		panic("fields: shipped model of document types: " + err.Error()) // a broken build, found by the package's tests
+		panic("kind: shipped model of document types: " + err.Error()) // a broken build, found by the package's tests
 	}
 	return m
 })
@@ -70,34 +70,19 @@ func (m *Classes) describe(s *features, matches []float64, types []doc.Type) []f
 	x := append(make([]float64, 0, m.inputs()), 1)
 	x = append(x, s.shape()...)
 	for _, name := range m.Names {
-		v := -1.0 // a type that this node does not have speaks for nothing
-		if i := slices.IndexFunc(types, func(t doc.Type) bool { return t.Name == name }); i >= 0 {
-			v = min(max(matches[i]/matchScale, -1.5), 1.5)
+		if i := indexOf(types, name); i >= 0 {
+			x = append(x, min(max(matches[i]/matchScale, -linear.Cap), linear.Cap))
+		} else {
+			x = append(x, -1) // a type that this node does not have speaks for nothing
 		}
-		x = append(x, v)
 	}
-	known := 0
+	var known float64
 	for _, w := range m.Words {
-		v := truth(s.words[w])
-		known += int(v)
-		x = append(x, v)
+		known += linear.Flag(s.words[w])
 	}
 	// A long document has many words, and is not the surer for it.
-	scale := 3 / math.Sqrt(9+float64(known))
-	for i := len(x) - len(m.Words); i < len(x); i++ {
-		x[i] *= scale
+	for _, w := range m.Words {
+		x = append(x, linear.Flag(s.words[w])*(3/math.Sqrt(9+known)))
 	}
 	return x
-}
-
-// logits gives the log-odds of each of Names against none of them.
-func (m *Classes) logits(s *features, matches []float64, types []doc.Type) []float64 {
-	x := m.describe(s, matches, types)
-	out := make([]float64, len(m.Names))
-	for k, w := range m.Weights {
-		for j, v := range x {
-			out[k] += w[j] * v
-		}
-	}
-	return out
 }

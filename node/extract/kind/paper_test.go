@@ -100,7 +100,7 @@ func TestPapersThatMayBeNoInvoices(t *testing.T) {
 		}
 	}
 	for note, want := range map[string]bool{"This is not a VAT invoice.": true, "Please quote the invoice number.": false} {
-		if _, got := kind.Disclaims(letter("Invoice", note).Pages); got != want {
+		if got := kind.Disclaims(letter("Invoice", note).Pages); got != want {
 			t.Errorf("%q says that it is none: %v, want %v", note, got, want)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/linear"
 )
 
 // Sample is a document whose type is known.
@@ -25,43 +26,38 @@ type Answer struct {
 	Verdict Verdict
 }
 
-// classFolds is into how many parts the groups are dealt.
-const classFolds = 5
+const (
+	classFolds    = 5   // into how many parts the groups are dealt
+	minWordGroups = 4   // in how many groups a word must occur to be learned: fewer would be a name
+	maxWords      = 400 // that are learned
 
-// minWordGroups is in how many groups a word must occur to be learned: fewer
-// would be a name.
-const minWordGroups = 4
-
-// maxWords is how many words are learned at most.
-const maxWords = 400
+	trainSteps, trainDecay = 400, 0.001 // see linear.Fit
+)
 
 // Train trains a model that tells names apart, which are among types, and
 // gives the answers about all samples by cross-validation over groups, from which
 // its confidence was calibrated.
 func Train(samples []Sample, types []doc.Type, names []string) (*Classes, []Answer) {
 	prepared := prepare(samples, types)
-	var held [][]float64 // log-odds of held-back samples: none first, then types
-	var truths []int
-	var weights []float64
+	var held []linear.Example
 	models := make([]*Classes, classFolds)
-	for f := range classFolds {
-		models[f] = fitClasses(prepared, types, names, func(p *preparedSample) bool { return p.fold != f })
-		for i := range prepared {
-			if p := &prepared[i]; p.fold == f {
-				z := append([]float64{0}, models[f].logits(p.s, models[f].matches(p.s, types), types)...)
-				held, truths, weights = append(held, z), append(truths, 1+slices.Index(names, p.Type)), append(weights, p.weight)
-			}
-		}
+	for f := range models {
+		models[f] = fitClasses(slices.DeleteFunc(slices.Clone(prepared), func(p preparedSample) bool { return p.fold == f }), types, names)
 	}
-	temperature := bestTemperature(held, truths, weights)
-	m := fitClasses(prepared, types, names, func(*preparedSample) bool { return true })
-	m.Temperature = temperature
+	for _, p := range prepared {
+		e := models[p.fold].example(p, types)
+		e.X = linear.LogOdds(models[p.fold].Weights, e.X)
+		held = append(held, e)
+	}
+	m := fitClasses(prepared, types, names)
+	m.Temperature = linear.Temperature(held)
+	linear.Round(append(m.Weights, m.Match)...)
 	var answers []Answer
 	for i, p := range prepared {
-		models[p.fold].Temperature = temperature
+		models[p.fold].Temperature = m.Temperature
 		answers = append(answers, Answer{i, models[p.fold].Classify(p.Reading, types)})
 	}
-	return m.rounded(), answers
+	return m, answers
 }
 
 type preparedSample struct {
@@ -96,31 +92,24 @@ func prepare(samples []Sample, types []doc.Type) []preparedSample {
 	return out
 }
 
-// fitClasses trains on the samples that use lets in.
-func fitClasses(samples []preparedSample, types []doc.Type, names []string, use func(*preparedSample) bool) *Classes {
-	m := &Classes{Names: names, Temperature: 1}
-	var in []*preparedSample
-	for i := range samples {
-		if use(&samples[i]) {
-			in = append(in, &samples[i])
-		}
+// fitClasses trains a model that is not calibrated yet.
+func fitClasses(samples []preparedSample, types []doc.Type, names []string) *Classes {
+	m := &Classes{Names: names, Match: fitMatch(samples, types), Words: commonWords(samples)}
+	rows := make([]linear.Example, len(samples))
+	for i, p := range samples {
+		rows[i] = m.example(p, types)
 	}
-	m.Match = fitMatch(in, types)
-	m.Words = commonWords(in)
-	x := make([][]float64, len(in))
-	y := make([]int, len(in))
-	w := make([]float64, len(in))
-	for i, p := range in {
-		x[i] = m.describe(p.s, m.matches(p.s, types), types)
-		y[i], w[i] = slices.Index(names, p.Type), p.weight
-	}
-	m.Weights = fitSoftmax(x, y, w, len(names))
+	m.Weights = linear.Fit(rows, len(names), trainSteps, trainDecay)
 	return m
+}
+
+func (m *Classes) example(p preparedSample, types []doc.Type) linear.Example {
+	return linear.Example{X: m.describe(p.s, m.matches(p.s, types), types), Class: 1 + slices.Index(m.Names, p.Type), Weight: p.weight}
 }
 
 // commonWords gives the words that occur with most groups, but for those that
 // occur with few.
-func commonWords(in []*preparedSample) []string {
+func commonWords(in []preparedSample) []string {
 	groups := map[string]map[string]bool{}
 	for _, p := range in {
 		for w := range p.s.words {
@@ -141,35 +130,29 @@ func commonWords(in []*preparedSample) []string {
 // fitMatch trains the weights that all types share, on every pair of a document
 // and a type. Types are also thinned at random, because those an admin writes have
 // fewer words than those that ship.
-func fitMatch(in []*preparedSample, types []doc.Type) []float64 {
+func fitMatch(in []preparedSample, types []doc.Type) []float64 {
 	rng := rand.New(rand.NewPCG(7, 11))
-	var x [][]float64
-	var y []int
-	var w []float64
-	add := func(p *preparedSample, vectors [][]float64, of []doc.Type, weight float64) {
-		for i, t := range of {
-			if t.Name == Generic {
-				continue
-			}
-			x, w = append(x, vectors[i]), append(w, weight)
-			if t.Name == p.Type {
-				y = append(y, 0)
-			} else {
-				y = append(y, -1)
-			}
-		}
-	}
 	thin := make([][]doc.Type, 8)
 	for i := range thin {
 		thin[i] = thinned(types, rng)
 	}
+	var rows []linear.Example
 	for i, p := range in {
-		add(p, p.vectors, types, p.weight)
-		few := thin[i%len(thin)]
-		add(p, matchVectors(p.s, few), few, p.weight)
+		vectors := slices.Concat(p.vectors, matchVectors(p.s, thin[i%len(thin)]))
+		for k, x := range vectors {
+			if name := types[k%len(types)].Name; name != Generic {
+				rows = append(rows, linear.Example{X: x, Class: int(linear.Flag(name == p.Type)), Weight: p.weight})
+			}
+		}
 	}
-	return fitSoftmax(x, y, w, 1)[0]
+	return linear.Fit(rows, 1, trainSteps, trainDecay)[0]
 }
+
+// Shares of its fields, and of the labels of each, that a thinned type keeps.
+const (
+	fewestFields             = 0.3
+	fewestLabels, mostLabels = 0.2, 0.7
+)
 
 // thinned gives the types with a part of their words and fields each.
 func thinned(types []doc.Type, rng *rand.Rand) []doc.Type {
@@ -177,9 +160,9 @@ func thinned(types []doc.Type, rng *rand.Rand) []doc.Type {
 	for i, t := range types {
 		keep := rng.Float64()
 		t.Keywords = some(t.Keywords, keep*keep, rng)
-		fields := some(t.Fields, 0.3+0.7*rng.Float64(), rng)
+		fields := some(t.Fields, fewestFields+(1-fewestFields)*rng.Float64(), rng)
 		for j := range fields {
-			fields[j].Labels = some(fields[j].Labels, 0.2+0.5*rng.Float64(), rng)
+			fields[j].Labels = some(fields[j].Labels, fewestLabels+(mostLabels-fewestLabels)*rng.Float64(), rng)
 		}
 		t.Fields = fields
 		out[i] = t
@@ -188,38 +171,5 @@ func thinned(types []doc.Type, rng *rand.Rand) []doc.Type {
 }
 
 func some[T any](all []T, share float64, rng *rand.Rand) []T {
-	var out []T
-	for _, v := range all {
-		if rng.Float64() < share {
-			out = append(out, v)
-		}
-	}
-	return out
-}
-
-// rounded gives m with as many digits as matter, so that the file stays small.
-func (m *Classes) rounded() *Classes {
-	for _, set := range append(m.Weights, m.Match) {
-		for i, v := range set {
-			set[i] = math.Round(v*1000) / 1000
-		}
-	}
-	m.Temperature = math.Round(m.Temperature*1000) / 1000
-	return m
-}
-
-// bestTemperature finds by which number log-odds are to be divided so that the
-// probability of the right answer is largest over all.
-func bestTemperature(z [][]float64, truths []int, weights []float64) float64 {
-	best, least := 1.0, math.Inf(1)
-	for t := 0.3; t <= 5; t += 0.05 {
-		loss := 0.0
-		for i := range z {
-			loss -= weights[i] * math.Log(max(softmax(z[i], t)[truths[i]], 1e-9))
-		}
-		if loss < least {
-			best, least = t, loss
-		}
-	}
-	return best
+	return slices.DeleteFunc(slices.Clone(all), func(T) bool { return rng.Float64() >= share })
 }

@@ -2,18 +2,14 @@ package kind
 
 import (
 	"math"
-	"regexp"
 	"strings"
 	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/linear"
 	"github.com/recto-edge/recto/node/extract/value"
 )
-
-var mrzLine = regexp.MustCompile(`^[A-Z0-9<«]{28,46}$`)
-
-var startWord = regexp.MustCompile(`[\p{L}\d]+`)
 
 // featurePages is how many pages, from the first with words on it, decide about
 // the type: what follows are conditions and tables.
@@ -28,23 +24,22 @@ type features struct {
 	glued  string          // the same without blanks inside a row: readers lose blanks
 	starts string          // the first words of every cell, cells apart by "|"
 	titles map[string]bool // what stands alone in the upper part of the first page
+
+	zoneLines float64 // of a machine-readable zone, on all pages: two at most
 }
 
 func featuresOf(l *layout.Text) *features {
-	s := &features{l: l, words: map[string]bool{}, titles: map[string]bool{}}
-	first := -1
+	s := &features{l: l, words: map[string]bool{}, titles: map[string]bool{}, zoneLines: min(mrzLines(l), 2)}
 	var text, glued, starts strings.Builder
 	text.WriteByte(' ')
 	for _, r := range l.Rows {
-		if first < 0 {
-			first = r.Page
-		}
+		first := l.Rows[0].Page
 		if r.Page >= first+featurePages {
 			break
 		}
 		s.rows = append(s.rows, r)
 		before := ""
-		for _, w := range startWord.FindAllString(r.Text, -1) {
+		for _, w := range strings.FieldsFunc(r.Text, partsWords) {
 			w = value.Squash(w)
 			text.WriteString(w + " ")
 			glued.WriteString(w)
@@ -73,6 +68,8 @@ func featuresOf(l *layout.Text) *features {
 	return s
 }
 
+func partsWords(r rune) bool { return !unicode.IsLetter(r) && !value.IsDigit(r) }
+
 // labelWords is the most words a label or a title has.
 const labelWords = 5
 
@@ -82,10 +79,10 @@ func speaks(w string) bool {
 	return len(w) >= 2 && strings.IndexFunc(w, func(r rune) bool { return !unicode.IsLetter(r) }) < 0
 }
 
-// phrase gives the words of s as they stand in sight.text.
+// phrase gives the words of s as they stand in features.text.
 func phrase(s string) string {
 	var b strings.Builder
-	for _, w := range startWord.FindAllString(s, -1) {
+	for _, w := range strings.FieldsFunc(s, partsWords) {
 		if w = value.Squash(w); w != "" {
 			b.WriteByte(' ')
 			b.WriteString(w)
@@ -124,54 +121,47 @@ var shapeNames = []string{
 // shape gives what can be said of a document without understanding a word, each
 // about 0..1.
 func (s *features) shape() []float64 {
-	var p doc.Page
-	if len(s.l.Pages) > 0 {
-		p = s.l.Pages[0]
+	tall := usualSheet
+	if len(s.l.Pages) > 0 && s.l.Pages[0].Width > 0 {
+		tall = float64(s.l.Pages[0].Height) / float64(s.l.Pages[0].Width)
 	}
-	tall := 1.4
-	if p.Width > 0 {
-		tall = float64(p.Height) / float64(p.Width)
-	}
-	n, widest, words, prose, amountRows, amounts, digits, cells, labels, percent := 0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0
+	var widest, words, prose, amountRows, amounts, digits, cells, labels, percent float64
 	for _, r := range s.rows {
-		n++
 		widest = max(widest, float64(r.Box.W())/float64(s.l.Heights[r.Page]))
 		words += float64(len(r.Tokens))
 		cells += float64(len(r.Cells))
 		found := float64(len(value.CentsForm.FindAllString(r.Text, -1)))
 		amounts += found
-		amountRows += truth(found > 0)
-		inRow := 0.0
+		amountRows += linear.Flag(found > 0)
 		for _, t := range r.Tokens {
-			inRow += truth(strings.ContainsAny(t.Text, "0123456789"))
+			digits += linear.Flag(strings.ContainsFunc(t.Text, value.IsDigit))
 		}
-		digits += inRow
-		prose += truth(len(r.Tokens) >= 8 && inRow == 0 && len(r.Cells) <= 2)
-		labels += truth(strings.Contains(r.Text, ":"))
-		percent += truth(strings.Contains(r.Text, "%"))
+		prose += linear.Flag(len(r.Tokens) >= 8 && len(r.Cells) <= 2 && !strings.ContainsFunc(r.Text, value.IsDigit))
+		labels += linear.Flag(strings.Contains(r.Text, ":"))
+		percent += linear.Flag(strings.Contains(r.Text, "%"))
 	}
-	n, words = max(n, 1), max(words, 1)
+	n, words, roll := float64(max(len(s.rows), 1)), max(words, 1), linear.Flag(narrow(s.l))
 	return []float64{
-		truth(narrow(s.l)), min(widest/100, 1.5), math.Log1p(words) / 6, min(words/n/10, 1.5), prose / n, amountRows / n,
-		math.Log1p(amounts) / 4, amounts / words, digits / words, min(tall/3, 1.2), truth(tall > 1.25 && tall < 1.6),
-		math.Log1p(float64(len(s.l.Pages))) / 2, min(cells/n/4, 1.5), labels / n, math.Log1p(percent) / 2,
-		truth(s.has(" iban ") || s.has(" bic ")), truth(narrow(s.l)) * min(amounts/4, 1), float64(min(mrzLines(s.l), 2)) / 2,
+		roll, min(widest/100, linear.Cap), math.Log1p(words) / 6, min(words/n/10, linear.Cap), prose / n, amountRows / n,
+		math.Log1p(amounts) / 4, amounts / words, digits / words, min(tall/3, longRoll), linear.Flag(tall > lowSheet && tall < highSheet),
+		math.Log1p(float64(len(s.l.Pages))) / 2, min(cells/n/4, linear.Cap), labels / n, math.Log1p(percent) / 2,
+		linear.Flag(s.has(" iban ") || s.has(" bic ")), roll * min(amounts/4, 1), s.zoneLines / 2,
 	}
 }
 
-func truth(b bool) float64 {
-	if b {
-		return 1
-	}
-	return 0
-}
+// How many times as high as it is wide a paper is.
+const (
+	lowSheet, usualSheet, highSheet = 1.25, 1.4, 1.6 // from Letter to below Legal; A4 is the usual one
+	longRoll                        = 1.2            // a third of it, beyond which a longer till roll says no more
+	lowestRoll                      = 0.8            // of the print on a till roll
+)
 
-func mrzLines(l *layout.Text) int {
-	n := 0
+// mrzLines counts the rows that have the length and the characters of a machine-readable zone.
+func mrzLines(l *layout.Text) (n float64) {
 	for _, r := range l.Rows {
-		s := strings.ReplaceAll(strings.ReplaceAll(r.Text, " ", ""), "\t", "")
-		if mrzLine.MatchString(s) && strings.Count(s, "<") >= 3 {
-			n++
+		if strings.Count(r.Text, "<") >= 3 {
+			s := strings.Join(strings.Fields(strings.ReplaceAll(r.Text, "«", "<")), "")
+			n += linear.Flag(len(s) >= 28 && len(s) <= 46 && strings.Trim(s, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789<") == "")
 		}
 	}
 	return n
@@ -188,8 +178,5 @@ func narrow(l *layout.Text) bool {
 			widest = max(widest, r.Box.W())
 		}
 	}
-	if b.Empty() {
-		return false
-	}
-	return float64(widest) < 45*float64(l.Heights[0]) && float64(b.H()) > 0.8*float64(b.W())
+	return !b.Empty() && widest < 45*l.Heights[0] && float64(b.H()) > lowestRoll*float64(b.W())
 }

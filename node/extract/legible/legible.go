@@ -4,10 +4,10 @@ package legible
 
 import (
 	"image"
-	"image/color"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/grey"
 )
 
 // What is said. Each ends alike: doc.Notice knows it by that.
@@ -37,8 +37,8 @@ func Empty(pages []doc.Page) bool {
 
 // Wrong gives what is wrong with the upright picture of a page on which words were read.
 func Wrong(img image.Image, words []doc.Word) []string {
-	paper, share := brightness(img)
-	if share > 0.5 && badly(words) {
+	paper, mostlyDark := brightness(img)
+	if mostlyDark && badly(words) {
 		return []string{tooDark}
 	}
 	var out []string
@@ -54,21 +54,21 @@ func Wrong(img image.Image, words []doc.Word) []string {
 
 // badly says whether the words are few, or guessed.
 func badly(words []doc.Word) bool {
-	sum := 0.0
+	var sum float64
 	for _, w := range words {
 		sum += w.Confidence
 	}
 	return len(words) < fewWords || sum/float64(len(words)) < clearly
 }
 
-// brightness gives how bright the paper is, and how much of the picture is dark.
-func brightness(img image.Image) (paper int, share float64) {
+// brightness gives how bright the paper is, and whether most of the picture is dark.
+func brightness(img image.Image) (paper int, mostlyDark bool) {
 	b := img.Bounds()
 	var seen [256]int
 	all, low := 0, 0
 	for y := b.Min.Y; y < b.Max.Y; y += 1 + b.Dy()/sampled {
 		for x := b.Min.X; x < b.Max.X; x += 1 + b.Dx()/sampled {
-			luma := grey(img, x, y)
+			luma := grey.At(img, x, y)
 			seen[luma]++
 			all++
 			if luma < dark {
@@ -80,11 +80,7 @@ func brightness(img image.Image) (paper int, share float64) {
 	for paper = 255; paper > 0 && above+seen[paper] < all/4; paper-- {
 		above += seen[paper]
 	}
-	return paper, float64(low) / float64(max(1, all))
-}
-
-func grey(img image.Image, x, y int) int {
-	return int(color.GrayModel.Convert(img.At(x, y)).(color.Gray).Y)
+	return paper, 2*low > all
 }
 
 // runsOff says whether lines of text go on beyond an edge: their ink, with paper between it, is on the last pixels. The shadow of
@@ -96,11 +92,10 @@ func runsOff(img image.Image, words []doc.Word, edge, paper int, reaches func(do
 		if lines[w.Line] = true; !reaches(w) || w.Confidence < clearly {
 			continue
 		}
-		inked, all := 0, 0
+		inked, all := 0, w.Box.H()
 		for y := w.Box[1]; y < w.Box[3]; y++ {
-			all++
 			for x := edge; x < edge+edgeWidth; x++ {
-				if grey(img, x, top+y) < paper-ink {
+				if grey.At(img, x, top+y) < paper-ink {
 					inked++
 					break
 				}

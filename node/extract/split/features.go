@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/linear"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -25,11 +26,11 @@ type side struct {
 	head, foot, all map[string]bool
 	ids             map[string][2]float64 // words with digits, and where they stand in shares of the page
 	number, of      int                   // as printed: "page 2 of 3"; 0 when it is not
-	height          float64
-	left            float64
-	bottom, top     float64
-	width           float64
-	digits          float64
+	tall            float64               // times as high as it is wide
+	height          float64               // of its words, as a share of its width
+	left, width     float64               // of the print, the same
+	bottom, top     float64               // of the print, as shares of its height
+	digits          float64               // share of its characters
 	dated, titled   bool
 }
 
@@ -54,7 +55,7 @@ func newSide(p doc.Page) *side {
 	w, h := max(float64(p.Width), 1), max(float64(p.Height), 1)
 	lines := map[int][]string{}
 	var order []int
-	heights, letters, digits, right := 0.0, 0.0, 0.0, 0.0
+	var heights, letters, digits, right float64
 	for _, word := range p.Words {
 		if _, ok := lines[word.Line]; !ok {
 			order = append(order, word.Line)
@@ -81,6 +82,7 @@ func newSide(p doc.Page) *side {
 			s.ids[key] = [2]float64{float64(word.Box[0]) / w, y}
 		}
 	}
+	s.tall = h / w
 	s.width, s.height, s.digits = max(right-s.left, 0), heights/max(float64(len(p.Words)), 1), digits/max(letters, 1)
 	for i, n := range order {
 		text := strings.Join(lines[n], " ")
@@ -115,26 +117,25 @@ func (s *side) numbered(text string) {
 
 // features gives what pages a and b, one after the other, say.
 func features(a, b *side) []float64 {
-	heightOf := func(s *side) float64 { return float64(s.page.Height) / max(float64(s.page.Width), 1) }
 	inPlace, elsewhere, other := sharedIDs(a, b)
 	both := a.number > 0 && b.number > 0
 	return []float64{
 		1,
-		truth(b.number == 1 && (b.of != 1 || a.of <= 1)),
-		truth(b.number > 1),
-		truth(both && b.number == a.number+1),
-		truth(a.of > 0 && a.number == a.of),
-		truth(a.of > 0 && b.of > 0 && a.of != b.of),
-		truth(a.of > 1 && a.of == b.of && b.number == a.number+1),
-		min(4*math.Abs(math.Log(heightOf(a)/max(heightOf(b), 0.01))), 2),
-		truth(a.page.Rotation != b.page.Rotation),
-		truth(a.page.Source != b.page.Source),
+		linear.Flag(b.number == 1 && (b.of != 1 || a.of <= 1)),
+		linear.Flag(b.number > 1),
+		linear.Flag(both && b.number == a.number+1),
+		linear.Flag(a.of > 0 && a.number == a.of),
+		linear.Flag(a.of > 0 && b.of > 0 && a.of != b.of),
+		linear.Flag(a.of > 1 && a.of == b.of && b.number == a.number+1),
+		min(4*math.Abs(math.Log(a.tall/b.tall)), 2),
+		linear.Flag(a.page.Rotation != b.page.Rotation),
+		linear.Flag(a.page.Source != b.page.Source),
 		alike(a.head, b.head), alike(a.foot, b.foot), alike(a.all, b.all),
-		math.Log1p(inPlace) / 2, math.Log1p(elsewhere), truth(inPlace+elsewhere == 0 && other > 2),
-		min(math.Abs(math.Log((a.height+1e-4)/(b.height+1e-4))), 1.5),
+		math.Log1p(inPlace) / 2, math.Log1p(elsewhere), linear.Flag(inPlace+elsewhere == 0 && other > 2),
+		min(math.Abs(math.Log((a.height+1e-4)/(b.height+1e-4))), linear.Cap),
 		min(10*math.Abs(a.left-b.left), 2),
-		truth((a.width < narrow) != (b.width < narrow)),
-		1 - a.bottom, b.top, truth(b.dated), truth(b.titled),
+		linear.Flag((a.width < narrow) != (b.width < narrow)),
+		1 - a.bottom, b.top, linear.Flag(b.dated), linear.Flag(b.titled),
 		min(4*math.Abs(a.digits-b.digits), 2),
 	}
 }
@@ -169,13 +170,6 @@ func together(a, b *side) bool {
 	return b.number > 1 || a.number < a.of || elsewhere > 0
 }
 
-func truth(b bool) float64 {
-	if b {
-		return 1
-	}
-	return 0
-}
-
 // alike is the share of the words of the smaller set that the other has too; two
 // empty sets are neither alike nor different.
 func alike(a, b map[string]bool) float64 {
@@ -185,9 +179,9 @@ func alike(a, b map[string]bool) float64 {
 	if len(b) < len(a) {
 		a, b = b, a
 	}
-	n := 0.0
+	var n float64
 	for w := range a {
-		n += truth(b[w])
+		n += linear.Flag(b[w])
 	}
 	return n / float64(len(a))
 }

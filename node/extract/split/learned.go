@@ -4,10 +4,11 @@ import (
 	"bytes"
 	_ "embed"
 	"encoding/json"
-	"math"
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/linear"
+	"github.com/recto-edge/recto/node/extract/trees"
 )
 
 // Boundaries is a learned model of where documents end without a sheet: a
@@ -59,12 +60,7 @@ func (m *Boundaries) Between(a, b doc.Page) float64 {
 }
 
 func (m *Boundaries) between(a, b *side) float64 {
-	return m.judge(dot(m.Weights, features(a, b)), a, b)
-}
-
-// judge turns log-odds into a probability, with what the pages forbid.
-func (m *Boundaries) judge(z float64, a, b *side) float64 {
-	p := 1 / (1 + math.Exp(-z/m.Temperature))
+	p := trees.Sigmoid(linear.Dot(m.Weights, features(a, b)) / m.Temperature)
 	if p >= SplitAt && together(a, b) {
 		return unsure
 	}
@@ -82,92 +78,42 @@ type Pair struct {
 	Fold int // 0 or more: a vendor's pages are all in one
 }
 
-// Steps and pull towards nought of TrainBoundaries.
-const (
-	trainSteps = 1500
-	trainRate  = 0.05
-	trainDecay = 0.002
-)
+// See linear.Fit.
+const trainSteps, trainDecay = 1500, 0.002
 
 // TrainBoundaries trains a model, and gives for each pair the probability by one
 // that saw nothing of its fold. Both kinds of pair weigh the same.
 func TrainBoundaries(pairs []Pair, folds int) (*Boundaries, []float64) {
 	x := make([][]float64, len(pairs))
-	fold := make([]int, len(pairs))
 	for i, p := range pairs {
 		x[i] = features(newSide(p.A), newSide(p.B))
-		fold[i] = p.Fold % folds
 	}
-	held := make([]float64, len(pairs))
-	for f := range folds {
-		w := fit(x, pairs, func(i int) bool { return fold[i] != f })
-		for i := range pairs {
-			if fold[i] == f {
-				held[i] = dot(w, x[i])
-			}
-		}
+	without := make([][][]float64, folds)
+	for f := range without {
+		without[f] = fit(x, pairs, func(p Pair) bool { return p.Fold%folds != f })
 	}
-	m := &Boundaries{Weights: fit(x, pairs, func(int) bool { return true }), Temperature: 1}
-	least := math.Inf(1)
-	for t := 0.5; t <= 5; t += 0.05 {
-		loss := 0.0
-		for i, z := range held {
-			if !pairs[i].Ends {
-				z = -z
-			}
-			loss += math.Log1p(math.Exp(-z / t))
-		}
-		if loss < least {
-			least, m.Temperature = loss, math.Round(t*100)/100
-		}
-	}
-	for i, z := range held {
-		held[i] = m.judge(z, newSide(pairs[i].A), newSide(pairs[i].B))
-	}
-	for i, w := range m.Weights {
-		m.Weights[i] = math.Round(w*1000) / 1000
-	}
-	return m, held
-}
-
-// fit trains on the pairs that use lets in.
-func fit(x [][]float64, pairs []Pair, use func(int) bool) []float64 {
-	d := len(featureNames)
-	w, mean, square := make([]float64, d), make([]float64, d), make([]float64, d)
-	count := map[bool]float64{}
+	held := make([]linear.Example, len(pairs))
 	for i, p := range pairs {
-		if use(i) {
-			count[p.Ends]++
-		}
+		held[i] = linear.Example{X: linear.LogOdds(without[p.Fold%folds], x[i]), Class: int(linear.Flag(p.Ends)), Weight: 1}
 	}
-	for step := 1.0; step <= trainSteps; step++ {
-		slope := make([]float64, d)
-		for i, p := range pairs {
-			if !use(i) {
-				continue
-			}
-			e := (1/(1+math.Exp(-dot(w, x[i]))) - truth(p.Ends)) / count[p.Ends] / 2
-			for j, v := range x[i] {
-				slope[j] += e * v
-			}
-		}
-		for j := range d {
-			g := slope[j]
-			if j > 0 {
-				g += trainDecay * w[j]
-			}
-			mean[j] = 0.9*mean[j] + 0.1*g
-			square[j] = 0.999*square[j] + 0.001*g*g
-			w[j] -= trainRate * mean[j] / (1 - math.Pow(0.9, step)) / (math.Sqrt(square[j]/(1-math.Pow(0.999, step))) + 1e-8)
-		}
+	m := &Boundaries{Weights: fit(x, pairs, func(Pair) bool { return true })[0], Temperature: linear.Temperature(held)}
+	linear.Round(m.Weights)
+	sure := make([]float64, len(pairs))
+	for i, p := range pairs {
+		sure[i] = (&Boundaries{without[p.Fold%folds][0], m.Temperature}).Between(p.A, p.B)
 	}
-	return w
+	return m, sure
 }
 
-func dot(a, b []float64) float64 {
-	s := 0.0
-	for i, v := range a {
-		s += v * b[i]
+// fit trains on the pairs that use lets in; x are the features of all.
+func fit(x [][]float64, pairs []Pair, use func(Pair) bool) [][]float64 {
+	count := map[bool]float64{}
+	for _, p := range pairs {
+		count[p.Ends] += linear.Flag(use(p))
 	}
-	return s
+	rows := make([]linear.Example, len(pairs))
+	for i, p := range pairs {
+		rows[i] = linear.Example{X: x[i], Class: int(linear.Flag(p.Ends)), Weight: linear.Flag(use(p)) / max(count[p.Ends], 1)}
+	}
+	return linear.Fit(rows, 1, trainSteps, trainDecay)
 }

@@ -2,10 +2,12 @@ package split
 
 import (
 	"image"
-	"image/color"
 	"math"
+	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/grey"
 )
 
 // A patch code is four bars across the sheet, two narrow ones of 0.08 inch and
@@ -59,24 +61,17 @@ func Patches(img image.Image) []doc.Symbol {
 			across, along = h, w
 		}
 		for _, p := range patchesAlong(across, along, at) {
-			box := doc.Box{p.from, p.top, p.to, p.bottom}
+			box := p.box
 			if sideways {
-				box = doc.Box{p.top, p.from, p.bottom, p.to}
+				box = doc.Box{box[1], box[0], box[3], box[2]}
 			}
 			for i := range box {
 				box[i] *= scale
 			}
-			out = append(out, doc.Symbol{Format: PatchFormat + lower(p.name), Text: p.name, Box: box})
+			out = append(out, doc.Symbol{Format: PatchFormat + strings.ToLower(p.name), Text: p.name, Box: box})
 		}
 	}
 	return out
-}
-
-func lower(name string) string {
-	if name == "T" {
-		return "t"
-	}
-	return name
 }
 
 // small gives a grey copy of img of at most about 1500 pixels a side, and by what
@@ -88,11 +83,16 @@ func small(img image.Image) (*image.Gray, int) {
 	}
 	scale := max(1, (max(b.Dx(), b.Dy())+750)/1500)
 	out := image.NewGray(image.Rect(0, 0, b.Dx()/scale, b.Dy()/scale))
-	sums := make([]int, out.Rect.Dx())
+	whole, sums := grey.Of(img), make([]int, out.Rect.Dx())
 	for y := range out.Rect.Dy() {
 		clear(sums)
 		for dy := range scale {
-			addLuma(sums, img, b.Min.X, b.Min.Y+y*scale+dy, scale)
+			row := whole.Pix[(y*scale+dy)*whole.Stride:]
+			for x := range sums {
+				for _, v := range row[x*scale:][:scale] {
+					sums[x] += int(v)
+				}
+			}
 		}
 		row := out.Pix[y*out.Stride:][:len(sums)]
 		for x, sum := range sums {
@@ -102,46 +102,15 @@ func small(img image.Image) (*image.Gray, int) {
 	return out, scale
 }
 
-// addLuma adds the brightness of a row, from x0 on, to sums: so many pixels to each.
-func addLuma(sums []int, img image.Image, x0, y, scale int) {
-	var row []uint8
-	switch m := img.(type) {
-	case *image.Gray:
-		row = m.Pix[m.PixOffset(x0, y):]
-	case *image.YCbCr:
-		row = m.Y[m.YOffset(x0, y):]
-	case *image.RGBA:
-		pix := m.Pix[m.PixOffset(x0, y):][:4*scale*len(sums)]
-		for i := range sums {
-			for range scale {
-				sums[i] += (299*int(pix[0]) + 587*int(pix[1]) + 114*int(pix[2])) / 1000
-				pix = pix[4:]
-			}
-		}
-		return
-	default:
-		for i := range scale * len(sums) {
-			sums[i/scale] += int(color.GrayModel.Convert(img.At(x0+i, y)).(color.Gray).Y)
-		}
-		return
-	}
-	for i := range sums {
-		for _, v := range row[i*scale : (i+1)*scale] {
-			sums[i] += int(v)
-		}
-	}
-}
-
 // threshold gives the grey that parts ink from paper best (Otsu's method).
 func threshold(img *image.Gray) uint8 {
 	var count [256]float64
-	total, sum := 0.0, 0.0
+	var sum, below, sumBelow, most float64
 	for _, v := range img.Pix {
 		count[v]++
-		total++
 		sum += float64(v)
 	}
-	best, most, below, sumBelow := 128, -1.0, 0.0, 0.0
+	best, total := 128, float64(len(img.Pix))
 	for v := range 256 {
 		below += count[v]
 		sumBelow += float64(v) * count[v]
@@ -156,10 +125,10 @@ func threshold(img *image.Gray) uint8 {
 	return uint8(min(best, 255))
 }
 
-// patch is a code found: its place along and across the lines that cross its bars.
+// patch is a code found.
 type patch struct {
-	name                  string
-	from, to, top, bottom int
+	name string
+	box  doc.Box // x counts the lines that cross its bars, y runs along them
 }
 
 // run is a stretch of one colour on a line.
@@ -208,18 +177,13 @@ func patchesAlong(lines, long int, dark func(line, at int) bool) []patch {
 		}
 		kept := open[:0]
 		for _, c := range open {
-			if float64(line-c.last) <= c.size/patchModules { // a speck may hide a bar from a line or two
+			if line+step < lines && float64(line-c.last) <= c.size/patchModules { // a speck may hide a bar from a line or two
 				kept = append(kept, c)
 			} else if p, ok := c.patch(step, long); ok {
 				out = append(out, p)
 			}
 		}
 		open = kept
-	}
-	for _, c := range open {
-		if p, ok := c.patch(step, long); ok {
-			out = append(out, p)
-		}
 	}
 	return out
 }
@@ -242,12 +206,10 @@ func (c *chain) patch(step, long int) (patch, bool) {
 	}
 	if c.center > float64(long)/2 { // read from the nearer edge
 		turned := []byte(bars)
-		for i := range turned {
-			turned[i] = bars[len(bars)-1-i]
-		}
+		slices.Reverse(turned)
 		bars = string(turned)
 	}
-	return patch{patchNames[bars], c.first, c.last + step, c.top, c.bottom}, true
+	return patch{patchNames[bars], doc.Box{c.first, c.top, c.last + step, c.bottom}}, true
 }
 
 // runsOf gives the stretches of a line; a single pixel of another colour is noise.
@@ -281,7 +243,7 @@ func hitsOn(runs []run, longer int) []hit {
 		if share := float64(total) / float64(longer); module < leastPixels || share < leastShare || share > mostShare {
 			continue
 		}
-		if i > 0 && quiet(runs[i-1]) < quietModules*module || i+7 < len(runs) && quiet(runs[i+7]) < quietModules*module {
+		if i > 0 && runs[i-1].length() < quietModules*module || i+7 < len(runs) && runs[i+7].length() < quietModules*module {
 			continue
 		}
 		if bars, ok := barsOf(runs[i:i+7], module); ok {
@@ -291,21 +253,18 @@ func hitsOn(runs []run, longer int) []hit {
 	return out
 }
 
-func quiet(r run) float64 { return float64(r.to - r.from) }
+func (r run) length() float64 { return float64(r.to - r.from) }
 
 // barsOf reads seven stretches as four bars and three spaces. Ink that spreads
 // makes all bars wider and all spaces narrower by as much.
 func barsOf(runs []run, module float64) (string, bool) {
-	spread := 1.0
-	for i := 1; i < 7; i += 2 {
-		spread -= quiet(runs[i]) / module / 3
-	}
+	spread := 1 - (runs[1].length()+runs[3].length()+runs[5].length())/module/3
 	if math.Abs(spread) > inkSpread {
 		return "", false
 	}
 	bars, wide := make([]byte, 0, 4), 0
 	for i, r := range runs {
-		v := quiet(r) / module
+		v := r.length() / module
 		if i%2 == 1 {
 			if math.Abs(v-1+spread) > spaceSlack {
 				return "", false

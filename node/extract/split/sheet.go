@@ -4,21 +4,24 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/boombuler/barcode/code128"
+
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/grey"
 )
 
 // Measures of the separator sheet, in points (1/72 inch): A4, with the bars of a
 // patch code along all four edges, so that it may lie in the feeder either way.
 const (
-	sheetWidth  = 595.0
-	sheetHeight = 842.0
+	sheetWidth, sheetHeight float64 = 595, 842
+	codeWidth, codeHeight   float64 = 400, 60 // at most
+
 	patchModule = 0.08 * 72
 	patchEdge   = 0.35 * 72
 	patchLength = 4.5 * 72
-	codeHeight  = 60.0
-	codeWidth   = 400.0 // at most
-	codeModule  = 1.1   // at most
-	leastModule = 0.7   // what a scan of 200 dpi still shows
+	halfLetter  = 0.27 // half the width of a letter, as a share of its size
+	codeModule  = 1.1  // at most
+	leastModule = 0.7  // what a scan of 200 dpi still shows
 )
 
 // Sheet gives a PDF of a separator sheet to print. With typ, a document type's
@@ -29,14 +32,11 @@ func Sheet(typ string) ([]byte, error) {
 	if typ != "" {
 		text += " type=" + typ
 	}
-	modules, err := code128(text)
-	if err != nil {
-		return nil, err
+	code, err := code128.Encode(text)
+	if err != nil || strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' }) {
+		return nil, doc.Errorf(doc.Invalid, "%q cannot be put into a bar code", text)
 	}
-	total := 0
-	for _, m := range modules {
-		total += m
-	}
+	total := code.Bounds().Dx() // modules
 	module := min(codeModule, codeWidth/float64(total))
 	if module < leastModule {
 		return nil, doc.Errorf(doc.Invalid, "the name of type %s is too long for a bar code that can be read from a scan", typ)
@@ -52,15 +52,17 @@ func Sheet(typ string) ([]byte, error) {
 		rect(sheetWidth-at-w, (sheetHeight-patchLength)/2, w, patchLength)
 		at += w + patchModule
 	}
-	x := (sheetWidth - module*float64(total)) / 2
-	for i, m := range modules {
-		if i%2 == 0 {
-			rect(x, sheetHeight/2-codeHeight/2, module*float64(m), codeHeight)
+	for from, to := 0, 1; to <= total; to++ {
+		if to < total && code.At(to, 0) == code.At(from, 0) {
+			continue
 		}
-		x += module * float64(m)
+		if grey.At(code, from, 0) == 0 {
+			rect((sheetWidth-module*float64(total))/2+module*float64(from), sheetHeight/2-codeHeight/2, module*float64(to-from), codeHeight)
+		}
+		from = to
 	}
 	line := func(y, size float64, s string) {
-		fmt.Fprintf(&b, "BT /F %.0f Tf %.2f %.2f Td (%s) Tj ET\n", size, sheetWidth/2-0.27*size*float64(len(s)), y, s)
+		fmt.Fprintf(&b, "BT /F %.0f Tf %.2f %.2f Td (%s) Tj ET\n", size, sheetWidth/2-halfLetter*size*float64(len(s)), y, s)
 	}
 	line(sheetHeight/2+110, 30, "Separator sheet")
 	line(sheetHeight/2+70, 12, "A new document begins behind this sheet.")

@@ -9,6 +9,8 @@
 package split
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -56,12 +58,8 @@ func separator(p doc.Page) (typ string, ok bool) {
 				typ, _, _ = strings.Cut(strings.ToLower(rest[at+len("TYPE="):]), " ")
 			}
 			ok = true
-			continue
 		}
-		switch {
-		case strings.EqualFold(text, patchText), s.Format == PatchFormat+"t", s.Format == PatchFormat+"2", s.Format == PatchFormat+"3":
-			ok = true
-		}
+		ok = ok || strings.EqualFold(text, patchText) || slices.Contains([]string{PatchFormat + "t", PatchFormat + "2", PatchFormat + "3"}, s.Format)
 	}
 	return typ, ok
 }
@@ -143,21 +141,15 @@ func atSheets(pages []doc.Page) Plan {
 	}
 	for i, p := range pages {
 		typ, ok := separator(p)
-		switch {
-		case ok && len(p.Words) <= SheetWords:
+		if ok {
 			flush()
-			plan.Sheets = append(plan.Sheets, i+1)
-			if typ != "" {
-				cur.Type = typ
-			}
-			continue
-		case ok:
-			flush()
-			if typ != "" {
-				cur.Type = typ
-			}
+			cur.Type = cmp.Or(typ, cur.Type)
 		}
-		cur.Pages = append(cur.Pages, i+1)
+		if ok && len(p.Words) <= SheetWords {
+			plan.Sheets = append(plan.Sheets, i+1)
+		} else {
+			cur.Pages = append(cur.Pages, i+1)
+		}
 	}
 	flush()
 	if d := plan.Documents; len(d) > 1 && blank(pages, d[0].Pages) {
@@ -169,10 +161,5 @@ func atSheets(pages []doc.Page) Plan {
 
 // blank says whether there is nothing on any of the numbered pages.
 func blank(pages []doc.Page, numbers []int) bool {
-	for _, n := range numbers {
-		if !pages[n-1].Blank {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(numbers, func(n int) bool { return !pages[n-1].Blank })
 }

@@ -5,10 +5,10 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // How boxes stand among the words of a page.
@@ -26,10 +26,13 @@ const (
 	emptyRings = "○◯⚪\uf0a1"
 )
 
-var (
-	bracketed = regexp.MustCompile(`^[(\[]([xX×✓✔✗✘_ ]?)[)\]]`)
-	onlyMark  = regexp.MustCompile(`^[xX×✓✔✗✘]$`)
-)
+// bracketed is a box that is typed: "(x)", "[ ]".
+var bracketed = regexp.MustCompile(`^[(\[]([` + marks + `_ ]?)[)\]]`)
+
+// marks are what is typed into a box.
+const marks = "xX×✓✔✗✘"
+
+func isMark(s string) bool { return utf8.RuneCountInString(s) == 1 && strings.Contains(marks, s) }
 
 // Is says whether a word is a box, and whether it is ticked.
 func Is(word string) (on, ok bool) { return word == On, word == On || word == Off }
@@ -108,7 +111,7 @@ func apart(ws []doc.Word) (box doc.Word, n int) {
 		return box, 0
 	}
 	n, sign := 2, Off
-	if onlyMark.MatchString(ws[1].Text) {
+	if isMark(ws[1].Text) {
 		n, sign = 3, On
 	}
 	if len(ws) < n || !strings.HasPrefix(ws[n-1].Text, ")") && !strings.HasPrefix(ws[n-1].Text, "]") || len(ws[n-1].Text) > 1 || ws[n-1].Line != ws[0].Line {
@@ -142,7 +145,7 @@ func isPattern(words []doc.Word, ticks []doc.Tick) bool {
 	alone, reach := 0, besideWord*High(words)
 	for _, t := range ticks {
 		if t.On && !slices.ContainsFunc(words, func(w doc.Word) bool {
-			return w.Box[1] < t.Box[3] && w.Box[3] > t.Box[1] && w.Box[0] < t.Box[2]+reach && w.Box[2] > t.Box[0]-reach
+			return w.Box.Overlaps(doc.Box{t.Box[0] - reach, t.Box[1], t.Box[2] + reach, t.Box[3]})
 		}) {
 			alone++
 		}
@@ -154,7 +157,7 @@ func isPattern(words []doc.Word, ticks []doc.Tick) bool {
 func drawn(words []doc.Word, ticks []doc.Tick) []doc.Word {
 	letter := widthOf(words)
 	for _, t := range ticks {
-		if slices.ContainsFunc(words, func(w doc.Word) bool { _, is := Is(w.Text); return is && overlap(w.Box, t.Box) }) {
+		if slices.ContainsFunc(words, func(w doc.Word) bool { _, is := Is(w.Text); return is && w.Box.Overlaps(t.Box) }) {
 			continue // the letter says the same
 		}
 		box := doc.Word{Text: Off, Box: t.Box, Confidence: 1, Line: -1}
@@ -170,12 +173,7 @@ func drawn(words []doc.Word, ticks []doc.Tick) []doc.Word {
 		box.Line = lineOf(kept, t.Box)
 		words = append(kept, box)
 	}
-	slices.SortStableFunc(words, func(a, b doc.Word) int {
-		if a.Line != b.Line {
-			return cmp.Compare(a.Line, b.Line)
-		}
-		return cmp.Compare(a.Box[0], b.Box[0])
-	})
+	slices.SortStableFunc(words, func(a, b doc.Word) int { return cmp.Or(a.Line-b.Line, a.Box[0]-b.Box[0]) })
 	return words
 }
 
@@ -187,7 +185,7 @@ const (
 // beside gives what of a word is not the box: nothing where most of it lies within. A reader may have taken
 // the box for a letter, or seen only the words beside it: letter is how wide one is on the page.
 func beside(w doc.Word, box doc.Box, letter float64) doc.Word {
-	if !overlap(w.Box, box) || min(w.Box[3], box[3])-max(w.Box[1], box[1]) < min(w.Box.H(), box.H())/2 {
+	if !w.Box.Overlaps(box) || min(w.Box[3], box[3])-max(w.Box[1], box[1]) < min(w.Box.H(), box.H())/2 {
 		return w
 	}
 	covered := min(w.Box[2], box[2]) - max(w.Box[0], box[0])
@@ -200,33 +198,28 @@ func beside(w doc.Word, box doc.Box, letter float64) doc.Word {
 		w.Text = ""
 		return w
 	}
-	extra := 0
-	behind := w.Box[0] < box[0]-covered/2
-	first := letters[0]
+	behind, extra := w.Box[0] < box[0]-covered/2, 0
 	if behind {
-		first = letters[len(letters)-1]
+		slices.Reverse(letters) // those at the box come first
 	}
-	if strings.ContainsRune(likeBoxes, first) && float64(len(letters)) > (float64(rest)-gapBehind*float64(box.W()))/letter+almostOne {
+	if strings.ContainsRune(likeBoxes, letters[0]) && float64(len(letters)) > (float64(rest)-gapBehind*float64(box.W()))/letter+almostOne {
 		extra = 1
 	}
-	if behind {
-		for extra < len(letters)-1 && !isLetter(letters[len(letters)-1-extra]) {
-			extra++
-		}
-		w.Text, w.Box[2] = string(letters[:len(letters)-extra]), box[0]
-		return w
-	}
-	for extra < len(letters)-1 && !isLetter(letters[extra]) {
+	for extra < len(letters)-1 && !value.IsAlnum(letters[extra]) {
 		extra++
 	}
-	w.Text, w.Box[0] = string(letters[extra:]), box[2]
+	if letters = letters[extra:]; behind {
+		slices.Reverse(letters)
+		w.Box[2] = box[0]
+	} else {
+		w.Box[0] = box[2]
+	}
+	w.Text = string(letters)
 	return w
 }
 
 // likeBoxes are letters that a box is taken for.
 const likeBoxes = "OoQDXxVv0"
-
-func isLetter(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
 // widthOf is how wide a letter is on a page.
 func widthOf(words []doc.Word) float64 {

@@ -9,11 +9,11 @@ import (
 	"bytes"
 	"encoding/binary"
 	"image"
-	"image/draw"
 	"math"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/grey"
 )
 
 const (
@@ -50,10 +50,10 @@ func Find(img image.Image, high int) []doc.Tick {
 				continue
 			}
 			b, ok := p.boxUnder(from, x, y, least)
-			if !ok || slices.ContainsFunc(out, func(t doc.Tick) bool { return overlap(t.Box, middleOf(b)) }) {
+			if !ok || slices.ContainsFunc(out, func(t doc.Tick) bool { return t.Box.Overlaps(middleOf(b)) }) {
 				continue
 			}
-			if out = append(out, doc.Tick{Box: b, On: p.inside(b) >= someInk}); len(out) > mostBoxes {
+			if out = append(out, doc.Tick{Box: b, On: p.ticked(b)}); len(out) > mostBoxes {
 				return nil
 			}
 		}
@@ -72,7 +72,7 @@ func Apart(found []doc.Tick, words []doc.Word, known bool) []doc.Tick {
 			}
 			if known {
 				_, size := boxAt(w.Text, true)
-				return size == 0 && !onlyMark.MatchString(w.Text)
+				return size == 0 && !isMark(w.Text)
 			}
 			half := t.Box.W() / 2
 			return w.Box[0] < t.Box[0]-half && w.Box[2] > t.Box[2]+half
@@ -103,10 +103,6 @@ func Middle(of []int) int {
 // middleOf is the inner half of a box: others may stand so close that they share a side.
 func middleOf(b doc.Box) doc.Box {
 	return doc.Box{b[0] + b.W()/4, b[1] + b.H()/4, b[2] - b.W()/4, b[3] - b.H()/4}
-}
-
-func overlap(a, b doc.Box) bool {
-	return a[0] < b[2] && b[0] < a[2] && a[1] < b[3] && b[1] < a[3]
 }
 
 // paper is a picture of which only ink and ground are left.
@@ -148,27 +144,20 @@ func inkOf(img image.Image) *paper {
 	return p
 }
 
-// gray gives the brightness of a picture; of colours that of the green in them.
+// gray gives the brightness of a picture; of colours that of the green in them, in which pale red boxes show best.
 func gray(img image.Image) *image.Gray {
-	b := img.Bounds()
-	whole := image.Rect(0, 0, b.Dx(), b.Dy())
-	switch img := img.(type) {
-	case *image.Gray:
-		return &image.Gray{Pix: img.Pix[img.PixOffset(b.Min.X, b.Min.Y):], Stride: img.Stride, Rect: whole}
-	case *image.YCbCr:
-		return &image.Gray{Pix: img.Y[img.YOffset(b.Min.X, b.Min.Y):], Stride: img.YStride, Rect: whole}
-	case *image.RGBA:
-		out := image.NewGray(whole)
-		for y := range b.Dy() {
-			row := img.Pix[img.PixOffset(b.Min.X, b.Min.Y+y):]
-			for x := range b.Dx() {
-				out.Pix[y*out.Stride+x] = row[4*x+1]
-			}
-		}
-		return out
+	colours, ok := img.(*image.RGBA)
+	if !ok {
+		return grey.Of(img)
 	}
-	out := image.NewGray(whole)
-	draw.Draw(out, whole, img, b.Min, draw.Src)
+	b := img.Bounds()
+	out := image.NewGray(image.Rect(0, 0, b.Dx(), b.Dy()))
+	for y := range b.Dy() {
+		row := colours.Pix[colours.PixOffset(b.Min.X, b.Min.Y+y):]
+		for x := range b.Dx() {
+			out.Pix[y*out.Stride+x] = row[4*x+1]
+		}
+	}
 	return out
 }
 
@@ -294,18 +283,7 @@ func (p *paper) cornered(b doc.Box) bool {
 // on one side.
 func (p *paper) apart(b doc.Box) bool {
 	wide := max(3, b.W()/6)
-	beside := func(from int) float64 {
-		n := 0
-		for x := from; x < from+wide; x++ {
-			for y := b[1]; y < b[3]; y++ {
-				if p.at(x, y) {
-					n++
-				}
-			}
-		}
-		return float64(n) / float64(wide*b.H())
-	}
-	return beside(b[0]-wide-1) <= someInk && beside(b[2]+1) <= inkBehind
+	return p.inked(doc.Box{b[0] - wide - 1, b[1], b[0] - 1, b[3]}) <= someInk && p.inked(doc.Box{b[2] + 1, b[1], b[2] + 1 + wide, b[3]}) <= inkBehind
 }
 
 func (p *paper) share(from, to int, is func(int) bool) float64 {
@@ -318,16 +296,16 @@ func (p *paper) share(from, to int, is func(int) bool) float64 {
 	return float64(n) / float64(max(1, to-from))
 }
 
-// inside is the share of ink in a box, without its sides.
-func (p *paper) inside(b doc.Box) float64 {
+// ticked says whether there is ink in a box, away from its sides.
+func (p *paper) ticked(b doc.Box) bool {
 	edge := max(3, b.W()/5)
-	n, all := 0, 0
-	for y := b[1] + edge; y < b[3]-edge; y++ {
-		for x := b[0] + edge; x < b[2]-edge; x++ {
-			if all++; p.at(x, y) {
-				n++
-			}
-		}
+	return p.inked(doc.Box{b[0] + edge, b[1] + edge, b[2] - edge, b[3] - edge}) >= someInk
+}
+
+// inked is the share of ink in a place.
+func (p *paper) inked(b doc.Box) float64 {
+	if b.Empty() {
+		return 0
 	}
-	return float64(n) / float64(max(1, all))
+	return p.share(0, b.W()*b.H(), func(i int) bool { return p.at(b[0]+i%b.W(), b[1]+i/b.W()) })
 }

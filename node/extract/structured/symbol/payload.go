@@ -41,6 +41,7 @@ type reading struct {
 
 const (
 	sureDecoded = 0.995 // enough to be accepted: a code corrects its own errors
+	sureAsTotal = 0.9   // that what is due is the total: too little to be accepted
 	inDoubt     = 0.5   // of a value whose check fails
 )
 
@@ -81,10 +82,11 @@ func (r *reading) amount(value, currency string) {
 	if !ok {
 		return
 	}
-	for name, confidence := range map[string]float64{"due_total": 0.995, "gross_total": 0.9} {
+	for _, name := range []string{"due_total", "gross_total"} {
 		f := r.add(name, doc.Money, value)
-		f.Value, f.Currency, f.Confidence = amount, currency, confidence
+		f.Value, f.Currency = amount, currency
 	}
+	r.fields[len(r.fields)-1].Confidence = sureAsTotal
 }
 
 // money reads a decimal with a point and at most two digits behind it.
@@ -193,24 +195,11 @@ func (r *reading) swico(s string) {
 	}
 }
 
-// creditorReference checks an ISO 11649 reference (RF), which is an IBAN's sum.
+// creditorReference checks an ISO 11649 reference (RF), which has an IBAN's sum. Zeros before it change no sum,
+// and give it an IBAN's length.
 func creditorReference(s string) bool {
 	s = strings.ToUpper(strings.Join(strings.Fields(s), ""))
-	if len(s) < 5 || len(s) > 25 || !strings.HasPrefix(s, "RF") {
-		return false
-	}
-	rest := 0
-	for _, c := range s[4:] + s[:4] {
-		switch {
-		case c >= '0' && c <= '9':
-			rest = (rest*10 + int(c-'0')) % 97
-		case c >= 'A' && c <= 'Z':
-			rest = (rest*100 + int(c-'A') + 10) % 97
-		default:
-			return false
-		}
-	}
-	return rest == 1
+	return len(s) >= 5 && len(s) <= 25 && strings.HasPrefix(s, "RF") && doc.ValidIBAN(s[:4]+strings.Repeat("0", 25-len(s))+s[4:])
 }
 
 // qrReference checks the 27 digits of a QR reference (modulo 10, recursive).

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/image/draw"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/grey"
 )
 
 // Code is one code as a Decoder gives it.
@@ -51,7 +52,12 @@ func Find(ctx context.Context, decoder Decoder, img image.Image) ([]doc.Symbol, 
 	if err != nil {
 		return nil, err
 	}
-	codes = append(codes, turnedBack(sideways, gray.Rect.Dy())...)
+	for _, c := range sideways {
+		for n, p := range c.Corners {
+			c.Corners[n] = image.Pt(p.Y, gray.Rect.Dy()-1-p.X)
+		}
+		codes = append(codes, c)
+	}
 	var out []doc.Symbol
 	for _, c := range codes {
 		if c.Text == "" || weak(c) {
@@ -62,7 +68,7 @@ func Find(ctx context.Context, decoder Decoder, img image.Image) ([]doc.Symbol, 
 			format = "gs1_" + format
 		}
 		s := doc.Symbol{Format: format, Text: c.Text, Box: box(c.Corners, scale, img.Bounds())}
-		if !slices.ContainsFunc(out, func(o doc.Symbol) bool { return o.Format == s.Format && o.Text == s.Text && overlap(o.Box, s.Box) }) {
+		if !slices.ContainsFunc(out, func(o doc.Symbol) bool { return o.Format == s.Format && o.Text == s.Text && o.Box.Overlaps(s.Box) }) {
 			out = append(out, s)
 		}
 	}
@@ -82,21 +88,6 @@ func turned(img *image.Gray) *image.Gray {
 	return out
 }
 
-// turnedBack gives codes of a turned image the corners they have in the image
-// itself, which is height pixels high.
-func turnedBack(codes []Code, height int) []Code {
-	for i := range codes {
-		for n, p := range codes[i].Corners {
-			codes[i].Corners[n] = image.Pt(p.Y, height-1-p.X)
-		}
-	}
-	return codes
-}
-
-func overlap(a, b doc.Box) bool {
-	return a[0] < b[2] && b[0] < a[2] && a[1] < b[3] && b[1] < a[3]
-}
-
 // prepare gives img in grey on white, halved until it has at most the most pixels,
 // and says by what its coordinates are to be multiplied. Where it can, it shares
 // the pixels of img.
@@ -107,42 +98,12 @@ func prepare(img image.Image) (*image.Gray, int) {
 		scale *= 2
 	}
 	if scale == 1 {
-		return grey(img), 1
+		return grey.Of(img), 1
 	}
 	gray := image.NewGray(image.Rect(0, 0, max(b.Dx()/scale, 1), max(b.Dy()/scale, 1)))
 	draw.Draw(gray, gray.Rect, image.White, image.Point{}, draw.Src)
 	draw.ApproxBiLinear.Scale(gray, gray.Rect, img, b, draw.Over, nil)
 	return gray, scale
-}
-
-// grey gives img in grey on white, with bounds that begin at 0, 0.
-func grey(img image.Image) *image.Gray {
-	b := img.Bounds()
-	if b.Empty() {
-		return image.NewGray(image.Rect(0, 0, 1, 1))
-	}
-	rect := image.Rect(0, 0, b.Dx(), b.Dy())
-	switch src := img.(type) {
-	case *image.Gray:
-		return &image.Gray{Pix: src.Pix[src.PixOffset(b.Min.X, b.Min.Y):], Stride: src.Stride, Rect: rect}
-	case *image.YCbCr:
-		return &image.Gray{Pix: src.Y[src.YOffset(b.Min.X, b.Min.Y):], Stride: src.YStride, Rect: rect}
-	}
-	gray := image.NewGray(rect)
-	if src, ok := img.(*image.RGBA); ok {
-		for y := range rect.Dy() {
-			row := src.Pix[src.PixOffset(b.Min.X, b.Min.Y+y):]
-			for x := range rect.Dx() {
-				p := row[4*x : 4*x+4 : 4*x+4]
-				luma := 19595*uint32(p[0]) + 38470*uint32(p[1]) + 7471*uint32(p[2]) // as color.GrayModel has it
-				gray.Pix[y*gray.Stride+x] = uint8((0x101*luma+1<<15)>>24) + 255 - p[3]
-			}
-		}
-		return gray
-	}
-	draw.Draw(gray, rect, image.White, image.Point{}, draw.Src)
-	draw.Draw(gray, rect, img, b.Min, draw.Over)
-	return gray
 }
 
 func box(corners [4]image.Point, scale int, bounds image.Rectangle) doc.Box {
