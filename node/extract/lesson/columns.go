@@ -1,8 +1,6 @@
 package lesson
 
 import (
-	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -26,7 +24,7 @@ func (w Wording) learnColumns(t doc.Type, l Lesson) {
 		if !ok || !learnsColumns(spec) {
 			continue
 		}
-		for name, label := range ColumnLabels(l.Reading, table) {
+		for name, label := range columnLabels(l.Reading, table) {
 			if _, known := (doc.Type{Fields: spec.Columns}).Field(name); known {
 				w.note(columnKey(spec.Name, name), CaptionStats{Label: label, Right: 1, Of: 1})
 			}
@@ -40,9 +38,7 @@ func (w Wording) labelColumns(table doc.FieldSpec) []doc.FieldSpec {
 	for i, c := range out {
 		forms := w[columnKey(table.Name, c.Name)]
 		labels := slices.Clone(c.Labels)
-		for _, form := range slices.SortedFunc(maps.Keys(forms), func(a, b string) int {
-			return cmp.Or(cmp.Compare(forms[b].Right, forms[a].Right), cmp.Compare(a, b))
-		}) {
+		for _, form := range ranked(forms, func(form string) int { return forms[form].Right }) {
 			if !slices.ContainsFunc(labels, func(l string) bool { return value.Squash(l) == form }) {
 				labels = append(labels, forms[form].Label)
 			}
@@ -52,9 +48,9 @@ func (w Wording) labelColumns(table doc.FieldSpec) []doc.FieldSpec {
 	return out
 }
 
-// ColumnLabels gives the words over each column of a table whose cells have their places on a page, by the column's name:
+// columnLabels gives the words over each column of a table whose cells have their places on a page, by the column's name:
 // none where no row heads at least two columns, or the only one.
-func ColumnLabels(reading doc.Reading, table doc.Field) map[string]string {
+func columnLabels(reading doc.Reading, table doc.Field) map[string]string {
 	top := firstRow(table)
 	if top == nil {
 		return nil
@@ -102,26 +98,21 @@ func firstRow(table doc.Field) []doc.Field {
 	return nil
 }
 
-// spansOf gives from where to where the cells of each column go on a page.
-func spansOf(table doc.Field, page int) map[string][2]int {
-	out := map[string][2]int{}
+// spansOf gives the box around the cells of each column on a page.
+func spansOf(table doc.Field, page int) map[string]doc.Box {
+	out := map[string]doc.Box{}
 	for _, row := range table.Rows {
 		for _, f := range row {
-			if f.Box == nil || f.Page != page {
-				continue
+			if f.Box != nil && f.Page == page {
+				out[f.Name] = out[f.Name].Union(*f.Box)
 			}
-			s, ok := out[f.Name]
-			if !ok {
-				s = [2]int{f.Box[0], f.Box[2]}
-			}
-			out[f.Name] = [2]int{min(s[0], f.Box[0]), max(s[1], f.Box[2])}
 		}
 	}
 	return out
 }
 
 // headed gives the caption that a row has over each of the columns, with what stands right above it.
-func headed(text *layout.Text, rw *layout.Row, spans map[string][2]int) map[string]string {
+func headed(text *layout.Text, rw *layout.Row, spans map[string]doc.Box) map[string]string {
 	out := map[string]string{}
 	for name, s := range spans {
 		label, box := over(rw, s)
@@ -129,7 +120,7 @@ func headed(text *layout.Text, rw *layout.Row, spans map[string][2]int) map[stri
 			continue
 		}
 		for k := rw.Index - 1; k >= max(0, rw.Index-headGoes) && text.Rows[k].Page == rw.Page; k-- {
-			more, at := over(text.Rows[k], [2]int{box[0], box[2]})
+			more, at := over(text.Rows[k], box)
 			if more == "" || box[1]-at[3] > text.Heights[rw.Page]/2 {
 				break
 			}
@@ -149,13 +140,8 @@ const (
 )
 
 // over gives the cell of a row that stands over a span, where it is a caption and stands over no other.
-func over(rw *layout.Row, span [2]int) (string, doc.Box) {
-	var found []layout.Span
-	for _, c := range rw.Cells {
-		if b := rw.BoxOf(c); b[0] < span[1] && b[2] > span[0] {
-			found = append(found, c)
-		}
-	}
+func over(rw *layout.Row, span doc.Box) (string, doc.Box) {
+	found := cellsOver(rw, span)
 	if len(found) != 1 {
 		return "", doc.Box{}
 	}

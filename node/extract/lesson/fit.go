@@ -14,12 +14,10 @@ func fit(t doc.Type, ds []*preparedLesson, o LearnOptions) map[string]*Scorer {
 		if o.stopped() {
 			break
 		}
-		docs, found, yes, all := 0, 0, 0.0, 0.0
-		for _, d := range ds {
-			if _, ok := d.right[i]; !ok {
-				continue
-			}
-			docs++
+		labelled := slices.DeleteFunc(slices.Clone(ds), func(d *preparedLesson) bool { return d.right[i] == nil })
+		var yes, all float64
+		found := 0
+		for _, d := range labelled {
 			if slices.Contains(d.right[i], true) {
 				found++
 			}
@@ -31,29 +29,24 @@ func fit(t doc.Type, ds []*preparedLesson, o LearnOptions) map[string]*Scorer {
 			}
 		}
 		older := o.Base.scorer(spec.Name).within(maxBases - 1)
-		if docs < minDocuments || found < minLabelled {
+		if len(labelled) < minDocuments || found < minLabelled {
 			if older != nil {
 				out[spec.Name] = older
 			}
 			continue
 		}
 		base := (yes + unseen) / (all + 2*unseen)
-		counted := countWords(ds, i)
+		counted := countWords(labelled, i)
 		var rows []trees.Example
-		for _, d := range ds {
-			if _, ok := d.right[i]; !ok {
-				continue
-			}
+		for _, d := range labelled {
 			seen := d.r.seen(i)
 			for k, c := range seen.list {
 				times, ok := sampled(k, d.right[i][k])
 				if !ok {
 					continue
 				}
-				x := slices.Clone(seen.views[k])
-				v := wordView(seen.words[k], func(w uint32) float64 { return without(counted[w], d.Vendor, base) })
-				copy(x[wordColumn:], v[:])
-				rows = append(rows, trees.Example{X: x, Yes: d.right[i][k], Weight: d.weight * times, Prior: older.before(seen.views[k], seen.words[k], c.Score)})
+				x := withWords(seen.views[k], seen.words[k], func(w uint32) float64 { return without(counted[w], d.Vendor, base) })
+				rows = append(rows, trees.Example{X: x, Yes: d.right[i][k], Weight: d.weight * times, Prior: older.logOdds(seen.views[k], seen.words[k], c.Score)})
 			}
 		}
 		if f, err := trees.Train(rows, boosting(found)); err == nil {
@@ -63,10 +56,8 @@ func fit(t doc.Type, ds []*preparedLesson, o LearnOptions) map[string]*Scorer {
 	return out
 }
 
-const (
-	unseen       = 0.1  // right candidates, and wrong ones, that are counted besides, so that no share is 0 or 1
-	learningRate = 0.08 // of all trees: so small that no single one decides
-)
+// unseen are right candidates, and wrong ones, that are counted besides, so that no share is 0 or 1.
+const unseen = 0.1
 
 // Of many wrong candidates the rules' first ones and a part of the others train.
 const (
@@ -89,7 +80,7 @@ func sampled(k int, right bool) (times float64, ok bool) {
 // boosting is how far the trees may go from the rules: a few lessons change
 // little, hundreds as much as they say.
 func boosting(found int) trees.Options {
-	o := trees.Options{Trees: max(15, min(160, found/3)), Depth: 2, Rate: learningRate, Leaf: 3, Penalty: 2}
+	o := trees.Options{Trees: max(15, min(160, found/3)), Depth: 2, Leaf: 3, Penalty: 2}
 	if found >= 100 {
 		o.Depth, o.Leaf = 3, o.Leaf/2
 	}

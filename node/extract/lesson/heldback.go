@@ -14,17 +14,16 @@ import (
 // as a stranger's, and as one of a vendor of which other documents were
 // confirmed. Of the latter only what memory spoke for counts.
 func heldBack(t doc.Type, desks []*preparedLesson, o LearnOptions, answers Answers) (h held) {
-	folds := foldsOf(desks, o.Folds)
+	vendors := make([]string, len(desks))
+	for i, d := range desks {
+		vendors[i] = d.Vendor
+	}
+	folds := dealt(vendors, o.Folds, "")
 	remembered := remembrances(t, desks, o.Folds)
 	models := make([]*Model, o.Folds)
 	rows := make([][]trees.Example, o.Folds)
 	for fold := range o.Folds {
-		var in []*preparedLesson
-		for i, d := range desks {
-			if folds[i] != fold {
-				in = append(in, d)
-			}
-		}
+		in := outside(desks, folds, fold)
 		if len(in) == len(desks) {
 			continue
 		}
@@ -55,6 +54,16 @@ func heldBack(t doc.Type, desks []*preparedLesson, o LearnOptions, answers Answe
 	}
 	h.recall = fitRecall(slices.Concat(rows...))
 	return h
+}
+
+// outside gives the things that were dealt to other parts than one.
+func outside[T any](all []T, parts []int, part int) (out []T) {
+	for i, x := range all {
+		if parts[i] != part {
+			out = append(out, x)
+		}
+	}
+	return out
 }
 
 // held is what came of predicting documents that were held back.
@@ -92,9 +101,7 @@ func rates(held []*pickedField) map[string]float64 {
 	n, right := map[string]float64{}, map[string]float64{}
 	for _, p := range held {
 		n[p.field] += p.weight
-		if p.right {
-			right[p.field] += p.weight
-		}
+		right[p.field] += p.weight * float64(trees.Flag(p.right))
 	}
 	out := map[string]float64{}
 	for name := range n {
@@ -131,13 +138,7 @@ func judge(strangers, known []*pickedField, rates map[string]float64, folds int)
 	for turn := range turns {
 		parts := dealt(vendors, folds, strconv.Itoa(turn))
 		for part := range folds {
-			var in []trees.Example
-			for i := range all {
-				if parts[i] != part {
-					in = append(in, rows[i])
-				}
-			}
-			f := judgeOf(in)
+			f := judgeOf(outside(rows, parts, part))
 			judges = append(judges, f)
 			for i := range all {
 				if parts[i] == part {
@@ -164,7 +165,7 @@ const evenOdds = 0.5
 // judgeOf trains one judge. One question a tree makes it additive: with some hundred
 // wrong choices to learn from, deeper trees find flukes and are sure of them.
 func judgeOf(rows []trees.Example) *trees.Forest {
-	f, err := trees.Train(rows, trees.Options{Trees: 120, Depth: 1, Rate: learningRate, Leaf: 10, Penalty: 5})
+	f, err := trees.Train(rows, trees.Options{Trees: 120, Depth: 1, Leaf: 10, Penalty: 5})
 	if err != nil {
 		return &trees.Forest{Columns: len(SureColumns)} // says what the rates say
 	}

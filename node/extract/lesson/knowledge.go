@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
@@ -45,19 +46,21 @@ func (k Knowledge) Key() string {
 	if k.Model == nil && k.Memory == nil && len(k.Accept)+len(k.AcceptKnown) == 0 {
 		return ""
 	}
-	b, err := json.Marshal([]any{k.Accept, k.AcceptKnown, k.Site, k.SiteKnown})
-	if err != nil {
-		panic("fields: plain numbers do not marshal: " + err.Error())
-	}
-	h := sha256.New()
-	h.Write(b)
-	if k.Model != nil {
-		h.Write([]byte(k.Model.Digest()))
-	}
+	parts := k.Models()
 	if k.Memory != nil {
-		h.Write([]byte(k.Memory.Key()))
+		parts = append(parts, k.Memory.Key())
 	}
-	return hex.EncodeToString(h.Sum(nil)[:8])
+	return keyOf([]any{k.Accept, k.AcceptKnown, k.Site, k.SiteKnown}, parts...)
+}
+
+// keyOf is a short digest of a value, and of the keys of its other parts.
+func keyOf(v any, parts ...string) string {
+	b, err := json.Marshal(v)
+	if err != nil {
+		panic("lesson: what was learned does not marshal: " + err.Error()) // strings and numbers always do
+	}
+	sum := sha256.Sum256(append(b, strings.Join(parts, "")...))
+	return hex.EncodeToString(sum[:8])
 }
 
 // FromVendor is the check that a value is what, or stands where, a person

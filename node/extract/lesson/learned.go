@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/page"
 )
 
 // Learned is what memory took from one confirmed document, beside its values: later documents are
@@ -48,24 +47,21 @@ func (w Wording) used(t doc.Type) []LearnedLabel {
 	return out
 }
 
-// since gives what is in now and was not in before.
-func since(before, now []LearnedLabel) []LearnedLabel {
-	return slices.DeleteFunc(now, func(l LearnedLabel) bool { return slices.Contains(before, l) })
-}
-
-// pointed says whether a box on a page, 0 for the first, is where a person pointed.
-func pointed(number int, box doc.Box, places []doc.Place) bool {
-	x, y := (box[0]+box[2])/2, (box[1]+box[3])/2
-	return slices.ContainsFunc(places, func(p doc.Place) bool {
-		return p.Page == number+1 && x >= p.Box[0] && x < p.Box[2] && y >= p.Box[1] && y < p.Box[3]
+// shown keeps of the places of one value those that a person pointed at, if any is among them. where gives the page of one,
+// 0 for the first, and its box.
+func shown[T any](all []T, places []doc.Place, where func(T) (int, doc.Box)) []T {
+	own := slices.DeleteFunc(slices.Clone(all), func(x T) bool {
+		index, box := where(x)
+		return !slices.ContainsFunc(places, func(p doc.Place) bool { return p.Page == index+1 && within(box, p.Box) })
 	})
-}
-
-// shown keeps of the candidates with one value those that a person pointed at, if any is among them.
-func shown(all []page.Candidate, places []doc.Place) []page.Candidate {
-	own := slices.DeleteFunc(slices.Clone(all), func(c page.Candidate) bool { return !pointed(c.Page, c.Box, places) })
 	if len(own) == 0 {
 		return all
 	}
 	return own
+}
+
+// within says whether the middle of a box lies in another.
+func within(b, outer doc.Box) bool {
+	x, y := (b[0]+b[2])/2, (b[1]+b[3])/2
+	return x >= outer[0] && x < outer[2] && y >= outer[1] && y < outer[3]
 }

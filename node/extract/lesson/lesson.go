@@ -18,6 +18,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/trust"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -63,7 +64,7 @@ func (o LearnOptions) stopped() bool {
 	}
 }
 
-// fewest is how many documents a scorer needs, and how many of them with a value.
+// How many documents a scorer needs, and how many of them with a value.
 const (
 	minDocuments = 3
 	minLabelled  = 2
@@ -73,10 +74,12 @@ const (
 // vendor by vendor, never on those that trained. Errors are of code Invalid:
 // fewer than two vendors, no label that names a field of t, no readable page.
 func Learn(t doc.Type, lessons []Lesson, o LearnOptions, answers Answers) (*Model, error) {
-	if o.Folds == 0 {
-		o.Folds = 5
+	o.Folds = cmp.Or(o.Folds, 5)
+	documents := map[string]int{} // by vendor
+	for _, l := range lessons {
+		documents[l.Vendor]++
 	}
-	if err := checkLessons(t, lessons); err != nil {
+	if err := checkLessons(t, lessons, len(documents)); err != nil {
 		return nil, err
 	}
 	desks := make([]*preparedLesson, len(lessons))
@@ -90,8 +93,9 @@ func Learn(t doc.Type, lessons []Lesson, o LearnOptions, answers Answers) (*Mode
 			return nil, ErrStopped
 		}
 		desks[i] = prepareLesson(t, l, others[i])
+		// A vendor with many documents does not speak for all others: they share the square root of their number.
+		desks[i].weight = 1 / math.Sqrt(float64(documents[l.Vendor]))
 	}
-	weigh(desks)
 	var h held
 	if !o.Plain {
 		h = heldBack(t, desks, o, answers)
@@ -100,7 +104,7 @@ func Learn(t doc.Type, lessons []Lesson, o LearnOptions, answers Answers) (*Mode
 	if o.stopped() {
 		return nil, ErrStopped
 	}
-	m.Card.Documents, m.Card.Vendors, m.Card.Labels = len(lessons), vendors(desks), labelCounts(t, lessons)
+	m.Card.Documents, m.Card.Vendors, m.Card.Labels = len(lessons), len(documents), labelCounts(t, lessons)
 	m.Recall = h.recall
 	m.Rates = rates(h.strangers)
 	m.Sure, m.Held, m.HeldKnown = judge(h.strangers, h.known, m.Rates, o.Folds)
@@ -127,40 +131,25 @@ func (m *Model) standOn(base *Model, held int) {
 	if held >= judgeFrom || base.Sure == nil {
 		return
 	}
-	own := m.Rates
-	m.Sure, m.Held, m.HeldKnown, m.Rates = base.Sure, base.Held, base.HeldKnown, maps.Clone(base.Rates)
-	for name, rate := range own {
-		if _, known := m.Rates[name]; !known {
-			m.Rates[name] = rate
-		}
-	}
+	m.Sure, m.Held, m.HeldKnown = base.Sure, base.Held, base.HeldKnown
+	maps.Copy(m.Rates, base.Rates)
 }
 
-func checkLessons(t doc.Type, lessons []Lesson) error {
+func checkLessons(t doc.Type, lessons []Lesson, vendors int) error {
 	if len(lessons) < minDocuments {
 		return doc.Errorf(doc.Invalid, "%d documents are too few to learn %s from; %d are needed at least", len(lessons), t.Name, minDocuments)
 	}
-	seen := map[string]bool{}
 	named := false
 	for _, l := range lessons {
-		seen[l.Vendor] = true
-		words := 0
-		for _, p := range l.Reading.Pages {
-			words += len(p.Words)
-		}
-		if words == 0 {
+		if !slices.ContainsFunc(l.Reading.Pages, func(p doc.Page) bool { return len(p.Words) > 0 }) {
 			return doc.Errorf(doc.Invalid, "document %s has no readable page: leave it out, or have it read again", l.ID)
 		}
-		for name := range l.Labels {
-			if _, ok := t.Field(name); ok {
-				named = true
-			}
-		}
+		named = named || slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool { _, ok := l.Labels[f.Name]; return ok })
 	}
 	if !named {
 		return doc.Errorf(doc.Invalid, "no label names a field of type %s", t.Name)
 	}
-	if len(seen) < 2 {
+	if vendors < 2 {
 		return doc.Errorf(doc.Invalid, "all %d documents are of one vendor: how well others would be read cannot be known; add documents of a second vendor", len(lessons))
 	}
 	return nil
@@ -175,7 +164,7 @@ type preparedLesson struct {
 }
 
 func prepareLesson(t doc.Type, l Lesson, w Wording) *preparedLesson {
-	d := &preparedLesson{Lesson: l, r: NewTaught(l.Reading, t, func(string) Wording { return w }, true), weight: 1, right: map[int][]bool{}}
+	d := &preparedLesson{Lesson: l, r: NewTaught(l.Reading, t, func(string) Wording { return w }, true), right: map[int][]bool{}}
 	for i, spec := range t.Fields {
 		label, known := l.Labels[spec.Name]
 		if !known || spec.Type == doc.Table {
@@ -189,80 +178,16 @@ func prepareLesson(t doc.Type, l Lesson, w Wording) *preparedLesson {
 	return d
 }
 
-// weigh keeps a vendor with many documents from speaking for all others: its
-// documents share the square root of their number.
-func weigh(ds []*preparedLesson) {
-	n := map[string]int{}
-	for _, d := range ds {
-		n[d.Vendor]++
-	}
-	for _, d := range ds {
-		d.weight = 1 / math.Sqrt(float64(n[d.Vendor]))
-	}
-}
-
-// foldsOf parts desks into k folds, each vendor in one of them.
-func foldsOf(ds []*preparedLesson, k int) []int {
-	vendors := make([]string, len(ds))
-	for i, d := range ds {
-		vendors[i] = d.Vendor
-	}
-	return dealt(vendors, k, "")
-}
-
 // dealt parts things into k parts of much the same size, each vendor in one of them.
 // Another turn deals them otherwise.
 func dealt(vendors []string, k int, turn string) []int {
-	size := map[string]int{}
-	for _, v := range vendors {
-		size[v]++
-	}
-	names := make([]string, 0, len(size))
-	for v := range size {
-		names = append(names, v)
-	}
-	slices.SortFunc(names, func(a, b string) int {
-		return cmp.Or(cmp.Compare(size[b], size[a]), cmp.Compare(hash(turn+a), hash(turn+b)), cmp.Compare(a, b))
-	})
-	load, part := make([]int, k), map[string]int{}
-	for _, v := range names {
-		least := 0
-		for i := range load {
-			if load[i] < load[least] {
-				least = i
-			}
-		}
-		part[v] = least
-		load[least] += size[v]
-	}
-	out := make([]int, len(vendors))
-	for i, v := range vendors {
-		out[i] = part[v]
-	}
-	return out
-}
-
-// foldsByDocument parts desks without regard to their vendors.
-func foldsByDocument(ds []*preparedLesson, k int) []int {
-	out := make([]int, len(ds))
-	for i, d := range ds {
-		out[i] = int(hash(d.ID) % uint64(k))
-	}
-	return out
+	return trust.Deal(vendors, k, func(a, b string) int { return cmp.Or(cmp.Compare(hash(turn+a), hash(turn+b)), cmp.Compare(a, b)) })
 }
 
 func hash(s string) uint64 {
 	h := fnv.New64a()
 	h.Write([]byte(s))
 	return h.Sum64()
-}
-
-func vendors(ds []*preparedLesson) int {
-	seen := map[string]bool{}
-	for _, d := range ds {
-		seen[d.Vendor] = true
-	}
-	return len(seen)
 }
 
 func labelCounts(t doc.Type, ls []Lesson) map[string]int {

@@ -54,26 +54,22 @@ func (m *Memory) find(marks []string, r *Reader, name string) *VendorMemory {
 			spread[k]++
 		}
 	}
-	head := map[string]bool{}
 	for _, l := range r.Choices.Party.HeadLines() {
 		text, _ := party.TrimName(l)
-		head["name "+value.Fold(value.RepairName(text))] = true
-		head["name "+value.Fold(text)] = true
-	}
-	var best *VendorMemory
-	top, next := 0.0, 0.0
-	for _, v := range m.Vendors {
-		s, named := 0.0, false
-		for _, k := range marks {
-			if v.Marks[k] > 0 {
-				s += 1 / float64(spread[k])
-				named = named || strings.HasPrefix(k, "name ")
+		for _, k := range []string{"name " + value.Fold(value.RepairName(text)), "name " + value.Fold(text)} {
+			if !slices.Contains(marks, k) {
+				marks = append(slices.Clip(marks), k)
 			}
 		}
-		for k := range v.Marks {
-			if strings.HasPrefix(k, "name ") && head[k] && !slices.Contains(marks, k) {
-				s += 1 / float64(spread[k])
-				named = true
+	}
+	var best *VendorMemory
+	var top, next float64
+	for _, v := range m.Vendors {
+		var s float64
+		named := false
+		for _, k := range marks {
+			if v.Marks[k] > 0 {
+				s, named = s+1/float64(spread[k]), named || strings.HasPrefix(k, "name ")
 			}
 		}
 		if !named && s <= v.against(marks, name) {
@@ -106,8 +102,8 @@ const (
 // against says how much of a document speaks against a vendor with which it has marks in common: numbers of both that the other
 // lacks, and another name. The common ones are the buyer's then, whose papers all vendors send, or those of a bank that is
 // paid for many.
-func (v *VendorMemory) against(marks []string, name string) float64 {
-	n, otherVAT := 0.0, false
+func (v *VendorMemory) against(marks []string, name string) (n float64) {
+	otherVAT := false
 	for ft, weight := range map[doc.FieldType]float64{doc.VATID: otherNumber, doc.IBAN: otherWay, doc.Phone: otherWay, doc.Email: otherWay} {
 		own, others := false, false
 		for k := range v.Marks {

@@ -1,9 +1,6 @@
 package lesson
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
-	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
@@ -32,11 +29,7 @@ type Memory struct {
 // Next gives a memory that begins with what m remembers, and can be added to while others read m. A vendor is
 // copied when something is learned of it: that costs the same however many there are.
 func (m *Memory) Next() *Memory {
-	next := &Memory{Vendors: slices.Clone(m.Vendors), Forms: m.Forms, own: map[*VendorMemory]bool{}}
-	if m.Wording != nil {
-		next.Wording = Wording(cloned(m.Wording))
-	}
-	return next
+	return &Memory{Vendors: slices.Clone(m.Vendors), Wording: cloned(m.Wording), Forms: m.Forms, own: map[*VendorMemory]bool{}}
 }
 
 // mine gives a vendor that may be written to.
@@ -51,10 +44,7 @@ func (m *Memory) mine(v *VendorMemory) *VendorMemory {
 }
 
 func cloned[V any](all map[string]map[string]V) map[string]map[string]V {
-	if all == nil {
-		return nil
-	}
-	out := make(map[string]map[string]V, len(all))
+	out := maps.Clone(all)
 	for field, m := range all {
 		out[field] = maps.Clone(m)
 	}
@@ -81,11 +71,6 @@ const (
 	noteExact   = "exact"   // it had a rounded form on the document
 )
 
-// newVendorMemory gives a vendor of which nothing is known yet.
-func newVendorMemory() *VendorMemory {
-	return &VendorMemory{Marks: map[string]int{}, Lasts: map[string]map[string]int{}, Habits: map[string]map[string]habit{}, Notes: map[string]map[string]int{}}
-}
-
 // habit is where a field's value stood.
 type habit struct {
 	N int     `json:"n"`
@@ -106,12 +91,7 @@ func (m *Memory) Key() string {
 	if k := m.key.Load(); k != nil {
 		return *k
 	}
-	b, err := json.Marshal(m)
-	if err != nil {
-		panic("fields: memory does not marshal: " + err.Error()) // strings and numbers always do
-	}
-	sum := sha256.Sum256(b)
-	key := hex.EncodeToString(sum[:8])
+	key := keyOf(m)
 	m.key.Store(&key)
 	return key
 }
@@ -127,12 +107,12 @@ func (m *Memory) Remember(t doc.Type, l Lesson) Learned {
 	r := NewTaught(l.Reading, t, func(string) Wording { return m.Wording }, true)
 	m.learnForm(r, t, l)
 	out := m.remember(r, t, l)
-	out.Labels = since(before, m.Wording.used(t))
+	out.Labels = slices.DeleteFunc(m.Wording.used(t), func(l LearnedLabel) bool { return slices.Contains(before, l) })
 	return out
 }
 
 func (m *Memory) remember(r *Reader, t doc.Type, l Lesson) (out Learned) {
-	marks, name := r.marks(), nameOf(t, l.Labels)
+	marks, name := r.marks(), value.Fold(sellerOf(t, l.Labels))
 	if name != "" {
 		marks = append(marks, "name "+name)
 	}
@@ -142,7 +122,7 @@ func (m *Memory) remember(r *Reader, t doc.Type, l Lesson) (out Learned) {
 	m.key.Store(nil)
 	v := m.find(marks, r, name)
 	if v == nil {
-		v, out.New = newVendorMemory(), true
+		v, out.New = &VendorMemory{Marks: map[string]int{}}, true
 		m.Vendors = append(m.Vendors, v)
 		if m.own != nil {
 			m.own[v] = true
@@ -188,74 +168,45 @@ func (v *VendorMemory) learn(r *Reader, i int, label string, places []doc.Place)
 			count(&v.Notes, spec.Name, noteExact)
 		}
 	}
-	if v.Habits == nil { // what was stored without any
-		v.Habits = map[string]map[string]habit{}
+	list, want := r.Choices.Of(i), value.CompareForm(spec.Type, label)
+	same := func(c page.Scored) bool { return value.CompareForm(spec.Type, c.Value) == want }
+	if k := slices.IndexFunc(list, same); k >= 0 {
+		count(&v.Notes, spec.Name, noteFound)
+		if k > 0 {
+			count(&v.Notes, spec.Name, noteMissed)
+		}
+		count(&v.Lines, spec.Name, list[k].Lines...)
+		count(&v.Notes, spec.Name, r.runMarks(&list[k])...)
+	} else if k := slices.IndexFunc(list, func(c page.Scored) bool { return value.MisreadOf(c.Value, label) }); k >= 0 {
+		count(&v.Lines, spec.Name, value.LinesLike(list[k].Lines, label)...)
+		count(&v.Notes, spec.Name, r.runMarks(&list[k])...)
 	}
-	want := value.CompareForm(spec.Type, label)
 	seen := map[string]bool{}
-	found := false
-	for k, c := range r.Choices.Of(i) {
-		if value.CompareForm(spec.Type, c.Value) != want {
-			continue
-		}
-		if !found {
-			found = true
-			count(&v.Notes, spec.Name, noteFound)
-			if k > 0 {
-				count(&v.Notes, spec.Name, noteMissed)
+	for _, c := range slices.DeleteFunc(slices.Clone(list), func(c page.Scored) bool { return !same(c) }) {
+		for _, at := range r.positions(shown(r.equals(c.Candidate), places, func(c page.Candidate) (int, doc.Box) { return c.Page, c.Box })) {
+			if habits := of(&v.Habits, spec.Name); !seen[at.words] {
+				h := habits[at.words]
+				habits[at.words], seen[at.words] = habit{h.N + 1, (h.X*float64(h.N) + at.x) / float64(h.N+1)}, true
 			}
-			for _, l := range c.Lines {
-				count(&v.Lines, spec.Name, l)
-			}
-			v.learnRun(r, spec, &c)
-		}
-		for _, at := range r.positions(shown(r.equals(c.Candidate), places)) {
-			if seen[at.words] {
-				continue
-			}
-			seen[at.words] = true
-			if v.Habits[spec.Name] == nil {
-				v.Habits[spec.Name] = map[string]habit{}
-			}
-			h := v.Habits[spec.Name][at.words]
-			h.X = (h.X*float64(h.N) + at.x) / float64(h.N+1)
-			h.N++
-			v.Habits[spec.Name][at.words] = h
-		}
-	}
-	if !found {
-		v.learnMisread(r, i, label)
-	}
-}
-
-// learnMisread adds the lines of a confirmed value of which letters were misread.
-func (v *VendorMemory) learnMisread(r *Reader, i int, label string) {
-	for _, c := range r.Choices.Of(i) {
-		if value.MisreadOf(c.Value, label) {
-			for _, l := range value.LinesLike(c.Lines, label) {
-				count(&v.Lines, r.Page.Fields[i].Name, l)
-			}
-			v.learnRun(r, r.Page.Fields[i], &c)
-			return
 		}
 	}
 }
 
-// learnRun notes of which lines the confirmed value of a field is made.
-func (v *VendorMemory) learnRun(r *Reader, spec doc.FieldSpec, c *page.Scored) {
-	for _, k := range r.runMarks(c) {
-		count(&v.Notes, spec.Name, k)
+func count(by *map[string]map[string]int, field string, what ...string) {
+	for _, w := range what {
+		of(by, field)[w]++
 	}
 }
 
-func count(by *map[string]map[string]int, field, what string) {
+// of gives what is kept of a field, to be added to.
+func of[M ~map[string]map[string]V, V any](by *M, field string) map[string]V {
 	if *by == nil {
-		*by = map[string]map[string]int{}
+		*by = M{}
 	}
 	if (*by)[field] == nil {
-		(*by)[field] = map[string]int{}
+		(*by)[field] = map[string]V{}
 	}
-	(*by)[field][what]++
+	return (*by)[field]
 }
 
 // remembers says whether anything is learned of a field. An account is none: one that was confirmed once would vouch for
@@ -273,9 +224,6 @@ func repeats(ft doc.FieldType) bool {
 	return true
 }
 
-// nameOf gives the folded name of the vendor among confirmed values.
-func nameOf(t doc.Type, labels map[string]string) string { return value.Fold(sellerOf(t, labels)) }
-
 // sellerOf gives the name of the vendor among confirmed values.
 func sellerOf(t doc.Type, labels map[string]string) string {
 	for _, spec := range t.Fields {
@@ -286,18 +234,20 @@ func sellerOf(t doc.Type, labels map[string]string) string {
 	return ""
 }
 
-// place is where a value stands: the words before it on its row, or over it.
+// position is where a value stands: the words before it on its row, or over it.
 type position struct {
 	words string
 	x     float64
 }
 
-// placesOf gives the places where the value of c stands.
-func (r *Reader) placesOf(c page.Candidate) []position { return r.positions(r.equals(c)) }
-
 // equals gives c with all candidates of its type and value.
-func (r *Reader) equals(c page.Candidate) []page.Candidate {
-	return append(r.onType(c.Type, c.Value), c)
+func (r *Reader) equals(c page.Candidate) (out []page.Candidate) {
+	for _, o := range r.Page.Candidates {
+		if o.Type == c.Type && o.Value == c.Value {
+			out = append(out, o)
+		}
+	}
+	return append(out, c)
 }
 
 func (r *Reader) positions(all []page.Candidate) []position {
@@ -313,17 +263,6 @@ func (r *Reader) positions(all []page.Candidate) []position {
 		slices.Reverse(words)
 		w, _ := r.Page.Extent(r.Page.Layout.Pages[o.Page])
 		out = append(out, position{strings.Join(words, ""), float64(o.Box[0]+o.Box[2]) / 2 / float64(max(w, 1))})
-	}
-	return out
-}
-
-// onType gives the candidates of a type with a value.
-func (r *Reader) onType(ft doc.FieldType, value string) []page.Candidate {
-	var out []page.Candidate
-	for _, c := range r.Page.Candidates {
-		if c.Type == ft && c.Value == value {
-			out = append(out, c)
-		}
 	}
 	return out
 }

@@ -62,22 +62,12 @@ type Scorer struct {
 	Base *Scorer `json:"base,omitempty"`
 }
 
-// logOdds judges a candidate by its view, the words around it and what the rules
-// say of it.
+// logOdds judges a candidate by its view, the words around it and what the rules say of it. A nil scorer leaves it to the rules.
 func (s *Scorer) logOdds(view []float32, words []uint32, rule float64) float64 {
-	before := s.Base.before(view, words, rule)
-	x := slices.Clone(view)
-	v := wordView(words, s.Words.says)
-	copy(x[wordColumn:], v[:])
-	return s.Trees.LogOdds(x, before)
-}
-
-// before is what is believed of a candidate before something new is learned.
-func (s *Scorer) before(view []float32, words []uint32, rule float64) float64 {
 	if s == nil {
-		return prior(rule)
+		return trees.Logit(priorLeast + priorSpan*page.Clamp(rule))
 	}
-	return s.logOdds(view, words, rule)
+	return s.Trees.LogOdds(withWords(view, words, s.Words.says), s.Base.logOdds(view, words, rule))
 }
 
 // within gives the scorer if it stands on fewer than n others, else nothing to
@@ -131,14 +121,8 @@ func columnsDigest() string {
 // Encode gives the file of m. The same model gives the same bytes.
 func (m *Model) Encode() ([]byte, error) {
 	var b bytes.Buffer
-	z, err := gzip.NewWriterLevel(&b, gzip.BestCompression)
-	if err != nil {
-		return nil, fmt.Errorf("encode model: %w", err)
-	}
-	if err := json.NewEncoder(z).Encode(m); err != nil {
-		return nil, fmt.Errorf("encode model: %w", err)
-	}
-	if err := z.Close(); err != nil {
+	z, _ := gzip.NewWriterLevel(&b, gzip.BestCompression) // there is such a level
+	if err := cmp.Or(json.NewEncoder(z).Encode(m), z.Close()); err != nil {
 		return nil, fmt.Errorf("encode model: %w", err)
 	}
 	return b.Bytes(), nil
@@ -211,10 +195,7 @@ func newScale(held []trust.Sample) (scale, error) {
 	if err != nil {
 		return scale{}, doc.Errorf(doc.Invalid, "the model's held-back predictions cannot be used: %w", err)
 	}
-	crossed, err := trust.Cross(held, crossParts)
-	if err != nil {
-		crossed = nil // fewer groups than parts: nothing can be promised yet
-	}
+	crossed, _ := trust.Cross(held, crossParts) // none with fewer groups than parts: nothing can be promised yet
 	return scale{c, crossed}, nil
 }
 
@@ -234,26 +215,18 @@ func (m *Model) Digest() string { return m.digest }
 // what is remembered of their vendor, best first. A nil model and a nil vendor
 // leave them as the rules have them.
 func (m *Model) Rank(r *Reader, i int, vendor *VendorMemory) []page.Scored {
-	list := m.judged(r, i)
-	if name := r.Page.Fields[i].Name; m == nil && !vendor.misled(name) { // the rules alone: what they think nothing of is none
+	spec, list := r.Page.Fields[i], m.judged(r, i)
+	if m == nil && !vendor.misled(spec.Name) { // the rules alone: what they think nothing of is none
 		list = slices.DeleteFunc(list, func(c page.Scored) bool { return c.Score <= 0 })
-		if vendor == nil {
-			return list
-		}
 	}
-	if m.scorer(r.Page.Fields[i].Name) == nil && vendor == nil {
+	if m.scorer(spec.Name) == nil && vendor == nil {
 		return list
 	}
-	if m != nil || !vendor.leaves(r.Page.Fields[i]) {
-		list = vendor.recall(r, i, list, m.recallers())
-	} else {
-		vendor.vouch(r, i, list)
-	}
-	if len(list) == 0 {
+	if list = vendor.recall(r, i, list, m); len(list) == 0 {
 		return list
 	}
 	slices.SortStableFunc(list, func(a, b page.Scored) int { return cmp.Compare(b.Score, a.Score) })
-	if r.Page.Fields[i].Hint == "largest" && !vendor.exact(r.Page.Fields[i].Name) {
+	if spec.Hint == "largest" && !vendor.exact(spec.Name) {
 		r.Choices.Sums.PreferRounded(list)
 	}
 	list[0].Score = max(list[0].Score, list[0].Unaided) // memory orders, and takes no answer away
@@ -277,14 +250,6 @@ func (m *Model) judged(r *Reader, i int) []page.Scored {
 	return list
 }
 
-// recallers is what learned how much memory of a vendor says; nil: nothing did.
-func (m *Model) recallers() *trees.Forest {
-	if m == nil {
-		return nil
-	}
-	return m.Recall
-}
-
 func (m *Model) scorer(field string) *Scorer {
 	if m == nil {
 		return nil
@@ -295,20 +260,3 @@ func (m *Model) scorer(field string) *Scorer {
 // Rules are never certain: a score of 0 is taken for the probability priorLeast, and one of 1 for priorSpan more. The
 // trees of every stored model correct exactly this.
 const priorLeast, priorSpan = 0.02, 0.9
-
-// prior is what the rules' score says before anything is learned, as log odds.
-func prior(rule float64) float64 { return trees.Logit(priorLeast + priorSpan*page.Clamp(rule)) }
-
-// fullViews gives the columns of views and of spans.
-func (r *Reader) fullViews(i int, list []page.Scored) [][]float32 {
-	out := r.views(i, list)
-	top := r.Page.Fields[i].Type == doc.Name || r.Page.Fields[i].Type == doc.Address
-	for k := range out {
-		if top {
-			out[k] = append(out[k], r.Choices.Party.SpanView(&list[k])...)
-		} else {
-			out[k] = append(out[k], missing(len(party.SpanColumns))...)
-		}
-	}
-	return out
-}

@@ -33,22 +33,28 @@ type recollection struct {
 }
 
 // recall gives candidates of field i the scores that memory adds: of values that a vendor
-// repeats weighed by hand, of others as learned says, by hand too where it is nil. How vendors
+// repeats weighed by hand, of others as the model says, by hand too where it is nil. How vendors
 // repeat themselves is not learned from the vendors that a site knows: most print one address
 // in the plainest way, and what is learned from these takes the odd one for an error. A
 // candidate that differs from a confirmed value only by what OCR confuses is tried as that value
 // too, and says so. Memory orders what stands on the page: it takes no answer away.
-func (v *VendorMemory) recall(r *Reader, i int, list []page.Scored, learned *trees.Forest) []page.Scored {
-	if !v.knows(r.Page.Fields[i].Name) || !remembers(r.Page.Fields[i]) {
+func (v *VendorMemory) recall(r *Reader, i int, list []page.Scored, model *Model) []page.Scored {
+	spec, recollect := r.Page.Fields[i], v.recollectPlaces
+	if !v.knows(spec.Name) || !remembers(spec) {
 		return list
 	}
-	list = v.withNear(r, r.Page.Fields[i], list)
-	for k, m := range v.recollect(r, i, list) {
+	if repeats(spec.Type) {
+		recollect = v.recollectValues
+	}
+	list = v.withNear(r, spec, list)
+	for k, m := range recollect(r, spec, list) {
 		c, odds := &list[k], m.prior
-		if learned != nil && m.x != nil {
-			odds = learned.LogOdds(m.x, odds)
+		if model != nil && model.Recall != nil && m.x != nil {
+			odds = model.Recall.LogOdds(m.x, odds)
 		}
-		c.Unaided, c.Score, c.Recalled = c.Score, trees.Sigmoid(odds), m.speaks
+		if c.Recalled = m.speaks; model != nil || !v.leaves(spec) {
+			c.Unaided, c.Score = c.Score, trees.Sigmoid(odds)
+		}
 	}
 	return list
 }
@@ -68,28 +74,10 @@ func (v *VendorMemory) misled(field string) bool {
 // this vendor as a rule, the places of a confirmed date say less than they do, since
 // the same days stand all over a page for other reasons.
 func (v *VendorMemory) leaves(spec doc.FieldSpec) bool {
-	return v != nil && spec.Type == doc.Date && 2*v.Notes[spec.Name][noteMissed] <= v.Notes[spec.Name][noteFound]
+	return spec.Type == doc.Date && 2*v.Notes[spec.Name][noteMissed] <= v.Notes[spec.Name][noteFound]
 }
 
-// vouch says for which candidates memory speaks, and leaves their order to the rules.
-func (v *VendorMemory) vouch(r *Reader, i int, list []page.Scored) {
-	if !v.knows(r.Page.Fields[i].Name) || !remembers(r.Page.Fields[i]) {
-		return
-	}
-	for k, m := range v.recollect(r, i, list) {
-		list[k].Recalled = m.speaks
-	}
-}
-
-// recollect says what memory knows of each candidate.
-func (v *VendorMemory) recollect(r *Reader, i int, list []page.Scored) []recollection {
-	if repeats(r.Page.Fields[i].Type) {
-		return v.recollectValues(r, r.Page.Fields[i], list)
-	}
-	return v.recollectPlaces(r, r.Page.Fields[i], list)
-}
-
-// recollectValues is recollect for what a vendor repeats.
+// recollectValues says what memory knows of each candidate for a value that a vendor repeats.
 func (v *VendorMemory) recollectValues(r *Reader, spec doc.FieldSpec, list []page.Scored) []recollection {
 	lasts, notes := v.Lasts[spec.Name], v.Notes[spec.Name]
 	confirmed := 0
@@ -98,7 +86,8 @@ func (v *VendorMemory) recollectValues(r *Reader, spec doc.FieldSpec, list []pag
 		byForm[value.CompareForm(spec.Type, val)] += n
 		confirmed += n
 	}
-	fits, whole := make([]lineFit, len(list)), 0.0
+	var whole float64
+	fits := make([]lineFit, len(list))
 	for k := range list {
 		fits[k] = r.fitOf(&list[k], notes)
 		whole = max(whole, fits[k].whole)
@@ -127,30 +116,31 @@ func (v *VendorMemory) recollectValues(r *Reader, spec doc.FieldSpec, list []pag
 	return out
 }
 
-// recollectPlaces is recollect for what is another value on each document, of which memory
+// recollectPlaces does the same for what is another value on each document, of which memory
 // knows where it stood.
 func (v *VendorMemory) recollectPlaces(r *Reader, spec doc.FieldSpec, list []page.Scored) []recollection {
 	habits, notes := v.Habits[spec.Name], v.Notes[spec.Name]
-	placed, best := 0, 0.0
+	placed, best := 0, bestScore(list)
 	for _, h := range habits {
 		placed = max(placed, h.N)
 	}
-	for k := range list {
-		best = max(best, list[k].Score)
-	}
+
 	out := make([]recollection, len(list))
 	for k := range list {
 		c, m := &list[k], &out[k]
 		m.x = append(m.x, float32(kindNumber[spec.Type]), float32(min(v.Seen, 9)), float32(c.Score), float32(c.Score-best))
 		m.placeOf(r, c, habits, placed)
-		twin := trees.Missing
-		if amount, ok := value.Minor(c.Value); ok && c.Type == doc.Money {
-			twin = float32(r.Choices.Sums.Facts().Twin[amount])
-		}
-		m.x = append(m.x, float32(missed(notes)), trees.Flag(k == 0), twin, float32(notes[noteRounded]-notes[noteExact]))
+		m.x = append(m.x, float32(missed(notes)), trees.Flag(k == 0), r.moneyView(c)[0], float32(notes[noteRounded]-notes[noteExact]))
 		m.weigh(c.Score, missed(notes))
 	}
 	return out
+}
+
+func bestScore(list []page.Scored) (best float64) {
+	for k := range list {
+		best = max(best, list[k].Score)
+	}
+	return best
 }
 
 // weigh makes the prior of a candidate's score, which counts the less the more misled,
@@ -171,9 +161,9 @@ func (m *recollection) placeOf(r *Reader, c *page.Scored, habits map[string]habi
 		m.x = append(m.x, trees.Missing, trees.Missing, trees.Missing)
 		return
 	}
-	worded, bare := 0.0, 0.0
+	var worded, bare float64
 	any := false
-	for _, at := range r.placesOf(c.Candidate) {
+	for _, at := range r.positions(r.equals(c.Candidate)) {
 		any = any || at.words != ""
 		if h, ok := habits[at.words]; ok && math.Abs(at.x-h.X) < sameColumn {
 			share := float64(h.N) / float64(placed)

@@ -17,15 +17,16 @@ type remembrance struct {
 
 // remembrances gives the memories that each desk is read with. No desk is in its own.
 func remembrances(t doc.Type, desks []*preparedLesson, folds int) []remembrance {
-	parts := foldsByDocument(desks, folds)
+	parts := make([]int, len(desks)) // without regard to their vendors
+	for i, d := range desks {
+		parts[i] = int(hash(d.ID) % uint64(folds))
+	}
 	out := make([]remembrance, len(desks))
 	memories := make([]*Memory, folds) // of all parts but one
 	for k := range memories {
 		memories[k] = &Memory{}
-		for i, d := range desks {
-			if parts[i] != k {
-				memories[k].remember(d.r, t, d.Lesson)
-			}
+		for _, d := range outside(desks, parts, k) {
+			memories[k].remember(d.r, t, d.Lesson)
 		}
 	}
 	for i := range desks {
@@ -40,12 +41,7 @@ func remembrances(t doc.Type, desks []*preparedLesson, folds int) []remembrance 
 
 // neighbour gives another desk of the vendor of desk i, each time the same one.
 func neighbour(desks []*preparedLesson, i int) *preparedLesson {
-	var others []*preparedLesson
-	for k, d := range desks {
-		if k != i && d.Vendor == desks[i].Vendor {
-			others = append(others, d)
-		}
-	}
+	others := slices.DeleteFunc(slices.Clone(desks), func(d *preparedLesson) bool { return d == desks[i] || d.Vendor != desks[i].Vendor })
 	if len(others) == 0 {
 		return nil
 	}
@@ -63,13 +59,13 @@ func (d *preparedLesson) recallRows(t doc.Type, m *Model, memory *Memory) []tree
 	}
 	var out []trees.Example
 	for i, spec := range t.Fields {
-		label, known := d.Labels[spec.Name]
-		if !known || label == "" || spec.Type == doc.Table || repeats(spec.Type) || !v.knows(spec.Name) {
+		label := d.Labels[spec.Name]
+		if label == "" || spec.Type == doc.Table || repeats(spec.Type) || !v.knows(spec.Name) {
 			continue
 		}
 		want := value.CompareForm(spec.Type, label)
 		list := m.judged(d.r, i)
-		for k, r := range v.recollect(d.r, i, list) {
+		for k, r := range v.recollectPlaces(d.r, spec, list) {
 			if list[k].Score < minRecalled && !r.speaks {
 				continue
 			}
@@ -93,9 +89,6 @@ func fitRecall(rows []trees.Example) *trees.Forest {
 	if len(rows) < minRecallRows {
 		return nil
 	}
-	f, err := trees.Train(rows, trees.Options{Trees: 80, Depth: 2, Rate: learningRate, Leaf: 3, Penalty: 3})
-	if err != nil {
-		return nil
-	}
+	f, _ := trees.Train(rows, trees.Options{Depth: 2}) // none where it fails
 	return f
 }

@@ -1,11 +1,11 @@
 package lesson
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/party"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -21,10 +21,9 @@ func (v *VendorMemory) withNear(r *Reader, spec doc.FieldSpec, list []page.Score
 	if len(v.Lasts[spec.Name]) == 0 {
 		return list
 	}
-	forms, best := map[string]bool{}, 0.0
+	forms, best := map[string]bool{}, bestScore(list)
 	for k := range list {
 		forms[value.CompareForm(spec.Type, list[k].Value)] = true
-		best = max(best, list[k].Score)
 	}
 	for k := range len(list) {
 		last, near := v.misread(r, spec, &list[k], list[k].Score >= best-likelyLead)
@@ -68,7 +67,7 @@ func (r *Reader) nearLines(c *page.Scored, lines map[string]int) (string, page.N
 	}
 	for k, part := range parts {
 		mark := houseMark.FindString(part)
-		last, numbered, ok := value.Spell(houseMark.ReplaceAllString(read[k], ""), conf).Nearest(part[len(mark):], c.Type, unmarked)
+		last, numbered, ok := value.Spell(read[k][len(houseMark.FindString(read[k])):], conf).Nearest(part[len(mark):], c.Type, unmarked)
 		if ok && (!numbered || numbersShown(last, conf)) {
 			parts[k], near = mark+last, page.NearInPart
 		}
@@ -77,7 +76,7 @@ func (r *Reader) nearLines(c *page.Scored, lines map[string]int) (string, page.N
 }
 
 // houseMark stands before the number of a house on some papers of a vendor, and not on others: "No. 16A".
-var houseMark = regexp.MustCompile(`(?i)^no\b[.:\s]*`)
+var houseMark = locale.NewPattern(`(?i)^{numbers}[.:\s]*`)
 
 // surely gives how surely the words in the rows of a candidate were read, in the form of squash;
 // of a word that stands there more than once, the surest.

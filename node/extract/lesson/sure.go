@@ -1,7 +1,6 @@
 package lesson
 
 import (
-	"iter"
 	"math"
 	"slices"
 	"strings"
@@ -39,109 +38,58 @@ const plausibleScore = 0.1
 // ConfidenceView gives the columns of SureColumns for the first of ranked.
 func (r *Reader) ConfidenceView(i int, ranked []page.Scored, sum bool) []float32 {
 	c := &ranked[0]
-	second, plausible, bestRule := 0.0, 0, 0.0
-	byRule := 0
+	second, plausible, byRule := bestScore(ranked[1:]), 0, 0
 	for k := range ranked {
-		bestRule = max(bestRule, ranked[k].Rule)
-		if k > 0 {
-			second = max(second, ranked[k].Score)
-			if ranked[k].Rule > c.Rule {
-				byRule++
-			}
-		}
-		if ranked[k].Score > plausibleScore {
-			plausible++
-		}
+		plausible += int(trees.Flag(ranked[k].Score > plausibleScore))
+		byRule += int(trees.Flag(ranked[k].Rule > c.Rule))
 	}
-	least, mean := r.confWithin(c.Page, c.Box)
+	words := r.Page.Layout.Pages[c.Page].Words
+	letters, least, mean := howRead(slices.DeleteFunc(slices.Clone(words), func(w doc.Word) bool { return !within(w.Box, c.Box) }))
 	d, l := value.Counts(c.Value)
 	n, _ := value.Minor(c.Value)
-	x := []float32{0, r.lettersRead(c.Page, c.Box), float32(c.Score), float32(c.Score - second), float32(second), float32(c.Rule), trees.Flag(c.Rule >= bestRule), float32(min(plausible, 9)),
-		float32(least), float32(mean), float32(r.pageConf(c.Page)), trees.Flag(sum), trees.Flag(page.Respelled(*c)),
+	x := []float32{0, letters, float32(c.Score), float32(c.Score - second), float32(second), float32(c.Rule), trees.Flag(byRule == 0), float32(min(plausible, 9)),
+		least, mean, meanConfidence(words), trees.Flag(sum), trees.Flag(page.Respelled(*c)),
 		float32(c.Label), float32(c.Relation), float32(min(c.Repeats, 9)), float32(min(len(c.Value), 120)), float32(d) / float32(max(1, d+l))}
 	if c.Type == doc.Money {
 		f := r.Choices.Sums.Facts()
 		x = append(x, float32(f.Twin[n]), float32(f.Role[n]), float32(min(f.Sum[n], 9)), float32(r.Choices.Support(i)[n]), float32(r.Choices.OtherSupport(i, n)))
 	} else {
-		x = append(x, trees.Missing, trees.Missing, trees.Missing, trees.Missing, trees.Missing)
+		x = append(x, missing(5)...)
 	}
-	if c.Type == doc.Date && len(c.Value) == 10 {
-		x = append(x, float32(c.Value[2]-'0')*10+float32(c.Value[3]-'0'))
-	} else {
-		x = append(x, trees.Missing)
-	}
-	x = append(x, float32(oddCharacters(c.Raw)), float32(min(byRule, 20)), float32(kindNumber[c.Type]))
-	if c.Type != doc.Name && c.Type != doc.Address {
-		for len(x) < len(SureColumns)-1 {
-			x = append(x, trees.Missing)
-		}
-		return append(x, trees.Flag(c.Recalled))
+	x = append(x, yearOf(c), float32(oddCharacters(c.Raw)), float32(min(byRule, 20)), float32(kindNumber[c.Type]))
+	if !inLines(c.Type) {
+		return slices.Concat(x, missing(len(SureColumns)-1-len(x)), []float32{trees.Flag(c.Recalled)})
 	}
 	s := r.Choices.Party.SpanView(c)
-	at := func(name string) float32 { return s[spanColumn[name]] }
+	at := func(name string) float32 { return s[slices.Index(party.SpanColumns, name)] }
 	return append(x, at("first line"), at("lines"), at("postcode last"), at("number first"), at("legal last"), knownWords(c.Value),
 		at("gap after"), at("after heading"), at("after address"), at("after plain"), trees.Flag(c.Recalled))
 }
 
-var spanColumn = func() map[string]int {
-	out := map[string]int{}
-	for i, n := range party.SpanColumns {
-		out[n] = i
-	}
-	return out
-}()
-
 var kindNumber = map[doc.FieldType]int{doc.Money: 1, doc.Date: 2, doc.Name: 3, doc.Address: 4, doc.Identifier: 5, doc.IBAN: 6, doc.VATID: 7, doc.Text: 8}
 
-// confWithin gives the least and the mean confidence of the words in a box.
-func (r *Reader) confWithin(page int, b doc.Box) (least, mean float64) {
+// howRead gives the probability that every letter of some words was read right, by the reader's own account, and the least
+// and the mean of their confidences. A word's confidence is the mean of its letters': one letter of ten that may well be
+// another hides in it, and alone makes a wrong date or amount.
+func howRead(words []doc.Word) (letters, least, mean float32) {
+	if len(words) == 0 {
+		return trees.Missing, 0, 0
+	}
+	var logs float64
 	least = 1
-	n, sum := 0.0, 0.0
-	for w := range r.wordsWithin(page, b) {
-		least = min(least, w.Confidence)
-		sum += w.Confidence
-		n++
-	}
-	if n == 0 {
-		return 0, 0
-	}
-	return least, sum / n
-}
-
-// lettersRead is the probability that every letter in a box was read right, by the
-// reader's own account. A word's confidence is the mean of its letters': one letter of
-// ten that may well be another hides in it, and alone makes a wrong date or amount.
-func (r *Reader) lettersRead(page int, b doc.Box) float32 {
-	logs, any := 0.0, false
-	for w := range r.wordsWithin(page, b) {
-		any = true
+	for _, w := range words {
 		logs += float64(utf8.RuneCountInString(w.Text)) * math.Log(max(w.Confidence, 1e-3))
+		least = min(least, float32(w.Confidence))
 	}
-	if !any {
-		return trees.Missing
-	}
-	return float32(math.Exp(logs))
+	return float32(math.Exp(logs)), least, meanConfidence(words)
 }
 
-// wordsWithin gives the words whose middle lies in a box.
-func (r *Reader) wordsWithin(page int, b doc.Box) iter.Seq[doc.Word] {
-	return func(yield func(doc.Word) bool) {
-		for _, w := range r.Page.Layout.Pages[page].Words {
-			x, y := (w.Box[0]+w.Box[2])/2, (w.Box[1]+w.Box[3])/2
-			if x >= b[0] && x < b[2] && y >= b[1] && y < b[3] && !yield(w) {
-				return
-			}
-		}
-	}
-}
-
-func (r *Reader) pageConf(page int) float64 {
-	n, sum := 0.0, 0.0
-	for _, w := range r.Page.Layout.Pages[page].Words {
+func meanConfidence(words []doc.Word) float32 {
+	var sum float64
+	for _, w := range words {
 		sum += w.Confidence
-		n++
 	}
-	return sum / max(n, 1)
+	return float32(sum / float64(max(len(words), 1)))
 }
 
 // oddCharacters counts what seldom stands in a value: marks in the middle of
@@ -152,21 +100,19 @@ func oddCharacters(s string) int {
 		rs := []rune(w)
 		for i, c := range rs {
 			inner := i > 0 && i < len(rs)-1
-			switch {
-			case strings.ContainsRune("{}[]|\\~^_=!?;*\"<>", c):
-				n++
-			case inner && value.IsDigit(c) && !value.IsDigit(rs[i-1]) && !value.IsDigit(rs[i+1]) && value.IsAlnum(rs[i-1]) && value.IsAlnum(rs[i+1]):
-				n++
-			case c > 0x7f && value.IsAlnum(c):
+			amongLetters := inner && value.IsDigit(c) && isLetter(rs[i-1]) && isLetter(rs[i+1])
+			if amongLetters || strings.ContainsRune("{}[]|\\~^_=!?;*\"<>", c) || c > 0x7f && value.IsAlnum(c) {
 				n++
 			}
 		}
-		if len(rs) == 1 && value.IsAlnum(rs[0]) && !value.IsDigit(rs[0]) {
+		if len(rs) == 1 && isLetter(rs[0]) {
 			n++
 		}
 	}
 	return min(n, 9)
 }
+
+func isLetter(r rune) bool { return value.IsAlnum(r) && !value.IsDigit(r) }
 
 // knownWords is the share of the long words of s that the lexicon knows.
 func knownWords(s string) float32 {

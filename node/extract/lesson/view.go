@@ -3,6 +3,7 @@ package lesson
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -38,19 +39,33 @@ type viewed struct {
 	words [][]uint32
 }
 
-// seen is offered with the views.
+// seen gives the candidates of field i with their views.
 func (r *Reader) seen(i int) *viewed {
-	o, ok := r.viewed[i]
-	if !ok {
-		o = &viewed{list: r.Choices.Of(i)}
-		o.views = r.fullViews(i, o.list)
-		for k := range o.list {
-			o.words = append(o.words, r.wordsAround(&o.list[k]))
-		}
-		r.viewed[i] = o
+	if o, ok := r.viewed[i]; ok {
+		return o
 	}
+	o := &viewed{list: r.Choices.Of(i)}
+	var dates []string
+	for _, c := range o.list {
+		if c.Type == doc.Date {
+			dates = append(dates, c.Value)
+		}
+	}
+	slices.Sort(dates)
+	dates = slices.Compact(dates)
+	for k := range o.list {
+		lines := missing(len(party.SpanColumns))
+		if inLines(r.Page.Fields[i].Type) {
+			lines = r.Choices.Party.SpanView(&o.list[k])
+		}
+		o.views, o.words = append(o.views, append(r.view(i, o.list, k, dates), lines...)), append(o.words, r.wordsAround(&o.list[k]))
+	}
+	r.viewed[i] = o
 	return o
 }
+
+// inLines says whether values of a type are made of lines of the head.
+func inLines(ft doc.FieldType) bool { return ft == doc.Name || ft == doc.Address }
 
 // otherLabel is how strongly a label of another field of the same type points
 // at a piece of the page.
@@ -67,7 +82,7 @@ func (r *Reader) otherLabel(i int, c page.Candidate) float64 {
 			}
 		}
 	}
-	best := 0.0
+	var best float64
 	for field, s := range r.pointed[pointedAt{c.Row, c.At.From, c.Type}] {
 		if field != i {
 			best = max(best, s)
@@ -81,39 +96,14 @@ type pointedAt struct {
 	kind      doc.FieldType
 }
 
-// views gives the view of each candidate of field i, in the order of list, which
-// is ranked by the rules.
-func (r *Reader) views(i int, list []page.Scored) [][]float32 {
-	out := make([][]float32, len(list))
-	dates := dateRanks(list)
-	for k := range list {
-		out[k] = r.view(i, list, k, dates)
-	}
-	return out
-}
-
-func dateRanks(list []page.Scored) map[string]int {
-	var ds []string
-	for _, c := range list {
-		if c.Type == doc.Date {
-			ds = append(ds, c.Value)
-		}
-	}
-	slices.Sort(ds)
-	out := map[string]int{}
-	for i, d := range slices.Compact(ds) {
-		out[d] = i
-	}
-	return out
-}
-
-func (r *Reader) view(i int, list []page.Scored, k int, dates map[string]int) []float32 {
+// view gives the view of candidate k of field i. list is ranked by the rules, and dates are its days in order.
+func (r *Reader) view(i int, list []page.Scored, k int, dates []string) []float32 {
 	c := &list[k]
 	f := &c.Features
 	rw := r.Page.Layout.Rows[c.Row]
-	x := make([]float32, 0, len(viewColumns))
+	x := make([]float32, 0, len(viewColumns)+len(party.SpanColumns))
 	put := func(vs ...float32) { x = append(x, vs...) }
-	next := 0.0
+	var next float64
 	if k > 0 {
 		next = list[0].Score
 	} else if len(list) > 1 {
@@ -121,7 +111,7 @@ func (r *Reader) view(i int, list []page.Scored, k int, dates map[string]int) []
 	}
 	put(float32(c.Score), float32(c.Score-next), float32(min(k, 20)), float32(min(len(list), 60)))
 	if f.Relation == page.NoLabel {
-		put(0, trees.Missing, trees.Missing, trees.Missing, trees.Missing, trees.Missing, trees.Missing)
+		put(append([]float32{0}, missing(6)...)...)
 	} else {
 		put(float32(f.Relation), float32(f.Label), float32(f.Strength), float32(f.LabelLen), trees.Flag(f.Edge), float32(min(f.Gap, 60)), float32(f.Between))
 	}
@@ -136,13 +126,21 @@ func (r *Reader) view(i int, list []page.Scored, k int, dates map[string]int) []
 	put(r.sumView(i, c)...)
 	put(float32(len(rw.Cells)), float32(min(cellOf(rw, c.At), 10)), float32(min(len(rw.Tokens), 40)))
 	put(textView(c)...)
-	if c.Type == doc.Date && len(c.Value) == 10 {
-		put(float32(c.Value[2]-'0')*10+float32(c.Value[3]-'0'), float32(dates[c.Value]), float32(c.Range))
+	if year := yearOf(c); year >= 0 {
+		put(year, float32(slices.Index(dates, c.Value)), float32(c.Range))
 	} else {
-		put(trees.Missing, trees.Missing, trees.Missing)
+		put(missing(3)...)
 	}
 	put(float32(list[0].Score), trees.Flag(strings.HasPrefix(c.Value, "-")), trees.Flag(c.Value == "0.00"), 0, 0, 0)
 	return x
+}
+
+// yearOf gives the last two digits of the year of a day; missing for anything else.
+func yearOf(c *page.Scored) float32 {
+	if c.Type != doc.Date || len(c.Value) != len(time.DateOnly) {
+		return trees.Missing
+	}
+	return float32(c.Value[2]-'0')*10 + float32(c.Value[3]-'0')
 }
 
 // missing gives n columns that do not apply.

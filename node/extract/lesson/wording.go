@@ -130,16 +130,15 @@ const maxLearned = 200
 // keepBest forgets the labels of a field that are worth least, where there are too many.
 func (w Wording) keepBest(worth func(field, form string) int) {
 	for field, forms := range w {
-		if len(forms) <= maxLearned {
-			continue
-		}
-		best := slices.SortedFunc(maps.Keys(forms), func(a, b string) int {
-			return cmp.Or(cmp.Compare(worth(field, b), worth(field, a)), cmp.Compare(a, b))
-		})
-		for _, form := range best[maxLearned:] {
+		for _, form := range ranked(forms, func(form string) int { return worth(field, form) })[min(len(forms), maxLearned):] {
 			delete(forms, form)
 		}
 	}
+}
+
+// ranked gives the forms of labels, those that are worth most first.
+func ranked(forms map[string]CaptionStats, worth func(form string) int) []string {
+	return slices.SortedFunc(maps.Keys(forms), func(a, b string) int { return cmp.Or(worth(b)-worth(a), cmp.Compare(a, b)) })
 }
 
 // found gives what may be labels of the confirmed values of a document, as leading nowhere yet.
@@ -170,9 +169,9 @@ func (w Wording) statsOn(t doc.Type, l Lesson) Wording {
 		if !known || !learnsLabels(spec) {
 			continue
 		}
-		for form, v := range r.valuesByCaption(i) {
+		for form, c := range r.bestByCaption(i) {
 			n := CaptionStats{Label: cmp.Or(w[spec.Name][form].Label, form), Of: 1}
-			if label != "" && value.CompareForm(spec.Type, v) == value.CompareForm(spec.Type, label) {
+			if label != "" && value.CompareForm(spec.Type, c.Value) == value.CompareForm(spec.Type, label) {
 				n.Right = 1
 			}
 			out.note(spec.Name, n)
@@ -200,12 +199,13 @@ func wordings(t doc.Type, lessons []Lesson, base Wording, stopped func() bool) (
 	all = Wording{}
 	all.add(base)
 	all.add(labelsNamed(t))
-	finders := map[[2]string]int{} // of each label: vendors, and those who named it
-	for field, forms := range all {
-		for form := range forms {
-			finders[[2]string{field, form}]++
+	var finders map[string]map[string]int // of each label: vendors, and those who named it
+	finds := func(w Wording) {
+		for field, forms := range w {
+			count(&finders, field, slices.Collect(maps.Keys(forms))...)
 		}
 	}
+	finds(all)
 	by, saw := map[string]Wording{}, map[string]Wording{} // vendors: labels found, and where all lead
 	for _, l := range lessons {
 		if stopped() {
@@ -218,13 +218,9 @@ func wordings(t doc.Type, lessons []Lesson, base Wording, stopped func() bool) (
 	}
 	for _, w := range by {
 		all.add(w)
-		for field, forms := range w {
-			for form := range forms {
-				finders[[2]string{field, form}]++
-			}
-		}
+		finds(w)
 	}
-	all.keepBest(func(field, form string) int { return finders[[2]string{field, form}] })
+	all.keepBest(func(field, form string) int { return finders[field][form] })
 	for _, l := range lessons {
 		if stopped() {
 			break
@@ -240,7 +236,7 @@ func wordings(t doc.Type, lessons []Lesson, base Wording, stopped func() bool) (
 		for field, forms := range all {
 			for form, n := range forms {
 				_, own := by[v][field][form]
-				if finders[[2]string{field, form}] > 1 || !own {
+				if finders[field][form] > 1 || !own {
 					less := saw[v][field][form]
 					without[v].note(field, CaptionStats{n.Label, n.Right - less.Right, n.Of - less.Of})
 				}
@@ -257,11 +253,8 @@ func wordings(t doc.Type, lessons []Lesson, base Wording, stopped func() bool) (
 func labelsNamed(t doc.Type) Wording {
 	out := Wording{}
 	for _, spec := range t.Fields {
-		if !learnsLabels(spec) {
-			continue
-		}
 		for _, l := range spec.Labels {
-			if !strings.HasPrefix(l, "!") {
+			if learnsLabels(spec) && !strings.HasPrefix(l, "!") {
 				out.note(spec.Name, CaptionStats{Label: l})
 			}
 		}
@@ -271,35 +264,26 @@ func labelsNamed(t doc.Type) Wording {
 
 // note adds what was seen of a label.
 func (w Wording) note(field string, n CaptionStats) {
-	if w[field] == nil {
-		w[field] = map[string]CaptionStats{}
-	}
 	form := value.Squash(n.Label)
-	was, known := w[field][form]
+	was, known := of(&w, field)[form]
 	if !known || n.Label < was.Label { // of several the same one, whichever comes first
 		was.Label = n.Label
 	}
 	w[field][form] = CaptionStats{was.Label, was.Right + n.Right, was.Of + n.Of}
 }
 
-// valuesByCaption gives the values that each label of field i leads to best.
-func (r *Reader) valuesByCaption(i int) map[string]string {
+// bestByCaption gives the candidate that each label of field i leads to best.
+func (r *Reader) bestByCaption(i int) map[string]page.Scored {
 	best := map[string]page.Scored{}
 	for _, m := range r.Page.Matches {
 		if m.Field != i {
 			continue
 		}
 		for _, c := range r.Page.Beside(m, r.Page.Fields[i]) {
-			if b, ok := best[m.Form]; !ok || c.Score > b.Score {
+			if c.Score > best[m.Form].Score {
 				best[m.Form] = c
 			}
 		}
 	}
-	out := map[string]string{}
-	for form, c := range best {
-		if c.Score > 0 {
-			out[form] = c.Value
-		}
-	}
-	return out
+	return best
 }

@@ -23,7 +23,6 @@ const (
 // other fields are none: a customer would be taken for a caption on the next document, and not for a customer.
 func (r *Reader) labelsBeside(spec doc.FieldSpec, v string, l Lesson) []string {
 	var out []string
-	places := l.Places[spec.Name]
 	add := func(rw *layout.Row, at layout.Span) {
 		if r.isValue(spec, rw, at, l.Labels) {
 			return
@@ -44,12 +43,7 @@ func (r *Reader) labelsBeside(spec doc.FieldSpec, v string, l Lesson) []string {
 			out = append(out, printed)
 		}
 	}
-	all := r.standsAt(spec, v)
-	own := slices.DeleteFunc(slices.Clone(all), func(at standsOn) bool { return !pointed(at.row.Page, at.row.BoxOf(at.at), places) })
-	if len(own) > 0 {
-		all = own
-	}
-	for _, at := range all {
+	for _, at := range shown(r.standsAt(spec, v), l.Places[spec.Name], func(at standsOn) (int, doc.Box) { return at.row.Page, at.row.BoxOf(at.at) }) {
 		cell := at.row.Cells[at.row.Tokens[at.at.From].Cell]
 		before := wordsBefore(at.row, layout.Span{From: cell.From, To: at.at.From})
 		for k := at.row.Tokens[at.at.From].Cell - 1; before.To == before.From && k >= 0; k-- {
@@ -87,10 +81,7 @@ func (r *Reader) isValue(spec doc.FieldSpec, rw *layout.Row, at layout.Span, lab
 
 // wordsBefore gives what is left of at without the numbers and marks at its end.
 func wordsBefore(rw *layout.Row, at layout.Span) layout.Span {
-	for at.To > at.From {
-		if t := rw.Tokens[at.To-1]; t.Squash != "" && !value.HasDigit(t.Squash) {
-			break
-		}
+	for at.To > at.From && (rw.Tokens[at.To-1].Squash == "" || value.HasDigit(rw.Tokens[at.To-1].Squash)) {
 		at.To--
 	}
 	return at
@@ -103,13 +94,16 @@ func (r *Reader) cellAbove(rw *layout.Row, box doc.Box) (*layout.Row, layout.Spa
 		if box[1]-up.Box[3] > page.Reach*r.Page.Layout.Heights[rw.Page] {
 			break
 		}
-		for _, c := range up.Cells {
-			if b := up.BoxOf(c); b[0] < box[2] && b[2] > box[0] {
-				return up, c, true
-			}
+		if cells := cellsOver(up, box); len(cells) > 0 {
+			return up, cells[0], true
 		}
 	}
 	return nil, layout.Span{}, false
+}
+
+// cellsOver gives the cells of a row that have some width in common with a box.
+func cellsOver(rw *layout.Row, box doc.Box) []layout.Span {
+	return slices.DeleteFunc(slices.Clone(rw.Cells), func(c layout.Span) bool { return rw.BoxOf(c)[0] >= box[2] || rw.BoxOf(c)[2] <= box[0] })
 }
 
 // standsOn is a place on a row.

@@ -2,13 +2,14 @@ package lesson
 
 import (
 	"hash/fnv"
+	"maps"
 	"math"
 	"slices"
 
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/party"
+	"github.com/recto-edge/recto/node/extract/trees"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -28,24 +29,22 @@ const fewestVendors = 2
 
 // says gives what the table knows of a word; 0 for an unknown one.
 func (t *WordTable) says(w uint32) float64 {
-	if t == nil {
-		return 0
-	}
 	if i, ok := slices.BinarySearch(t.Words, w); ok {
 		return float64(t.Says[i])
 	}
 	return 0
 }
 
-// wordView gives the sum, the greatest and the least of what words say.
-func wordView(words []uint32, says func(uint32) float64) [3]float32 {
-	sum, most, least := 0.0, 0.0, 0.0
+// withWords gives a copy of a view with the sum, the greatest and the least of what words say.
+func withWords(view []float32, words []uint32, says func(uint32) float64) []float32 {
+	var sum, most, least float64
 	for _, w := range words {
 		s := says(w)
-		sum += s
-		most, least = max(most, s), min(least, s)
+		sum, most, least = sum+s, max(most, s), min(least, s)
 	}
-	return [3]float32{float32(sum), float32(most), float32(least)}
+	x := slices.Clone(view)
+	x[wordColumn], x[wordColumn+1], x[wordColumn+2] = float32(sum), float32(most), float32(least)
+	return x
 }
 
 // wordsAround gives the hashes of the words that stand around a candidate, each
@@ -61,7 +60,7 @@ func (r *Reader) wordsAround(c *page.Scored) []uint32 {
 			out = append(out, h.Sum32())
 		}
 	}
-	if c.Type == doc.Name || c.Type == doc.Address {
+	if inLines(c.Type) {
 		r.wordsOfRun(c, put)
 	}
 	rw := r.Page.Layout.Rows[c.Row]
@@ -166,18 +165,13 @@ type wordCount struct {
 	vendors map[string][2]float64
 }
 
-// countWords learns what words say of field i from desks.
+// countWords learns what words say of field i from desks that have a label for it.
 func countWords(ds []*preparedLesson, i int) map[uint32]*wordCount {
 	out := map[uint32]*wordCount{}
 	for _, d := range ds {
-		if _, ok := d.right[i]; !ok {
-			continue
-		}
 		for k, words := range d.r.seen(i).words {
-			yes, no := 0.0, d.weight
-			if d.right[i][k] {
-				yes, no = d.weight, 0
-			}
+			yes := d.weight * float64(trees.Flag(d.right[i][k]))
+			no := d.weight - yes
 			for _, w := range words {
 				c := out[w]
 				if c == nil {
@@ -206,15 +200,11 @@ const leastSaid = 0.15
 // wordTable keeps what more than one vendor's words say.
 func wordTable(counted map[uint32]*wordCount, base float64) *WordTable {
 	t := &WordTable{}
-	for w, c := range counted {
-		if len(c.vendors) >= fewestVendors && math.Abs(logOdds(c.yes, c.no, base)) > leastSaid {
-			t.Words = append(t.Words, w)
-		}
-	}
-	slices.Sort(t.Words)
-	for _, w := range t.Words {
+	for _, w := range slices.Sorted(maps.Keys(counted)) {
 		c := counted[w]
-		t.Says = append(t.Says, float32(math.Round(100*logOdds(c.yes, c.no, base))/100))
+		if says := logOdds(c.yes, c.no, base); len(c.vendors) >= fewestVendors && math.Abs(says) > leastSaid {
+			t.Words, t.Says = append(t.Words, w), append(t.Says, float32(math.Round(100*says)/100))
+		}
 	}
 	return t
 }
@@ -225,11 +215,7 @@ func without(c *wordCount, vendor string, base float64) float64 {
 		return 0
 	}
 	v, mine := c.vendors[vendor]
-	others := len(c.vendors)
-	if mine {
-		others--
-	}
-	if others < fewestVendors {
+	if len(c.vendors) < fewestVendors || mine && len(c.vendors) == fewestVendors {
 		return 0
 	}
 	return logOdds(max(0, c.yes-v[0]), max(0, c.no-v[1]), base)

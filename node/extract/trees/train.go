@@ -1,6 +1,7 @@
 package trees
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -29,6 +30,9 @@ func Train(rows []Example, o Options) (*Forest, error) {
 
 // leastWeight is less than any row weighs, and more than sums differ by in their order.
 const leastWeight = 1e-9
+
+// leastGain is by how much a question must lower the loss to be asked: less is chance.
+const leastGain = 0.02
 
 // maxBins is how many values of a column are told apart; bin 0 is for NaN.
 const maxBins = 64
@@ -60,10 +64,7 @@ func newTrainer(rows []Example, o Options) (*trainer, error) {
 		if bad(r.Prior) || bad(r.Weight) || r.Weight < 0 {
 			return nil, fmt.Errorf("%w: row %d has a prior or weight that is no number", errExamples, i)
 		}
-		t.score[i] = r.Prior
-		if t.slope[i].w = r.Weight; r.Weight == 0 {
-			t.slope[i].w = 1
-		}
+		t.score[i], t.slope[i].w = r.Prior, cmp.Or(r.Weight, 1)
 	}
 	for c := range t.columns {
 		t.bin(c)
@@ -121,10 +122,7 @@ func between(a, b float32) float32 {
 
 func (t *trainer) gradients() {
 	for i, r := range t.rows {
-		x, p, y := &t.slope[i], Sigmoid(t.score[i]), 0.0
-		if r.Yes {
-			y = 1
-		}
+		x, p, y := &t.slope[i], Sigmoid(t.score[i]), float64(Flag(r.Yes))
 		x.g, x.h = x.w*(p-y), max(x.w*p*(1-p), 1e-9)
 	}
 }
@@ -260,7 +258,7 @@ func (t *trainer) best(l leaf) (best question, found bool) {
 				}
 				rg, rh := l.g-a.g, l.h-a.h
 				gain := a.g*a.g/(a.h+t.o.Penalty) + rg*rg/(rh+t.o.Penalty) - parent
-				if gain > best.gain+1e-9 && gain > 0.02 {
+				if gain > best.gain+1e-9 && gain > leastGain {
 					best, found = question{c, b, t.cuts[c][b-1], missLeft, gain}, true
 				}
 			}

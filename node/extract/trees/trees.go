@@ -10,6 +10,7 @@
 package trees
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -28,28 +29,17 @@ type Example struct {
 type Options struct {
 	Trees   int     // at most (80)
 	Depth   int     // questions before a leaf, at most (3)
-	Rate    float64 // how much of each tree is believed, 0..1 (0.1)
+	Rate    float64 // how much of each tree is believed, 0..1 (0.08)
 	Leaf    float64 // least sum of weights in a leaf (3)
 	Penalty float64 // L2 penalty on leaves (3)
 }
 
 func (o Options) filled() Options {
-	fill := func(x *float64, v float64) {
-		if *x == 0 {
-			*x = v
-		}
-	}
-	if o.Trees == 0 {
-		o.Trees = 80
-	}
-	if o.Depth == 0 {
-		o.Depth = 3
-	}
-	fill(&o.Rate, 0.1)
-	fill(&o.Leaf, 3)
-	fill(&o.Penalty, 3)
-	return o
+	return Options{Trees: cmp.Or(o.Trees, 80), Depth: cmp.Or(o.Depth, 3), Rate: cmp.Or(o.Rate, usualRate), Leaf: cmp.Or(o.Leaf, 3), Penalty: cmp.Or(o.Penalty, 3)}
 }
+
+// usualRate is so small that no single tree decides.
+const usualRate = 0.08
 
 // Forest answers one yes-or-no question. It is safe for concurrent use.
 type Forest struct {
@@ -81,7 +71,7 @@ func (f *Forest) Check() error {
 			if int(c) >= f.Columns || c < -1 || c >= 0 && (int(t.Left[k]) <= k || int(t.Left[k])+1 >= n) {
 				return fmt.Errorf("tree %d leads nowhere", i)
 			}
-			if v := float64(t.Value[k]); math.IsNaN(v) || math.IsInf(v, 0) {
+			if bad(float64(t.Value[k])) {
 				return fmt.Errorf("tree %d has no answer", i)
 			}
 		}

@@ -1,6 +1,9 @@
 package trust
 
-import "math"
+import (
+	"math"
+	"sort"
+)
 
 // ClopperPearson gives the upper bound of a share of which wrong of n were seen:
 // the true share is above it with probability delta at most. It is 1 where nothing
@@ -24,15 +27,7 @@ func upperShare(sum, n, delta float64) float64 {
 
 // lowerShare gives the lower bound: the true share is below it with probability
 // delta at most.
-func lowerShare(sum, n, delta float64) float64 {
-	if n <= 0 || sum <= 0 || delta <= 0 {
-		return 0
-	}
-	if delta >= 1 {
-		return 1
-	}
-	return betaQuantile(delta, min(sum, n), n-min(sum, n)+1)
-}
+func lowerShare(sum, n, delta float64) float64 { return 1 - upperShare(n-sum, n, delta) }
 
 // needed gives how many votes it takes until wrong bad ones among them prove that
 // no more than the given share is.
@@ -40,24 +35,17 @@ func needed(wrong int, share, delta float64) int {
 	if share <= 0 {
 		return math.MaxInt32
 	}
-	low, high := wrong, wrong+1
+	high := wrong + 1
 	for high < math.MaxInt32/2 && ClopperPearson(wrong, high, delta) > share {
-		low, high = high, 2*high
+		high *= 2
 	}
-	for low+1 < high {
-		if mid := (low + high) / 2; ClopperPearson(wrong, mid, delta) > share {
-			low = mid
-		} else {
-			high = mid
-		}
-	}
-	return high
+	return sort.Search(high, func(n int) bool { return n > wrong && ClopperPearson(wrong, n, delta) <= share })
 }
 
 // betaQuantile gives x with P(Beta(a, b) <= x) = p, by halving: it is asked
 // seldom enough for the simplest sure way.
 func betaQuantile(p, a, b float64) float64 {
-	low, high := 0.0, 1.0
+	var low, high float64 = 0, 1
 	for range 60 {
 		if mid := (low + high) / 2; betaShare(mid, a, b) < p {
 			low = mid
@@ -85,28 +73,22 @@ func betaShare(x, a, b float64) float64 {
 	lab, _ := math.Lgamma(a + b)
 	front := math.Exp(lab-la-lb+a*math.Log(x)+b*math.Log1p(-x)) / a
 	const tiny, enough = 1e-300, 1e-14
-	c, d := 1.0, 1-(a+b)*x/(a+1)
-	if math.Abs(d) < tiny {
-		d = tiny
+	offZero := func(v float64) float64 {
+		if math.Abs(v) < tiny {
+			return tiny
+		}
+		return v
 	}
-	d = 1 / d
+	var c, d float64 = 1, 1 / offZero(1-(a+b)*x/(a+1))
 	f := d
 	for m := 1.0; m < 10000; m++ {
 		even := m * (b - m) * x / ((a + 2*m - 1) * (a + 2*m))
 		odd := -(a + m) * (a + b + m) * x / ((a + 2*m) * (a + 2*m + 1))
-		step := 1.0
 		for _, t := range [2]float64{even, odd} {
-			if d = 1 + t*d; math.Abs(d) < tiny {
-				d = tiny
-			}
-			if c = 1 + t/c; math.Abs(c) < tiny {
-				c = tiny
-			}
-			d = 1 / d
-			step = c * d
-			f *= step
+			c, d = offZero(1+t/c), 1/offZero(1+t*d)
+			f *= c * d
 		}
-		if math.Abs(step-1) < enough {
+		if math.Abs(c*d-1) < enough {
 			break
 		}
 	}

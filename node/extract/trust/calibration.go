@@ -1,8 +1,10 @@
 package trust
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 )
@@ -75,8 +77,8 @@ func (c Calibration) Refit(samples []Sample) (Calibration, error) {
 	}
 	of, _ := groups(samples)
 	points := map[string][]point{}
-	size := map[[2]string]float64{}
-	cell := func(i int) [2]string { return [2]string{samples[i].Field, fmt.Sprint(of[i])} }
+	size := map[voter]float64{}
+	cell := func(i int) voter { return voter{of[i], samples[i].Field} }
 	for i := range samples {
 		size[cell(i)]++
 	}
@@ -85,12 +87,8 @@ func (c Calibration) Refit(samples []Sample) (Calibration, error) {
 		p.group, p.weight = of[i], 1/math.Sqrt(size[cell(i)])
 		points[s.Field] = append(points[s.Field], p)
 	}
-	names := make([]string, 0, len(points))
+	names := slices.Sorted(maps.Keys(points))
 	var all []point
-	for name := range points {
-		names = append(names, name)
-	}
-	slices.Sort(names)
 	for _, name := range names {
 		all = append(all, points[name]...)
 	}
@@ -144,11 +142,11 @@ func (c Calibration) Recross(samples []Sample, parts int) ([]Sample, error) {
 		return nil, fmt.Errorf("cross-fit calibration: %d groups do not make %d parts", n, parts)
 	}
 	out := slices.Clone(samples)
-	part := deal(of, n, parts)
+	part := Deal(of, parts, cmp.Compare)
 	for p := range parts {
 		var others []Sample
 		for i, s := range samples {
-			if part[of[i]] != p {
+			if part[i] != p {
 				others = append(others, s)
 			}
 		}
@@ -157,7 +155,7 @@ func (c Calibration) Recross(samples []Sample, parts int) ([]Sample, error) {
 			return nil, err
 		}
 		for i, s := range samples {
-			if part[of[i]] == p {
+			if part[i] == p {
 				out[i].Score = fitted.Confidence(s.Field, s.Score)
 			}
 		}
@@ -165,27 +163,21 @@ func (c Calibration) Recross(samples []Sample, parts int) ([]Sample, error) {
 	return out, nil
 }
 
-// deal gives each of n groups a part: the largest first, each to the part that
-// holds least.
-func deal(of []int, n, parts int) []int {
-	size, order := make([]int, n), make([]int, n)
+// Deal gives each thing a part by the group that it is of, so that the parts are of much the same size: the
+// largest group first, each to the part that holds least. order sorts groups of one size.
+func Deal[G comparable](of []G, parts int, order func(a, b G) int) []int {
+	size := map[G]int{}
 	for _, g := range of {
 		size[g]++
 	}
-	for g := range order {
-		order[g] = g
+	held, part := make([]int, parts), map[G]int{}
+	for _, g := range slices.SortedFunc(maps.Keys(size), func(a, b G) int { return cmp.Or(size[b]-size[a], order(a, b)) }) {
+		part[g] = slices.Index(held, slices.Min(held))
+		held[part[g]] += size[g]
 	}
-	slices.SortStableFunc(order, func(a, b int) int { return size[b] - size[a] })
-	held, part := make([]int, parts), make([]int, n)
-	for _, g := range order {
-		least := 0
-		for p := range held {
-			if held[p] < held[least] {
-				least = p
-			}
-		}
-		part[g] = least
-		held[least] += size[g]
+	out := make([]int, len(of))
+	for i, g := range of {
+		out[i] = part[g]
 	}
-	return part
+	return out
 }

@@ -1,6 +1,10 @@
 package trust
 
-import "math"
+import (
+	"math"
+
+	"github.com/recto-edge/recto/node/extract/trees"
+)
 
 // point is a sample as the fit sees it: its basis, its truth and its weight. A
 // group's samples of a field share a weight of the root of their number: between
@@ -21,7 +25,7 @@ func pointOf(score float64, right bool) point {
 func (c Curve) at(score float64) float64 {
 	p := pointOf(score, false)
 	z := c.A*p.x[0] + c.B*p.x[1] + c.C
-	return min(max(1/(1+math.Exp(-z)), edge), 1-edge)
+	return min(max(trees.Sigmoid(z), edge), 1-edge)
 }
 
 // moved shifts a curve as another one went from before to after.
@@ -94,7 +98,7 @@ func newton(points []point, at, toward, pull [3]float64, held [3]bool) [3]float6
 func slope(points []point, at, toward, pull [3]float64) (v float64, grad [3]float64, curv [3][3]float64) {
 	for _, p := range points {
 		z := at[0]*p.x[0] + at[1]*p.x[1] + at[2]*p.x[2]
-		q := 1 / (1 + math.Exp(-z))
+		q := trees.Sigmoid(z)
 		miss := -q
 		if p.right {
 			miss = 1 - q
@@ -119,12 +123,7 @@ func slope(points []point, at, toward, pull [3]float64) (v float64, grad [3]floa
 }
 
 // softplus is ln(1+e^z) without overflow.
-func softplus(z float64) float64 {
-	if z > 0 {
-		return z + math.Log1p(math.Exp(-z))
-	}
-	return math.Log1p(math.Exp(z))
-}
+func softplus(z float64) float64 { return max(z, 0) + math.Log1p(math.Exp(-math.Abs(z))) }
 
 // solve solves m x = r for a symmetric positive definite m.
 func solve(m [3][3]float64, r [3]float64) [3]float64 {

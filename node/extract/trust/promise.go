@@ -1,6 +1,7 @@
 package trust
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 )
@@ -30,17 +31,12 @@ type Target struct {
 }
 
 func (t Target) defaults() Target {
-	if t.Delta == 0 {
-		t.Delta = 0.1
-	}
-	if t.MinGroups == 0 {
-		t.MinGroups = 20
-	}
-	if t.Unit == "" {
-		t.Unit = "vendors"
-	}
+	t.Delta, t.MinGroups, t.Unit = cmp.Or(t.Delta, usualDelta), cmp.Or(t.MinGroups, 20), cmp.Or(t.Unit, "vendors")
 	return t
 }
+
+// usualDelta lets one promise in ten be false: a surer one needs more reviews than most sites have.
+const usualDelta = 0.1
 
 func (t Target) check() error {
 	switch {
@@ -81,11 +77,7 @@ type Promise struct {
 // target or a score is no such thing, Threshold is [Never] and Why says so.
 func Promised(samples []Sample, t Target) Promise {
 	t = t.defaults()
-	err := t.check()
-	if err == nil {
-		err = check(samples)
-	}
-	if err != nil {
+	if err := cmp.Or(t.check(), check(samples)); err != nil {
 		return Promise{Threshold: Never, Bound: 1, Why: "Nothing is accepted: " + err.Error() + "."}
 	}
 	stairs := descend(samples, t.Apart)
@@ -133,7 +125,7 @@ func tried(stairs []stair, t Target) []stair {
 		first = n
 	}
 	var out []stair
-	next := 0.0
+	var next float64
 	for i, s := range stairs {
 		if s.votes < float64(first) || s.Groups < t.MinGroups {
 			continue

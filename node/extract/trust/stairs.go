@@ -24,7 +24,7 @@ type voter struct {
 // scores stay together.
 func descend(samples []Sample, apart bool) []stair {
 	of, n := groups(samples)
-	kin := 0.0
+	var kin, voters, squares, against float64
 	if apart {
 		kin = kinship(samples, of, n)
 	}
@@ -35,7 +35,6 @@ func descend(samples []Sample, apart bool) []stair {
 	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(samples[b].Score, samples[a].Score) })
 	accepted, wrong := map[voter]float64{}, map[voter]float64{}
 	fields := make([]float64, n) // of each group that vote
-	voters, squares, against := 0.0, 0.0, 0.0
 	var now stair
 	var out []stair
 	for k, i := range order {

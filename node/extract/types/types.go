@@ -10,6 +10,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -22,18 +23,14 @@ import (
 var files embed.FS
 
 // Models gives the files of the models that are shipped, by type name.
-func Models() map[string][]byte {
-	names, err := fs.Glob(files, "models/*.model")
-	if err != nil {
-		panic("types: " + err.Error()) // the pattern is a constant
-	}
+func Models() map[string][]byte { return embedded("models", ".model") }
+
+// embedded gives the files of a folder that have an ending, by their names without it.
+func embedded(dir, ending string) map[string][]byte {
 	out := map[string][]byte{}
+	names, _ := fs.Glob(files, path.Join(dir, "*"+ending)) // the pattern is well formed
 	for _, name := range names {
-		b, err := files.ReadFile(name)
-		if err != nil {
-			panic("types: " + err.Error()) // it was embedded
-		}
-		out[strings.TrimSuffix(path.Base(name), ".model")] = b
+		out[strings.TrimSuffix(path.Base(name), ending)], _ = files.ReadFile(name) // it was embedded
 	}
 	return out
 }
@@ -45,23 +42,14 @@ func Shipped() []doc.Type { return slices.Clone(shipped()) }
 // shipped parses the files once: types are asked for with every document.
 var shipped = sync.OnceValue(parseShipped)
 
-func parseShipped() []doc.Type {
-	names, err := fs.Glob(files, "*.json")
-	if err != nil {
-		panic("types: " + err.Error()) // the pattern is a constant
-	}
-	out := make([]doc.Type, 0, len(names))
-	for _, name := range names {
-		b, err := files.ReadFile(name)
-		if err == nil {
-			var t doc.Type
-			if t, err = Parse(b); err == nil {
-				out = append(out, withCaptions(t))
-			}
-		}
+func parseShipped() (out []doc.Type) {
+	all := embedded(".", ".json")
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		t, err := Parse(all[name])
 		if err != nil {
-			panic(fmt.Sprintf("types: shipped file %s: %v", name, err)) // a broken build, found by the package's tests
+			panic(fmt.Sprintf("types: shipped type %s: %v", name, err)) // a broken build, found by the package's tests
 		}
+		out = append(out, withCaptions(t))
 	}
 	return out
 }
