@@ -71,13 +71,13 @@ func align(text string, l layout, line int) []aligned {
 const (
 	nameFitted    = 0.1 // fillers added or cut behind the names
 	longRun       = 0.2 // a long run of fillers resized
-	readTwice     = 0.5
-	codeRepaired  = 0.5
-	shortRun      = 0.6
+	readTwice     = 0.5 // a character taken out that stands twice
+	codeRepaired  = 0.5 // the code of a country with a lookalike exchanged
+	shortRun      = 0.6 // a short run of fillers resized
 	digitRepaired = 0.7 // for each character that a check digit needs exchanged
-	nameEdited    = 0.8
-	oneEdited     = 1.5
-	fillerInside  = 1.5
+	nameEdited    = 0.8 // a character put in or taken out before the names
+	oneEdited     = 1.5 // the same in a line with check digits
+	fillerInside  = 1.5 // a number with a filler in it
 	needlessEdit  = 3.5 // more than a check digit gains
 )
 
@@ -94,13 +94,16 @@ func runPenalty(run int) float64 {
 
 func withoutStrays(s string) string {
 	for {
-		t := strayLetters.ReplaceAllStringFunc(s, func(m string) string { return strings.Repeat("<", len(m)) })
+		t := strayLetters.ReplaceAllStringFunc(s, fillers)
 		if t == s {
 			return s
 		}
 		s = t
 	}
 }
+
+// fillers gives as many fillers as s has characters.
+func fillers(s string) string { return strings.Repeat("<", len(s)) }
 
 // resizeRuns makes by more (or fewer, when negative) fillers in one run of
 // them or at the end, once for every run; run is how long that one was.
@@ -148,17 +151,13 @@ func fit(s string, width int) string {
 
 // lineScore says how well an aligned line fits: what check digits hold, and
 // whether codes are known.
-func lineScore(s string, l layout, line int) float64 {
-	score := 0.0
+func lineScore(s string, l layout, line int) (score float64) {
 	if line == 0 {
 		if !strings.HasPrefix(s, l.prefix) {
 			score -= 10
 		}
 		if code, ok := country(s[2:5]); ok {
-			score++
-			if code != strings.TrimRight(s[2:5], "<") {
-				score -= codeRepaired
-			}
+			score += codeScore(s[2:5], code)
 		} else if strings.Contains(code, "<") {
 			score-- // fillers stand behind a code
 		}
@@ -177,16 +176,22 @@ func lineScore(s string, l layout, line int) float64 {
 				}
 			}
 		case p.code:
-			if code, ok := country(raw); ok && code == strings.TrimRight(raw, "<") {
-				score++
-			} else if ok {
-				score += 1 - codeRepaired
+			if code, ok := country(raw); ok {
+				score += codeScore(raw, code)
 			}
 		case p.name == "sex" && strings.Contains("MFX<", raw):
 			score++
 		}
 	}
 	return score
+}
+
+// codeScore is what the known code counts that raw was read as.
+func codeScore(raw, code string) float64 {
+	if code == strings.TrimRight(raw, "<") {
+		return 1
+	}
+	return 1 - codeRepaired
 }
 
 // check reads one field with its check digit from its line.

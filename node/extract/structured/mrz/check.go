@@ -41,7 +41,7 @@ func holds(s string, digit byte) bool {
 
 // What OCR confuses in OCR-B, by what can stand in the place.
 var (
-	toDigit  = map[byte]byte{'O': '0', 'Q': '0', 'D': '0', 'U': '0', 'I': '1', 'L': '1', 'J': '1', 'Z': '2', 'A': '4', 'S': '5', 'G': '6', 'T': '7', 'B': '8', '<': '0'}
+	toDigit  = map[byte]byte{'O': '0', 'Q': '0', 'D': '0', 'U': '0', 'I': '1', 'L': '1', 'J': '1', 'Z': '2', 'A': '4', 'S': '5', 'G': '6', 'T': '7', 'B': '8'}
 	toLetter = map[byte]byte{'0': 'O', '1': 'I', '2': 'Z', '4': 'A', '5': 'S', '6': 'G', '7': 'T', '8': 'B'}
 	// lookalikes are what a character of a number may really be, likeliest first.
 	lookalikes = map[byte]string{
@@ -51,22 +51,14 @@ var (
 )
 
 // digits turns letters that look like digits into them; fillers stay.
-func digits(s string) string {
-	b := []byte(s)
-	for i, c := range b {
-		if d, ok := toDigit[c]; ok && c != '<' {
-			b[i] = d
-		}
-	}
-	return string(b)
-}
+func digits(s string) string { return swapped(s, toDigit) }
 
-func letters(s string) string {
+func letters(s string) string { return swapped(s, toLetter) }
+
+func swapped(s string, by map[byte]byte) string {
 	b := []byte(s)
 	for i, c := range b {
-		if l, ok := toLetter[c]; ok {
-			b[i] = l
-		}
+		b[i] = cmp.Or(by[c], c)
 	}
 	return string(b)
 }
@@ -84,9 +76,7 @@ type checked struct {
 // checkNumber repairs a field of letters and digits: as few lookalikes as
 // possible, at most two, are exchanged until the check digit holds.
 func checkNumber(value string, digit byte) checked {
-	if d, ok := toDigit[digit]; ok && digit != '<' {
-		digit = d
-	}
+	digit = cmp.Or(toDigit[digit], digit)
 	if holds(value, digit) {
 		return checked{value: value, digit: digit, ok: true}
 	}
@@ -121,16 +111,10 @@ func checkNumber(value string, digit byte) checked {
 	return checked{value: value, digit: digit}
 }
 
-// zeros reads every O, Q and D behind the first two characters as a zero: in
+// zeros reads every O, Q, D and G behind the first two characters as a zero: in
 // numbers like A00000000 OCR takes them for letters one and all.
 func zeros(s string) string {
-	b := []byte(s)
-	for i := 2; i < len(b); i++ {
-		if strings.IndexByte("OQDG", b[i]) >= 0 {
-			b[i] = '0'
-		}
-	}
-	return string(b)
+	return s[:2] + swapped(s[2:], map[byte]byte{'O': '0', 'Q': '0', 'D': '0', 'G': '0'})
 }
 
 func differences(a, b string) int {
@@ -184,16 +168,8 @@ func sameKind(s string, i int, c byte) bool {
 // checkDate is checkNumber for six digits, some of which may be fillers.
 func checkDate(value string, digit byte) checked {
 	d := digits(value)
-	c := checked{value: d, digit: digits(string(digit))[0]}
-	for i := range len(d) {
-		if d[i] != value[i] {
-			c.repairs++
-		}
-	}
-	c.ok = isDate(d) && holds(d, c.digit)
-	if !c.ok && isDate(d) && c.digit == '<' && strings.Contains(d, "<") {
-		c.ok = true // an unknown date may go without a digit
-	}
+	c := checked{value: d, digit: cmp.Or(toDigit[digit], digit), repairs: differences(d, value)}
+	c.ok = isDate(d) && (holds(d, c.digit) || c.digit == '<' && strings.Contains(d, "<")) // an unknown date may go without a digit
 	return c
 }
 

@@ -1,6 +1,9 @@
 package mrz
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // part is one field of a zone: where it stands and how it is checked.
 type part struct {
@@ -32,12 +35,12 @@ type layout struct {
 var layouts = []layout{
 	{
 		name: "TD3", lines: 2, width: 44, first: "P", names: span{0, 5, 44},
-		parts:     append(cardParts(1, 0), part{name: "personal_number", line: 1, from: 28, to: 42, digit: 42}),
+		parts:     cardParts(0, part{name: "personal_number", to: 42, digit: 42}),
 		composite: []span{{1, 0, 10}, {1, 13, 20}, {1, 21, 43}}, last: span{1, 43, 44},
 	},
 	{
 		name: "MRV-A", lines: 2, width: 44, first: "V", names: span{0, 5, 44},
-		parts: append(cardParts(1, 0), part{name: "optional_data", line: 1, from: 28, to: 44}),
+		parts: cardParts(0, part{name: "optional_data", to: 44}),
 	},
 	{
 		name: "FRA-ID", lines: 2, width: 36, first: "I", prefix: "IDFRA",
@@ -56,12 +59,12 @@ var layouts = []layout{
 	},
 	{
 		name: "TD2", lines: 2, width: 36, first: "ACI", names: span{0, 5, 36},
-		parts:     goingOn(28, append(cardParts(1, 0), part{name: "optional_data", line: 1, from: 28, to: 35})),
+		parts:     cardParts(28, part{name: "optional_data", to: 35}),
 		composite: []span{{1, 0, 10}, {1, 13, 20}, {1, 21, 35}}, last: span{1, 35, 36},
 	},
 	{
 		name: "MRV-B", lines: 2, width: 36, first: "V", names: span{0, 5, 36},
-		parts: append(cardParts(1, 0), part{name: "optional_data", line: 1, from: 28, to: 36}),
+		parts: cardParts(0, part{name: "optional_data", to: 36}),
 	},
 	{
 		name: "TD1", lines: 3, width: 30, first: "ACI", names: span{2, 0, 30},
@@ -78,32 +81,23 @@ var layouts = []layout{
 	},
 }
 
-// cardParts are the fields that the lower line of passports, visas and cards
-// of two lines has in common.
-func cardParts(line, at int) []part {
+// cardParts are the fields of the lower line of passports, visas and cards of two lines. rest is where
+// the number goes on, and last what follows the expiry.
+func cardParts(rest int, last part) []part {
+	last.line, last.from = 1, 28
 	return []part{
-		{name: "number", line: line, from: at, to: at + 9, digit: at + 9},
-		{name: "nationality", line: line, from: at + 10, to: at + 13, code: true},
-		{name: "birth_date", line: line, from: at + 13, to: at + 19, digit: at + 19, date: true},
-		{name: "sex", line: line, from: at + 20, to: at + 21},
-		{name: "expiry_date", line: line, from: at + 21, to: at + 27, digit: at + 27, date: true},
+		{name: "number", line: 1, from: 0, to: 9, digit: 9, rest: rest},
+		{name: "nationality", line: 1, from: 10, to: 13, code: true},
+		{name: "birth_date", line: 1, from: 13, to: 19, digit: 19, date: true},
+		{name: "sex", line: 1, from: 20, to: 21},
+		{name: "expiry_date", line: 1, from: 21, to: 27, digit: 27, date: true},
+		last,
 	}
-}
-
-// goingOn says where a number goes on, which comes first.
-func goingOn(rest int, parts []part) []part {
-	parts[0].rest = rest
-	return parts
 }
 
 // hasDigits says whether a line of l has check digits to align it by.
 func (l layout) hasDigits(line int) bool {
-	for _, p := range l.parts {
-		if p.line == line && p.digit > 0 {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(l.parts, func(p part) bool { return p.line == line && p.digit > 0 })
 }
 
 // known are the issuers and nationalities of ICAO 9303-3 section 5: ISO 3166
@@ -129,8 +123,8 @@ D EUE GBD GBN GBO GBP GBS RKS UNA UNK UNO UTO XBA XCC XCE XCO XEC XES XIM XMP XO
 func country(s string) (string, bool) {
 	code := strings.TrimRight(s, "<")
 	for _, try := range []string{code, letters(code)} {
-		if known[strings.TrimRight(try, "<")] {
-			return strings.TrimRight(try, "<"), true
+		if known[try] {
+			return try, true
 		}
 	}
 	for _, try := range append(exchange(letters(s)), exchange(s)...) {

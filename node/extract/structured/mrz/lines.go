@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
 )
 
 // textLine is one printed line that may belong to a zone.
@@ -23,16 +24,12 @@ const maxCandidates = 40
 func candidates(p doc.Page) []textLine {
 	var out []textLine
 	for _, words := range printedLines(p) {
-		l, ok := asZone(words)
-		if ok {
+		if l, ok := asZone(words); ok {
 			out = append(out, l)
 		}
 	}
 	slices.SortStableFunc(out, func(a, b textLine) int { return cmp.Compare(a.box[1]+a.box[3], b.box[1]+b.box[3]) })
-	if len(out) > maxCandidates {
-		out = out[len(out)-maxCandidates:] // the zone is the last thing on a document
-	}
-	return out
+	return out[max(0, len(out)-maxCandidates):] // the zone is the last thing on a document
 }
 
 // printedLines groups the words of a page into lines: those the reader put on
@@ -55,14 +52,9 @@ func printedLines(p doc.Page) [][]doc.Word {
 	slices.SortStableFunc(pieces, func(a, b []doc.Word) int { return cmp.Compare(a[0].Box[0], b[0].Box[0]) })
 	var lines [][]doc.Word
 	for _, piece := range pieces {
-		joined := false
-		for i, line := range lines {
-			if beside(line[len(line)-1].Box, piece[0].Box) {
-				lines[i], joined = append(line, piece...), true
-				break
-			}
-		}
-		if !joined {
+		if i := slices.IndexFunc(lines, func(line []doc.Word) bool { return beside(line[len(line)-1].Box, piece[0].Box) }); i >= 0 {
+			lines[i] = append(lines[i], piece...)
+		} else {
 			lines = append(lines, piece)
 		}
 	}
@@ -94,12 +86,8 @@ func asZone(words []doc.Word) (textLine, bool) {
 	if n < 20 || n > 56 || odd*8 > n {
 		return l, false
 	}
-	fillers, digits := strings.Count(l.text, "<"), 0
-	for i := range n {
-		if l.text[i] >= '0' && l.text[i] <= '9' {
-			digits++
-		}
-	}
+	fillers := strings.Count(l.text, "<")
+	digits, _ := value.Counts(l.text)
 	return l, fillers >= 2 || fillers+digits >= 12
 }
 
@@ -114,15 +102,11 @@ func clean(s string) (string, int) {
 			b.WriteRune(r)
 		case r == '«' || r == '≪' || r == '《':
 			b.WriteString("<<")
-		case strings.ContainsRune("‹〈＜≤⟨≺˂ᐸ≲({[", r):
+		case strings.ContainsRune("‹〈＜≤⟨≺˂ᐸ≲({[€kcex", r): // small letters do not occur; these are fillers misread
 			b.WriteByte('<')
-		case r == 'k' || r == 'c' || r == 'e' || r == 'x':
-			b.WriteByte('<') // small letters do not occur; these are fillers misread
 		case r >= 'a' && r <= 'z':
 			b.WriteRune(r - 'a' + 'A')
 			odd++
-		case r == '€':
-			b.WriteByte('<')
 		case strings.ContainsRune(" .,'’`-_·:;*\"°~", r):
 		case r == '|' || r == '!' || r == ']':
 			b.WriteByte('I')

@@ -11,6 +11,7 @@ package mrz
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -98,10 +99,7 @@ func Band(p doc.Page) (doc.Box, bool) {
 func together(lines []textLine) bool {
 	for i := 1; i < len(lines); i++ {
 		a, b := lines[i-1].box, lines[i].box
-		if gap := (b[1]+b[3])/2 - (a[1]+a[3])/2; gap <= 0 || gap > 4*max(a.H(), b.H()) {
-			return false
-		}
-		if b[0] > a[2] || a[0] > b[2] {
+		if gap := (b[1]+b[3])/2 - (a[1]+a[3])/2; gap <= 0 || gap > 4*max(a.H(), b.H()) || b[0] > a[2] || a[0] > b[2] {
 			return false
 		}
 	}
@@ -154,10 +152,9 @@ func (z *zone) fields() []doc.Field {
 		whole.FailedChecks = []string{"composite-check-digit"}
 	}
 	add(whole, span{0, 0, z.layout.width})
-	if n := len(out) - 1; n >= 0 && out[n].Name == "mrz" {
-		for _, l := range z.at {
-			*out[n].Box = out[n].Box.Union(l.box)
-		}
+	box := out[len(out)-1].Box
+	for _, l := range z.at {
+		*box = box.Union(l.box)
 	}
 	return out
 }
@@ -187,10 +184,8 @@ func (z *zone) field(p part) doc.Field {
 		} else {
 			f.FailedChecks = []string{"check-digit"}
 		}
-		for _, o := range c.others {
-			if len(f.Alternatives) < 3 {
-				f.Alternatives = append(f.Alternatives, doc.Alternative{Value: bare(o), Confidence: f.Confidence / float64(len(c.others)+1)})
-			}
+		for _, o := range c.others[:min(len(c.others), 3)] {
+			f.Alternatives = append(f.Alternatives, doc.Alternative{Value: bare(o), Confidence: f.Confidence / float64(len(c.others)+1)})
 		}
 	case p.date:
 		f.Type, f.Value, f.Confidence = doc.Date, z.date(p.name, digits(raw)), z.sure(p.line, sureFormed)
@@ -253,8 +248,7 @@ func sureChecked(c checked) float64 {
 	return sureUnchecked - perRepair*float64(c.repairs-1)
 }
 
-// bare is a value without its fillers at the ends; inside they become blanks,
-// which identifiers do without.
+// bare is a value without its fillers.
 func bare(s string) string { return strings.ReplaceAll(s, "<", "") }
 
 func sex(raw string) string {
@@ -269,46 +263,36 @@ func sex(raw string) string {
 
 // date is a zone's date as ISO 8601, as much of it as is known.
 func (z *zone) date(name, s string) string {
-	if !isDate(s) || s[:2] == "<<" || strings.Contains(s[:2], "<") {
+	year, ok := yearOf(s)
+	if !ok || !isDate(s) {
 		return ""
 	}
-	year := 2000 + int(s[0]-'0')*10 + int(s[1]-'0')
-	if name == "expiry_date" {
-		if s[:2] >= "70" {
+	if name != "expiry_date" { // the latest year before the end
+		if year = 2000 + year%100; year >= z.endYear() {
 			year -= 100
 		}
-	} else if year >= z.endYear() {
-		year -= 100
 	}
-	parts := []string{itoa(year), s[2:4], s[4:6]}
-	if i := slices.Index(parts, "<<"); i > 0 {
-		parts = parts[:i]
+	day, _, _ := strings.Cut(fmt.Sprintf("%d-%s-%s", year, s[2:4], s[4:6]), "-<<")
+	return day
+}
+
+// yearOf reads the two digits that s begins with as a year from 1970 to 2069.
+func yearOf(s string) (int, bool) {
+	if len(s) < 2 || strings.Trim(s[:2], "0123456789") != "" {
+		return 0, false
 	}
-	return strings.Join(parts, "-")
+	return 1970 + (int(s[0]-'0')*10+int(s[1]-'0')+30)%100, true
 }
 
 // endYear is the year before which the holder was born: that of the expiry, or
 // of issue for the French card, whose number begins with it.
 func (z *zone) endYear() int {
-	if c, ok := z.checks["expiry_date"]; ok && isDate(c.value) && c.value[:2] != "<<" {
-		year := 2000 + int(c.value[0]-'0')*10 + int(c.value[1]-'0')
-		if c.value[:2] >= "70" {
-			year -= 100
-		}
+	expiry := z.checks["expiry_date"].value
+	if year, ok := yearOf(expiry); ok && isDate(expiry) {
 		return year
 	}
-	if c := z.checks["number"]; z.layout.prefix != "" && len(c.value) > 2 {
-		if d := digits(c.value[:2]); strings.Trim(d, "0123456789") == "" {
-			year := 2000 + int(d[0]-'0')*10 + int(d[1]-'0')
-			if d >= "70" {
-				year -= 100
-			}
-			return year
-		}
+	if year, ok := yearOf(digits(z.checks["number"].value)); ok && z.layout.prefix != "" {
+		return year
 	}
 	return 2020
-}
-
-func itoa(year int) string {
-	return string([]byte{byte('0' + year/1000), byte('0' + year/100%10), byte('0' + year/10%10), byte('0' + year%10)})
 }

@@ -43,30 +43,24 @@ func (z *zone) initial() string {
 	}
 	read := z.at[line].text
 	names := strings.TrimRight(cleanNames(read), "<")
-	if m := lastInitial.FindStringSubmatch(read[min(len(names), len(read)):]); m != nil {
-		return m[1]
+	if rest := read[min(len(names), len(read)):] + "<<<"; rest[0] == '<' && strings.Contains("KCX", rest[1:2]) && rest[2] == '<' {
+		return rest[1:2]
 	}
 	return ""
 }
 
-var (
-	lastInitial = regexp.MustCompile(`^<([KCX])(?:<|$)`)
-	// fillerTail is the end of a line of names where fillers were misread: after
-	// three fillers nothing but fillers follows.
-	fillerTail = regexp.MustCompile(`<<<.*$`)
-	// misreadTail is a run at the end in which the letters that fillers are
-	// taken for stand in place of most of them.
-	misreadTail = regexp.MustCompile(`<[<KCXELS]{4,}$|[KCX]{4,}$`)
-)
+// misreadTail is a run at the end in which the letters that fillers are
+// taken for stand in place of most of them.
+var misreadTail = regexp.MustCompile(`<[<KCXELS]{4,}$|[KCX]{4,}$`)
 
 // cleanNames makes fillers of what follows the names.
 func cleanNames(s string) string {
-	fill := func(m string) string { return strings.Repeat("<", len(m)) }
 	s = misreadTail.ReplaceAllStringFunc(s, func(m string) string {
 		if strings.Count(m, "<")*3 < len(m) && strings.Trim(m[1:], "KC") != "" {
 			return m // could be a name
 		}
-		return fill(m)
+		return fillers(m)
 	})
-	return fillerTail.ReplaceAllStringFunc(s, fill)
+	names, _, _ := strings.Cut(s, "<<<") // after three fillers nothing but fillers follows
+	return fit(names, len(s))
 }

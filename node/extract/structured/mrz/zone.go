@@ -65,14 +65,10 @@ func readZone(lines []textLine, l layout, page int) (zone, bool) {
 	return best, best.plausible()
 }
 
+// firstOf gives the first character of a zone of layout l that text may begin with. No two of a layout look alike.
 func firstOf(l layout, text string) (byte, bool) {
 	for _, want := range []byte(l.first) {
-		if strings.IndexByte(firstLooks[want], text[0]) == 0 {
-			return want, true
-		}
-	}
-	for _, want := range []byte(l.first) {
-		if strings.IndexByte(firstLooks[want], text[0]) > 0 {
+		if strings.IndexByte(firstLooks[want], text[0]) >= 0 {
 			return want, true
 		}
 	}
@@ -81,7 +77,7 @@ func firstOf(l layout, text string) (byte, bool) {
 
 // newZone checks the aligned lines and repairs them by their check digits.
 func newZone(l layout, lines []string) zone {
-	z := zone{layout: l, raw: append([]string(nil), lines...), lines: append([]string(nil), lines...), checks: map[string]checked{}}
+	z := zone{layout: l, raw: slices.Clone(lines), lines: slices.Clone(lines), checks: map[string]checked{}}
 	for _, p := range l.parts {
 		if p.digit == 0 {
 			continue
@@ -185,6 +181,6 @@ func (z *zone) plausible() bool {
 // box is where columns from..to of a line stand: all characters are as wide.
 func (z *zone) box(s span) doc.Box {
 	b := z.at[s.line].box
-	w := float64(b.W()) / float64(z.layout.width)
-	return doc.Box{b[0] + int(w*float64(s.from)), b[1], b[0] + int(w*float64(s.to)+0.999), b[3]}
+	width := z.layout.width
+	return doc.Box{b[0] + b.W()*s.from/width, b[1], b[0] + (b.W()*s.to+width-1)/width, b[3]}
 }
