@@ -163,7 +163,7 @@ func (x *pageIndex) labelledAmount() (label, amount string) {
 		}
 		for _, w := range x.rightOf(last) {
 			text := x.words[w].Text
-			if amountOf(text) != "" && value.CentsForm.MatchString(text) {
+			if amountOf(text) != "" && value.CentsForm.MatchString(strings.TrimRightFunc(text, unicode.IsLetter)) {
 				label, amount = x.joined(i, last), text
 			} else if value.HasLetters(x.squashed[w], 1) && !slices.Contains(besideAmount, x.squashed[w]) {
 				break // another text: the label goes on, or the row has other columns
