@@ -241,7 +241,11 @@ func open(reading doc.Reading, f facts, known []doc.Field) []doc.Field {
 			}
 		}
 	}
-	return slices.DeleteFunc(out, func(x doc.Field) bool { return named(known, x.Name) != nil })
+	taken := map[string]bool{}
+	for _, k := range known {
+		taken[k.Name] = true
+	}
+	return slices.DeleteFunc(out, func(x doc.Field) bool { return taken[x.Name] })
 }
 
 const (
