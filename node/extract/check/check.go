@@ -3,7 +3,6 @@
 package check
 
 import (
-	"math/big"
 	"regexp"
 	"slices"
 
@@ -22,6 +21,8 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 		f := &out[i]
 		f.Checks, f.FailedChecks = slices.Clone(f.Checks), slices.Clone(f.FailedChecks)
 		switch f.Type {
+		case doc.Table:
+			checkRows(f)
 		case doc.IBAN:
 			note(f, "iban", value.IBANHolds(value.Compact(f.Value)))
 		case doc.VATID:
@@ -39,11 +40,6 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 	}
 	for _, c := range t.Checks {
 		checkSum(t, c, out)
-	}
-	for i := range out {
-		if out[i].Type == doc.Table {
-			checkRows(&out[i])
-		}
 	}
 	return out
 }
@@ -93,45 +89,6 @@ func checkSum(t doc.Type, check string, fs []doc.Field) {
 		return
 	}
 	for _, i := range sum.Fields {
-		if sum.Holds() {
-			note(&fs[i], Sum, true)
-		} else if !slices.Contains(fs[i].Checks, Sum) {
-			note(&fs[i], Sum, false)
-		}
+		note(&fs[i], Sum, sum.Holds())
 	}
-}
-
-// checkRows notes in the cells of each row whether quantity times price is the
-// row's total, where all three stand.
-func checkRows(f *doc.Field) {
-	rows := make([][]doc.Field, len(f.Rows))
-	for i, row := range f.Rows {
-		rows[i] = slices.Clone(row)
-		q, p, t := Cell(rows[i], "quantity"), Cell(rows[i], "unit_price"), Cell(rows[i], "line_total")
-		if q == nil || p == nil || t == nil {
-			continue
-		}
-		a, okA := new(big.Rat).SetString(q.Value)
-		b, okB := new(big.Rat).SetString(p.Value)
-		if okA && okB {
-			note(t, Product, new(big.Rat).Mul(a, b).FloatString(2) == t.Value)
-		}
-	}
-	f.Rows = rows
-}
-
-// Cell gives the cell of a column; nil when the row has none.
-func Cell(row []doc.Field, name string) *doc.Field {
-	for i := range row {
-		if row[i].Name == name {
-			row[i].Checks, row[i].FailedChecks = slices.Clone(row[i].Checks), slices.Clone(row[i].FailedChecks)
-			return &row[i]
-		}
-	}
-	return nil
-}
-
-// HasField says whether a field is among fs.
-func HasField(fs []doc.Field, name string) bool {
-	return slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Name == name })
 }

@@ -1,7 +1,7 @@
 package check
 
 import (
-	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -14,75 +14,66 @@ type Term struct {
 	Optional bool // counts as zero when it is not on the page
 }
 
-var sumForm = regexp.MustCompile(`^[a-z][a-z0-9_]*(\?)?([+-][a-z][a-z0-9_]*(\?)?)*~?=[a-z][a-z0-9_]*$`)
-
 // ParseSum reads a check such as "net+tax=total" or "gross-prepaid?=due" into
 // terms that add up to zero; ok is false when it is no sum of fields of t. "net+tax~=total"
 // is the same to whoever chooses values by it; see forCash for what it allows.
 func ParseSum(t doc.Type, check string) (terms []Term, ok bool) {
-	s := strings.ReplaceAll(check, " ", "")
-	if !sumForm.MatchString(s) {
-		return nil, false
-	}
-	left, right, _ := strings.Cut(s, "=")
-	left = strings.TrimSuffix(left, "~")
-	add := func(name string, sign int64) bool {
-		name, maybe := strings.CutSuffix(name, "?")
-		for i, f := range t.Fields {
-			if f.Name == name && f.Type == doc.Money {
-				terms = append(terms, Term{i, sign, maybe})
-				return true
-			}
+	left, right, _ := strings.Cut(strings.ReplaceAll(check, " ", ""), "=")
+	left = strings.ReplaceAll(strings.TrimSuffix(left, "~"), "-", "+-")
+	for _, name := range append(strings.Split(left, "+"), "-"+right) {
+		x := Term{Sign: 1}
+		if rest, minus := strings.CutPrefix(name, "-"); minus {
+			name, x.Sign = rest, -1
 		}
-		return false
-	}
-	sign := int64(1)
-	for left != "" {
-		n := strings.IndexAny(left, "+-")
-		name := left
-		if n >= 0 {
-			name = left[:n]
-		}
-		if !add(name, sign) {
+		name, x.Optional = strings.CutSuffix(name, "?")
+		x.Field = slices.IndexFunc(t.Fields, func(f doc.FieldSpec) bool { return f.Name == name && f.Type == doc.Money })
+		if x.Field < 0 || strings.HasSuffix(right, "?") {
 			return nil, false
 		}
-		if n < 0 {
-			break
-		}
-		sign = 1
-		if left[n] == '-' {
-			sign = -1
-		}
-		left = left[n+1:]
+		terms = append(terms, x)
 	}
-	return terms, add(right, -1)
+	return terms, true
+}
+
+// Sums are the checks of a type that are sums, and the fields of those whose meaning is known by their form.
+// A field is an index in the type, or -1 where it has no such check.
+type Sums struct {
+	All [][]Term
+
+	Net, Tax, Gross              int // net+tax=gross
+	Total, Paid, Due             int // total-paid?=due
+	Base, Taken, Added, Adjusted int // base-taken?+added?=adjusted
+}
+
+// SumsOf reads the checks of a type. Of several with the same form the first one counts.
+func SumsOf(t doc.Type) Sums {
+	var s Sums
+	for _, c := range t.Checks {
+		if terms, ok := ParseSum(t, c); ok {
+			s.All = append(s.All, terms)
+		}
+	}
+	find := func(form func([]Term) bool, fields ...*int) {
+		k := slices.IndexFunc(s.All, form)
+		for i, f := range fields {
+			if *f = -1; k >= 0 {
+				*f = s.All[k][i].Field
+			}
+		}
+	}
+	find(Taxed, &s.Net, &s.Tax, &s.Gross)
+	find(PaidBefore, &s.Total, &s.Paid, &s.Due)
+	find(adjusted, &s.Base, &s.Taken, &s.Added, &s.Adjusted)
+	return s
 }
 
 // Taxed says whether terms are a net amount, its tax and both together.
-func Taxed(terms []Term) bool {
-	return len(terms) == 3 && !terms[0].Optional && !terms[1].Optional && terms[1].Sign > 0
-}
-
-// TaxCheck gives the net, tax and gross fields of a check net+tax=gross.
-func TaxCheck(t doc.Type) (net, tax, gross int, ok bool) {
-	for _, check := range t.Checks {
-		terms, ok := ParseSum(t, check)
-		if ok && len(terms) == 3 && !terms[0].Optional && !terms[1].Optional && terms[1].Sign > 0 && !strings.Contains(check, "-") {
-			return terms[0].Field, terms[1].Field, terms[2].Field, true
-		}
-	}
-	return 0, 0, 0, false
-}
-
-// PaidCheck gives the fields of a check total-paid?=due.
-func PaidCheck(t doc.Type) (total, paid, due int, ok bool) {
-	for _, check := range t.Checks {
-		if x, ok := ParseSum(t, check); ok && PaidBefore(x) {
-			return x[0].Field, x[1].Field, x[2].Field, true
-		}
-	}
-	return 0, 0, 0, false
-}
+func Taxed(x []Term) bool { return len(x) == 3 && !x[0].Optional && !x[1].Optional && x[1].Sign > 0 }
 
 // PaidBefore says whether terms are a total, what was paid of it, and the rest.
 func PaidBefore(x []Term) bool { return len(x) == 3 && x[1].Optional && x[1].Sign < 0 }
+
+// adjusted says whether terms are the sum of the line items, what was taken off and added, and the net total.
+func adjusted(x []Term) bool {
+	return len(x) == 4 && !x[0].Optional && x[1].Optional && x[1].Sign < 0 && x[2].Optional && x[2].Sign > 0
+}

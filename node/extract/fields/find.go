@@ -1,6 +1,7 @@
 package fields
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -35,14 +36,9 @@ func (f *Finder) Hints() value.Hints { return f.r.page.Hints }
 func (f *Finder) Find(spec doc.FieldSpec, v string) (Place, bool) {
 	want := value.CompareForm(spec.Type, v)
 	same := func(c page.Candidate) bool { return value.CompareForm(spec.Type, c.Value) == want }
-	for i := range f.r.page.Fields {
-		if f.r.page.Fields[i].Name != spec.Name {
-			continue
-		}
-		for _, c := range f.r.choices.Of(i) {
-			if same(c.Candidate) {
-				return f.place(c.Page, c.Box, c.Raw), true
-			}
+	for _, c := range f.choices(spec.Name) {
+		if same(c.Candidate) {
+			return f.place(c.Page, c.Box, c.Raw), true
 		}
 	}
 	for _, c := range f.r.page.Candidates {
@@ -73,11 +69,15 @@ func (f *Finder) findsAll(spec doc.FieldSpec, label string) bool {
 }
 
 func (f *Finder) place(page int, box doc.Box, raw string) Place {
-	p := Place{Page: page + 1, Box: box, Raw: raw}
-	if n := f.r.page.Layout.Pages[page].Number; n > 0 {
-		p.Page = n
+	return Place{Page: f.r.page.PageNumber(page), Box: box, Raw: raw}
+}
+
+// choices gives the candidates of a field by its name.
+func (f *Finder) choices(name string) []page.Scored {
+	if i := f.r.fieldNamed(name); i >= 0 {
+		return f.r.choices.Of(i)
 	}
-	return p
+	return nil
 }
 
 // letters finds a run of whole words that spell want, over the ends of lines.
@@ -120,10 +120,8 @@ func (f *Finder) follow(rw *layout.Row, from int, want string) (box doc.Box, raw
 // lineBelow gives the nearest of the next lines that has a word at the left edge.
 func (f *Finder) lineBelow(rw *layout.Row, left, slack int) (*layout.Row, int) {
 	for _, next := range f.r.page.Layout.Below(rw, 2) {
-		for k, t := range next.Tokens {
-			if d := t.Box[0] - left; d >= -slack && d <= slack {
-				return next, k
-			}
+		if k := slices.IndexFunc(next.Tokens, func(t layout.Token) bool { return value.Abs(t.Box[0]-left) <= slack }); k >= 0 {
+			return next, k
 		}
 	}
 	return nil, 0
@@ -138,13 +136,47 @@ func Doubts(t doc.Type, lessons []lesson.Lesson) []string {
 		f := NewFinder(l.Reading, t)
 		for _, spec := range t.Fields {
 			label := l.Labels[spec.Name]
-			if label == "" || spec.Type == doc.Table || spec.Type == doc.Currency || spec.Type == doc.Country {
-				continue
-			}
-			if !f.findsAll(spec, label) {
+			if label != "" && spec.Type != doc.Table && spec.Type != doc.Currency && spec.Type != doc.Country && !f.findsAll(spec, label) {
 				out = append(out, l.ID+": "+spec.Name)
 			}
 		}
 	}
 	return out
+}
+
+// Choice is a value that a field may have, and the row where it stands.
+type Choice struct {
+	Value string
+	Row   int // index in Text().Rows
+	At    layout.Span
+}
+
+// Text gives the document as rows of cells.
+func (f *Finder) Text() *layout.Text { return f.r.page.Layout }
+
+// Best gives the likeliest values of a field by its captions and its place, best first, each
+// once and n at most.
+func (f *Finder) Best(field string, n int) []Choice {
+	var out []Choice
+	seen := map[string]bool{}
+	spec, _ := f.r.page.Type.Field(field)
+	for _, c := range f.choices(field) {
+		if key := value.CompareForm(spec.Type, c.Value); len(out) < n && !seen[key] {
+			seen[key] = true
+			out = append(out, Choice{Value: c.Value, Row: c.Row, At: c.At})
+		}
+	}
+	return out
+}
+
+// Holds gives the row and the place where a box of a page lies; false when no row does.
+func (f *Finder) Holds(p Place) (row int, ok bool) {
+	best := 0
+	for _, rw := range f.r.page.Layout.Rows {
+		w, h := min(rw.Box[2], p.Box[2])-max(rw.Box[0], p.Box[0]), min(rw.Box[3], p.Box[3])-max(rw.Box[1], p.Box[1])
+		if f.r.page.PageNumber(rw.Page) == p.Page && w > 0 && h > 0 && w*h > best {
+			best, row, ok = w*h, rw.Index, true
+		}
+	}
+	return row, ok
 }

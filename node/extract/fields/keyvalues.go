@@ -1,19 +1,23 @@
 package fields
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/forms"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 const (
 	maxKey      = 40   // letters and digits of the longest text that is taken for a key
 	maxKeyWords = 7    // words of it
+	maxName     = 60   // letters of the name that is made of it
 	valueReach  = 30   // line heights between a key and its value on a row, at most
 	colonPair   = 0.5  // confidence where a colon says what the key is
 	barePair    = 0.35 // and where only the layout does
@@ -29,82 +33,64 @@ func (r *reader) keyValues(t doc.Type) []doc.Field {
 		taken[f.Name] = 1
 	}
 	var out []doc.Field
-	add := func(rw *layout.Row, key layout.Span, value string, at layout.Piece, confidence float64) (last int) {
+	add := func(key, v string, at layout.Piece, confidence float64) (last int) {
 		answer, boxes, ticks := forms.Reader{Page: r.page}.Answer(at.Row, at.At)
 		if ticks {
-			value, at = answer, layout.Piece{Row: at.Row, At: boxes, Text: at.Row.TextOf(boxes)}
+			v, at = answer, pieceOf(at.Row, boxes)
 		}
-		last = at.Row.Tokens[at.At.To-1].Cell
-		name := slugOf(rw.TextOf(key))
-		if name == "" || ticks && answer == "" {
-			return last
+		if name := slugOf(key); name != "" && (!ticks || answer != "") {
+			if taken[name]++; taken[name] > 1 {
+				name += "_" + strconv.Itoa(min(taken[name], 9))
+			}
+			if !check.HasField(out, name) {
+				out = append(out, r.pair(name, value.Tidy(v), at, confidence))
+			}
 		}
-		if taken[name]++; taken[name] > 1 {
-			name += "_" + string(rune('0'+min(taken[name], 9)))
-		}
-		if !check.HasField(out, name) {
-			out = append(out, r.pair(name, value, at, confidence))
-		}
-		return last
+		return at.Row.Tokens[at.At.To-1].Cell
 	}
 	for _, rw := range r.page.Layout.Rows {
 		for k := 0; k < len(rw.Cells); k++ {
 			cell := rw.Cells[k]
-			colons := false
-			for i := cell.From; i < cell.To; i++ {
-				if !endsKey(rw, i) {
-					continue
+			if !holdsKey(rw, cell) {
+				if key, v, ok := r.barePair(rw, k); ok {
+					k = max(rw.Tokens[v.To-1].Cell, add(rw.TextOf(key), rw.TextOf(v), pieceOf(rw, v), barePair))
 				}
-				colons = true
+				continue
+			}
+			for i := keyEnd(rw, cell); i < cell.To; i = keyEnd(rw, layout.Span{From: i + 1, To: cell.To}) {
 				key := keySpan(rw, i)
-				if value, at, ok := r.valueOf(rw, key); ok {
-					if last := add(rw, key, value, at, colonPair); at.Row == rw {
+				if v, at := r.valueOf(rw, key); value.HasAlnum(v) {
+					if last := add(rw.TextOf(key), v, at, colonPair); at.Row == rw {
 						k = max(k, last)
 					}
 				}
-			}
-			if colons {
-				continue
-			}
-			if key, v, ok := inCell(rw, cell); ok {
-				add(rw, key, value.Tidy(rw.TextOf(v)), layout.Piece{Row: rw, At: v, Text: rw.TextOf(v)}, barePair)
-				continue
-			}
-			if to := r.bareValue(rw, k); to > k {
-				s := layout.Span{From: rw.Cells[k+1].From, To: rw.Cells[to].To}
-				k = max(to, add(rw, cell, value.Tidy(rw.TextOf(s)), layout.Piece{Row: rw, At: s, Text: rw.TextOf(s)}, barePair))
 			}
 		}
 	}
 	return out
 }
 
-// inCell parts a cell that is a key and the figures behind it: "Completion 11".
-func inCell(rw *layout.Row, c layout.Span) (key, v layout.Span, ok bool) {
-	at := c.From
-	for at < c.To && !value.HasDigit(rw.Tokens[at].Text) {
-		at++
-	}
-	key, v = layout.Span{From: c.From, To: at}, layout.Span{From: at, To: c.To}
-	return key, v, at > c.From && at < c.To && keyLike(rw, key) && figures(rw.TextOf(v))
+func pieceOf(rw *layout.Row, at layout.Span) layout.Piece {
+	return layout.Piece{Row: rw, At: at, Text: rw.TextOf(at)}
 }
 
-// bareValue says up to which cell of a row the value of cell k goes, if that is a key without
-// a colon; k where it is none. Cells of figures that follow each other are one value: the row
-// of a table.
-func (r *reader) bareValue(rw *layout.Row, k int) int {
-	if k+1 >= len(rw.Cells) || !keyLike(rw, rw.Cells[k]) {
-		return k
+// barePair finds a key without a colon in cell k of a row, and its value: the figures behind it, as in "Completion 11", or the next
+// cell. Cells of figures that follow each other are one value: the row of a table.
+func (r *reader) barePair(rw *layout.Row, k int) (key, v layout.Span, ok bool) {
+	key = rw.Cells[k]
+	at := key.From + slices.IndexFunc(rw.Tokens[key.From:key.To], func(t layout.Token) bool { return value.HasDigit(t.Text) })
+	if words, v := (layout.Span{From: key.From, To: at}), (layout.Span{From: at, To: key.To}); at > key.From && keyLike(rw, words) && figures(rw.TextOf(v)) {
+		return words, v, true
 	}
-	key, v := rw.BoxOf(rw.Cells[k]), rw.BoxOf(rw.Cells[k+1])
-	if v[0]-key[2] > valueReach*r.page.Layout.Heights[rw.Page] || !value.HasAlnum(rw.TextOf(rw.Cells[k+1])) || holdsKey(rw, rw.Cells[k+1]) {
-		return k
+	if k+1 >= len(rw.Cells) || !keyLike(rw, key) {
+		return key, v, false
 	}
-	to := k + 1
-	for to+1 < len(rw.Cells) && figures(rw.TextOf(rw.Cells[to])) && figures(rw.TextOf(rw.Cells[to+1])) {
-		to++
+	v = rw.Cells[k+1]
+	ok = rw.BoxOf(v)[0]-rw.BoxOf(key)[2] <= valueReach*r.page.Layout.Heights[rw.Page] && value.HasAlnum(rw.TextOf(v)) && !holdsKey(rw, v)
+	for k++; k+1 < len(rw.Cells) && figures(rw.TextOf(rw.Cells[k])) && figures(rw.TextOf(rw.Cells[k+1])); k++ {
+		v.To = rw.Cells[k+1].To
 	}
-	return to
+	return key, v, ok
 }
 
 // figures says whether a text is one, with a unit perhaps.
@@ -123,7 +109,15 @@ func keyLike(rw *layout.Row, c layout.Span) bool {
 
 // holdsKey says whether a key ends in a cell, see endsKey.
 func holdsKey(rw *layout.Row, c layout.Span) bool {
-	return slices.ContainsFunc(indices(c), func(i int) bool { return endsKey(rw, i) })
+	return keyEnd(rw, c) < c.To
+}
+
+// keyEnd gives the first word of a span that ends a key; the end of the span where none does.
+func keyEnd(rw *layout.Row, s layout.Span) int {
+	for s.From < s.To && !endsKey(rw, s.From) {
+		s.From++
+	}
+	return s.From
 }
 
 // endsKey says whether token i ends a key: a colon or a number sign is or follows it.
@@ -139,7 +133,7 @@ func endsKey(rw *layout.Row, i int) bool {
 // or the pair before.
 func keySpan(rw *layout.Row, i int) layout.Span {
 	from := i
-	for from > 0 && rw.Tokens[from-1].Cell == rw.Tokens[i].Cell && !endsKey(rw, from-1) && i-from < 6 {
+	for from > 0 && rw.Tokens[from-1].Cell == rw.Tokens[i].Cell && !endsKey(rw, from-1) && i-from+1 < maxKeyWords {
 		from--
 	}
 	return layout.Span{From: from, To: i + 1}
@@ -158,75 +152,39 @@ func slugOf(key string) string {
 		parts[i] = value.Squash(p)
 	}
 	s := strings.Trim(strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), "_"), "_0123456789")
-	if len(s) > 60 {
-		s = s[:60]
-	}
-	return s
+	return s[:min(len(s), maxName)]
 }
 
-// valueOf gives what stands right of the key up to the next key, else the cell below.
-func (r *reader) valueOf(rw *layout.Row, key layout.Span) (val string, at layout.Piece, ok bool) {
-	to := len(rw.Tokens)
-	if key.To < to {
+// valueOf gives what stands right of the key up to the next key, else the cell below. What a typewriter put into a printed
+// form may be on no row with the key, but partly as high.
+func (r *reader) valueOf(rw *layout.Row, key layout.Span) (string, layout.Piece) {
+	h, box := r.page.Layout.Heights[rw.Page], rw.BoxOf(key)
+	if key.To < len(rw.Tokens) {
 		first := rw.Tokens[key.To]
-		to = rw.Cells[first.Cell].To
-		for i := key.To; i < to; i++ {
-			if endsKey(rw, i) {
-				to = keySpan(rw, i).From
-				break
+		at := layout.Span{From: key.To, To: rw.Cells[first.Cell].To}
+		if i := keyEnd(rw, at); i < at.To {
+			at.To = keySpan(rw, i).From
+		}
+		if at.To > at.From && first.Box[0]-rw.Tokens[key.To-1].Box[2] < valueReach*h {
+			return strings.Trim(rw.TextOf(at), ":;_ "), pieceOf(rw, at)
+		}
+	}
+	near := func(i int, fits func(doc.Box, string) bool) layout.Piece {
+		if rows := r.page.Layout.Rows; i >= 0 && i < len(rows) && rows[i].Page == rw.Page && rows[i].Box[1]-box[3] <= 2*h {
+			for _, c := range rows[i].Cells {
+				if fits(rows[i].BoxOf(c), rows[i].TextOf(c)) && !holdsKey(rows[i], c) {
+					return pieceOf(rows[i], c)
+				}
 			}
 		}
-		gap := first.Box[0] - rw.Tokens[key.To-1].Box[2]
-		if to > key.To && gap < valueReach*r.page.Layout.Heights[rw.Page] {
-			s := layout.Span{From: key.To, To: to}
-			v := value.Tidy(strings.Trim(rw.TextOf(s), ":;_ "))
-			return v, layout.Piece{Row: rw, At: s, Text: rw.TextOf(s)}, value.HasAlnum(v)
-		}
+		return layout.Piece{}
 	}
-	b := rw.BoxOf(key)
-	if at, ok := r.besideOf(rw, b); ok {
-		return value.Tidy(at.Text), at, true
+	beside := func(b doc.Box, text string) bool {
+		return b[0] > box[2] && b[0]-box[2] < valueReach*h && 4*(min(b[3], box[3])-max(b[1], box[1])) >= box.H() && value.HasAlnum(text)
 	}
-	for _, under := range r.page.Layout.Below(rw, 1) {
-		if under.Box[1]-b[3] > 2*r.page.Layout.Heights[rw.Page] {
-			break
-		}
-		for _, c := range under.Cells {
-			cb := under.BoxOf(c)
-			if value.Abs(int64(cb[0]-b[0])) < int64(2*r.page.Layout.Heights[rw.Page]) && !holdsKey(under, c) {
-				v := value.Tidy(under.TextOf(c))
-				return v, layout.Piece{Row: under, At: c, Text: v}, value.HasAlnum(v)
-			}
-		}
-	}
-	return "", layout.Piece{}, false
-}
-
-// besideOf gives the cell to the right of a key that is on no row with it, but partly as high:
-// what a typewriter put into a printed form.
-func (r *reader) besideOf(rw *layout.Row, key doc.Box) (layout.Piece, bool) {
-	for _, i := range []int{rw.Index - 1, rw.Index + 1} {
-		if i < 0 || i >= len(r.page.Layout.Rows) || r.page.Layout.Rows[i].Page != rw.Page {
-			continue
-		}
-		next := r.page.Layout.Rows[i]
-		for _, c := range next.Cells {
-			b := next.BoxOf(c)
-			gap, shared := b[0]-key[2], min(b[3], key[3])-max(b[1], key[1])
-			if gap > 0 && gap < valueReach*r.page.Layout.Heights[rw.Page] && 4*shared >= key.H() && !holdsKey(next, c) && value.HasAlnum(next.TextOf(c)) {
-				return layout.Piece{Row: next, At: c, Text: next.TextOf(c)}, true
-			}
-		}
-	}
-	return layout.Piece{}, false
-}
-
-func indices(s layout.Span) []int {
-	out := make([]int, 0, s.To-s.From)
-	for i := s.From; i < s.To; i++ {
-		out = append(out, i)
-	}
-	return out
+	under := func(b doc.Box, _ string) bool { return value.Abs(b[0]-box[0]) < 2*h }
+	at := cmp.Or(near(rw.Index-1, beside), near(rw.Index+1, beside), near(rw.Index+1, under))
+	return at.Text, at
 }
 
 // pair makes a field of a key's value, typed by what the value is.
@@ -234,11 +192,11 @@ func (r *reader) pair(name, v string, at layout.Piece, confidence float64) doc.F
 	box := at.Row.BoxOf(at.At)
 	f := doc.Field{
 		Name: name, Value: v, Raw: at.Text, Type: doc.Text, Confidence: confidence, Page: r.page.PageNumber(at.Row.Page), Box: &box,
-		Source: layout.SourceOf(r.page.Layout.Pages[at.Row.Page]), Method: "key", Checks: []string{"found-on-page"},
+		Source: layout.SourceOf(r.page.Layout.Pages[at.Row.Page]), Method: "key", Checks: []string{page.FoundOnPage},
 	}
 	several := at.Row.Tokens[at.At.From].Cell != at.Row.Tokens[at.At.To-1].Cell // figures of a table, no one value
 	for _, c := range r.page.ByRow[at.Row.Index] {
-		if several || c.At.From < at.At.From || c.At.To > at.At.To || len(value.Compact(c.Raw)) < len(value.Compact(v)) {
+		if several || !c.At.Within(at.At) || len(value.Compact(c.Raw)) < len(value.Compact(v)) {
 			continue
 		}
 		if c.Type == doc.Money && c.Decimals != 2 || c.Type == doc.Phone && !strings.ContainsAny(c.Raw[:1], "+(0") {

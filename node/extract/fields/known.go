@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/locale"
@@ -44,17 +45,16 @@ func (r *reader) known(t doc.Type, fs []doc.Field) []doc.Field {
 	}
 	s := r.party.Sender()
 	for _, spec := range t.Fields {
+		named, missing := isSender(spec) && !spec.Repeated && s.Supplier != nil, !check.HasField(fs, spec.Name)
 		switch {
-		case isSender(spec) && s.Supplier != nil && s.Proven:
+		case named && s.Proven:
 			fs = put(t, fs, r.senderName(spec, fs, s))
-		case isSender(spec) && s.Supplier != nil && !slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Name == spec.Name }):
+		case named && missing:
 			f := r.senderName(spec, fs, s) // better than nothing to look at
-			f.Confidence, f.Checks = page.MinScore, []string{"derived"}
+			f.Confidence, f.Checks = page.MinScore, []string{page.Derived}
 			fs = put(t, fs, f)
-		case spec.Hint == "seller country" && !slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Name == spec.Name }):
-			if code := r.homeOf(s); code != "" {
-				fs = put(t, fs, doc.Field{Name: spec.Name, Value: code, Type: spec.Type, Confidence: page.MinScore, Source: doc.FromOCR, Method: party.Domestic, Checks: []string{"derived"}})
-			}
+		case spec.Hint == "seller country" && missing && r.homeOf(s) != "":
+			fs = put(t, fs, doc.Field{Name: spec.Name, Value: r.homeOf(s), Type: spec.Type, Confidence: page.MinScore, Source: doc.FromOCR, Method: party.Domestic, Checks: []string{page.Derived}})
 		}
 	}
 	return fs
@@ -62,7 +62,7 @@ func (r *reader) known(t doc.Type, fs []doc.Field) []doc.Field {
 
 // isSender says whether a field names who sent a document.
 func isSender(spec doc.FieldSpec) bool {
-	return spec.Type == doc.Name && !spec.Repeated && (spec.Hint == "seller name" || spec.Hint == "top")
+	return spec.Type == doc.Name && (spec.Hint == "seller name" || spec.Hint == "top")
 }
 
 // senderName gives the supplier's own name at the place where the page has it, or else where what proves him stands.
@@ -70,7 +70,7 @@ func (r *reader) senderName(spec doc.FieldSpec, fs []doc.Field, s party.Sender) 
 	at := s.At
 	p, box := r.page.Layout.Pages[at.Row.Page], at.Row.BoxOf(at.At)
 	f := doc.Field{Name: spec.Name, Value: s.Name, Raw: at.Text, Type: spec.Type, Confidence: knownName, Page: r.page.PageNumber(at.Row.Page), Box: &box,
-		Source: layout.SourceOf(p), Method: BySupplier, Checks: []string{"derived", page.Proven}}
+		Source: layout.SourceOf(p), Method: BySupplier, Checks: []string{page.Derived, page.Proven}}
 	if value.Squash(at.Text) == value.Squash(s.Name) {
 		f.Checks[0] = page.FoundOnPage
 	}

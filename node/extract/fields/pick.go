@@ -8,6 +8,7 @@
 package fields
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -35,11 +36,31 @@ type reader struct {
 	sums    *sums.Reader
 	choices *choices.Reader
 	lesson  *lesson.Reader
+
+	checks check.Sums  // of the type
+	found  []doc.Field // while they are proven
 }
 
 func newReader(l *lesson.Reader) *reader {
 	c := l.Choices
-	return &reader{page: l.Page, party: c.Party, taxes: c.Taxes, items: c.Items, sums: c.Sums, choices: c, lesson: l}
+	return &reader{page: l.Page, party: c.Party, taxes: c.Taxes, items: c.Items, sums: c.Sums, choices: c, lesson: l, checks: check.SumsOf(l.Page.Type)}
+}
+
+// The fields that are a document's own day, total and number.
+
+func isDay(f doc.FieldSpec) bool    { return f.Type == doc.Date && f.Hint == "first" }
+func isTotal(f doc.FieldSpec) bool  { return f.Type == doc.Money && f.Hint == "largest" }
+func isNumber(f doc.FieldSpec) bool { return f.Type == doc.Identifier && f.Required }
+
+// isInvoice says whether documents of the type are to be paid by some day.
+func (r *reader) isInvoice() bool { return r.page.FieldHinted("payable") >= 0 }
+
+// text gives the row of a candidate.
+func (r *reader) text(c page.Candidate) string { return r.page.Layout.Rows[c.Row].Text }
+
+// cellOf gives the cell in which a candidate begins.
+func (r *reader) cellOf(c page.Candidate) layout.Span {
+	return r.page.Layout.Rows[c.Row].CellOf(c.At.From)
 }
 
 // minLearnedScore is the probability under which what something learned has chosen
@@ -67,31 +88,17 @@ func likelyEnough(spec doc.FieldSpec, ranked []page.Scored) bool {
 // mayChange says whether field i is an optional term of a sum, such as a freight, and the first of ranked
 // has its sign: without what proved to belong there the sum fails, however seldom documents have it.
 func mayChange(t doc.Type, i int, ranked []page.Scored) bool {
-	for _, c := range t.Checks {
-		terms, _ := check.ParseSum(t, c)
-		for _, x := range terms {
-			if x.Field == i && x.Optional {
-				return len(ranked) > 0 && (x.Sign < 0 || !strings.HasPrefix(ranked[0].Value, "-"))
-			}
-		}
-	}
-	return false
+	return len(ranked) > 0 && slices.ContainsFunc(slices.Concat(check.SumsOf(t).All...), func(x check.Term) bool {
+		return x.Field == i && x.Optional && (x.Sign < 0 || ranked[0].Minor() >= 0)
+	})
 }
 
 // completes says whether field i is the one term of a sum that is not likely by itself, and the others are.
-func completes(t doc.Type, i int, ranked [][]page.Scored) bool {
-	for _, c := range t.Checks {
-		terms, ok := check.ParseSum(t, c)
-		has, likely := false, ok && len(ranked[i]) > 0
-		for _, x := range terms {
-			has = has || x.Field == i
-			likely = likely && (x.Field == i || likelyEnough(t.Fields[x.Field], ranked[x.Field]))
-		}
-		if has && likely {
-			return true
-		}
-	}
-	return false
+func (r *reader) completes(i int, ranked [][]page.Scored) bool {
+	return len(ranked[i]) > 0 && slices.ContainsFunc(r.checks.All, func(terms []check.Term) bool {
+		return slices.ContainsFunc(terms, func(x check.Term) bool { return x.Field == i }) &&
+			!slices.ContainsFunc(terms, func(x check.Term) bool { return x.Field != i && !likelyEnough(r.page.Fields[x.Field], ranked[x.Field]) })
+	})
 }
 
 // Pick finds the fields of t in a reading with the rules that need no training.
@@ -132,18 +139,16 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 
 // table reads a table: one of line items or taxes by its sums too, any other by the heads of its columns alone.
 func (r *reader) table(spec doc.FieldSpec, changes map[int]bool) (doc.Field, bool) {
-	priced := slices.ContainsFunc(spec.Columns, func(c doc.FieldSpec) bool { return c.Name == "line_total" })
-	if spec.Hint != "" || priced {
-		items, ok := r.items.Table(spec, changes)
-		if spec.Hint != "" {
-			return items, ok
-		}
-		if f, found := (forms.Reader{Page: r.page}).Table(spec); !ok || found && len(f.Rows) > len(items.Rows) {
-			return f, found
-		}
-		return items, ok
+	if spec.Hint != "" {
+		return r.items.Table(spec, changes)
 	}
-	return forms.Reader{Page: r.page}.Table(spec)
+	f, found := forms.Reader{Page: r.page}.Table(spec)
+	if slices.ContainsFunc(spec.Columns, func(c doc.FieldSpec) bool { return c.Name == "line_total" }) {
+		if priced, ok := r.items.Table(spec, changes); ok && len(priced.Rows) >= len(f.Rows) {
+			return priced, true
+		}
+	}
+	return f, found
 }
 
 // inOrder puts fields in the order of their type; others stay behind.
@@ -175,22 +180,25 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Answer, c
 		ranked[i] = k.Model.Rank(r.lesson, i, vendor)
 	}
 	r.party.KeepApart(ranked)
+	r.issuedBeforeDue(ranked)
 	for i, spec := range t.Fields {
-		if vendor == nil && spec.Type == doc.Name && (spec.Hint == "seller name" || spec.Hint == "top") {
+		switch {
+		case vendor == nil && isSender(spec):
 			ranked[i] = r.party.Vouched(ranked[i])
+		case isDay(spec):
+			ranked[i] = r.rankDays(i, ranked[i])
+		case isTotal(spec):
+			ranked[i] = slices.DeleteFunc(ranked[i], r.onlyWhere(doc.Money, r.speaksOfOther))
+		case isNumber(spec):
+			ranked[i] = r.rankNumbers(spec, ranked[i])
+		case spec.Type == doc.Date && spec.Hint == "" && i > 0 && t.Fields[i-1].Type == doc.Date:
+			ranked[i] = r.shareDates(ranked[i-1], ranked[i])
 		}
 	}
-	r.issuedBeforeDue(ranked)
-	r.dropElsewhere(ranked)
-	r.preferPlaced(ranked)
-	r.shareDates(ranked)
-	r.dropOthersNumbers(ranked)
-	r.numberOverTitle(ranked)
-	r.withSuffix(ranked)
 	proof := r.sums.Settle(t, ranked)
 	r.currencyOfTotal(t, ranked)
 	for i, spec := range t.Fields {
-		if spec.Type == doc.Table || !likelyEnough(spec, ranked[i]) && !(proof.Proven[i] && (mayChange(t, i, ranked[i]) || completes(t, i, ranked))) {
+		if spec.Type == doc.Table || !likelyEnough(spec, ranked[i]) && !(proof.Proven[i] && (mayChange(t, i, ranked[i]) || r.completes(i, ranked))) {
 			continue
 		}
 		for _, one := range page.EachValue(spec, ranked[i]) {
@@ -210,14 +218,10 @@ const (
 func (r *reader) field(spec doc.FieldSpec, ranked []page.Scored, sum bool) doc.Field {
 	c := ranked[0]
 	box := c.Box
-	f := doc.Field{Name: spec.Name, Value: c.Value, Raw: c.Raw, Type: spec.Type, Page: c.Page + 1, Box: &box,
+	f := doc.Field{Name: spec.Name, Value: c.Value, Raw: c.Raw, Unit: c.Unit, Type: spec.Type, Page: c.Page + 1, Box: &box,
 		Source: doc.FromOCR, Method: c.Method, Checks: []string{page.FoundOnPage}}
 	if c.Page < len(r.page.Layout.Pages) {
-		p := r.page.Layout.Pages[c.Page]
-		f.Source = layout.SourceOf(p)
-		if p.Number > 0 {
-			f.Page = p.Number
-		}
+		f.Page, f.Source = r.page.PageNumber(c.Page), layout.SourceOf(r.page.Layout.Pages[c.Page])
 	}
 	if page.Respelled(c) {
 		f.Checks = []string{"spelling"} // what stands on the page is Raw
@@ -225,18 +229,11 @@ func (r *reader) field(spec doc.FieldSpec, ranked []page.Scored, sum bool) doc.F
 	if c.Recalled {
 		f.Checks = append(f.Checks, lesson.FromVendor) // as it was confirmed before
 	}
-	if c.Method == party.Domestic || c.Method == page.Derived {
-		f.Checks = []string{"derived"} // what stands on the page only lets it be inferred
+	if c.Method == party.Domestic || c.Method == page.Derived || r.readsOtherwise(f, c) {
+		f.Checks = []string{page.Derived} // what stands on the page only lets it be inferred
 	}
-	if r.readsOtherwise(spec, c) {
-		f.Checks = []string{"derived"}
-	}
-	f.Unit = c.Unit
 	if spec.Type == doc.Money {
-		f.Currency = c.Currency
-		if f.Currency == "" {
-			f.Currency = r.page.Hints.Currency
-		}
+		f.Currency = cmp.Or(c.Currency, r.page.Hints.Currency)
 	}
 	next := 0.0
 	for _, a := range ranked[1:] {
@@ -257,11 +254,11 @@ func (r *reader) field(spec doc.FieldSpec, ranked []page.Scored, sum bool) doc.F
 const settled = 0.95
 
 // readsOtherwise says whether what is printed may mean another day, amount or currency, and nothing tells which.
-func (r *reader) readsOtherwise(spec doc.FieldSpec, c page.Scored) bool {
-	if c.Page < len(r.page.Layout.Pages) && layout.SourceOf(r.page.Layout.Pages[c.Page]) == doc.FromText && c.Conf > 0 && c.Conf < settled {
+func (r *reader) readsOtherwise(f doc.Field, c page.Scored) bool {
+	if f.Source == doc.FromText && c.Conf > 0 && c.Conf < settled {
 		return true // the text layer says otherwise than the picture, or too little
 	}
-	switch spec.Type {
+	switch f.Type {
 	case doc.Date:
 		return r.page.Hints.Order == value.Guessed && value.TwoDays(c.Raw)
 	case doc.Money:
@@ -316,10 +313,7 @@ const currencyScore = 1
 // withCurrency answers a currency field from the amounts and signs of the document.
 func (r *reader) withCurrency(t doc.Type, fs []lesson.Answer) []lesson.Answer {
 	for _, spec := range t.Fields {
-		if spec.Type != doc.Currency {
-			continue
-		}
-		if answered(fs, spec.Name) || r.page.Hints.Currency == "" {
+		if spec.Type != doc.Currency || r.page.Hints.Currency == "" || slices.ContainsFunc(fs, func(a lesson.Answer) bool { return a.Field.Name == spec.Name }) {
 			continue
 		}
 		f := doc.Field{Name: spec.Name, Value: r.page.Hints.Currency, Type: doc.Currency, Confidence: signConfidence, Source: doc.FromOCR, Method: "sign"}
@@ -328,14 +322,10 @@ func (r *reader) withCurrency(t doc.Type, fs []lesson.Answer) []lesson.Answer {
 			f.Raw, f.Page, f.Box, f.Source = rw.TextOf(s), r.page.Layout.Pages[rw.Page].Number, &box, layout.SourceOf(r.page.Layout.Pages[rw.Page])
 			f.Checks = []string{page.FoundOnPage}
 			if r.page.Hints.Money == value.Guessed && len(value.SharedSign(f.Raw)) > 0 {
-				f.Checks = []string{"derived"} // the sign is that of several currencies
+				f.Checks = []string{page.Derived} // the sign is that of several currencies
 			}
 		}
-		x := make([]float32, len(lesson.SureColumns))
-		for k := range x {
-			x[k] = trees.Missing
-		}
-		fs = append(fs, lesson.Answer{Field: f, View: x})
+		fs = append(fs, lesson.Answer{Field: f, View: slices.Repeat([]float32{trees.Missing}, len(lesson.SureColumns))})
 	}
 	return fs
 }
@@ -350,13 +340,4 @@ func (r *reader) signOf(code string) (*layout.Row, layout.Span, bool) {
 		}
 	}
 	return nil, layout.Span{}, false
-}
-
-func answered(as []lesson.Answer, name string) bool {
-	for _, a := range as {
-		if a.Field.Name == name {
-			return true
-		}
-	}
-	return false
 }

@@ -2,11 +2,9 @@ package fields
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
-	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
@@ -18,8 +16,7 @@ import (
 
 // Confidences from which one place is enough, where nothing else on the page could be meant.
 const (
-	datedDay   = 0.9 // of a day that stands at no caption
-	clearDay   = 0.9 // of its words
+	sureDay    = 0.9 // of its words, and of a day that stands at no caption
 	sureNumber = 0.95
 	addedTotal = 0.6 // of one to which the amounts over it add up
 )
@@ -29,77 +26,92 @@ func (r *reader) prove(t doc.Type, fs []doc.Field) []doc.Field {
 	if len(t.Needed) == 0 {
 		return fs
 	}
-	r.explainSums(t, fs)
+	r.found = fs
+	for i, f := range fs {
+		if slices.Equal(f.FailedChecks, []string{check.Sum}) && r.explained(f) {
+			fs[i].Checks, fs[i].FailedChecks = append(f.Checks, check.Sum), nil
+		}
+	}
 	for range 2 { // what is due follows from a total that is proven
-		for i := range fs {
-			f := &fs[i]
-			if len(f.FailedChecks) == 0 && !slices.Contains(f.Checks, page.Proven) && r.proves(t, fs, *f) {
-				f.Checks = append(f.Checks, page.Proven)
+		for i, f := range fs {
+			if len(f.FailedChecks) == 0 && !isProven(f) && r.proves(f) {
+				fs[i].Checks = append(f.Checks, page.Proven)
 			}
 		}
 	}
-	for i := range fs {
-		if f := &fs[i]; !slices.Contains(f.Checks, page.Proven) && !slices.Contains(f.Checks, lesson.FromVendor) && r.doubts(t, fs, *f) {
-			f.Checks = slices.DeleteFunc(f.Checks, func(c string) bool { return c == page.FoundOnPage })
-			f.Checks = append(f.Checks, "derived") // it stands there, and that it is the answer is only inferred
+	for i, f := range fs {
+		if k := slices.Index(f.Checks, page.FoundOnPage); k >= 0 && !isProven(f) && !slices.Contains(f.Checks, lesson.FromVendor) && r.doubts(f) {
+			fs[i].Checks = append(slices.Delete(f.Checks, k, k+1), page.Derived) // it stands there, and that it is the answer is only inferred
 		}
 	}
 	return fs
 }
 
-// doubts says whether a page speaks against a value, however sure the model is that chose it.
-func (r *reader) doubts(t doc.Type, fs []doc.Field, f doc.Field) bool {
-	spec, _ := t.Field(f.Name)
-	if !slices.Contains(f.Checks, page.FoundOnPage) {
-		return false
+// answer gives what was found for field i; a field without a name where nothing was, and for -1.
+func (r *reader) answer(i int) doc.Field {
+	for _, f := range r.found {
+		if i >= 0 && f.Name == r.page.Fields[i].Name {
+			return f
+		}
 	}
-	switch {
-	case f.Type == doc.Date && spec.Hint == "first":
-		_, doubted := r.dayProven(t, fs, f)
+	return doc.Field{}
+}
+
+func (r *reader) hinted(hint string) doc.Field { return r.answer(r.page.FieldHinted(hint)) }
+
+func (r *reader) specOf(f doc.Field) doc.FieldSpec {
+	spec, _ := r.page.Type.Field(f.Name)
+	return spec
+}
+
+func isProven(f doc.Field) bool { return slices.Contains(f.Checks, page.Proven) }
+
+// minor gives the amount of a field in hundredths.
+func minor(f doc.Field) int64 {
+	n, _ := value.Minor(f.Value)
+	return n
+}
+
+// doubts says whether a page speaks against a value, however sure the model is that chose it.
+func (r *reader) doubts(f doc.Field) bool {
+	switch spec := r.specOf(f); {
+	case isDay(spec):
+		_, doubted := r.dayProven(r.page.Type, r.found, f)
 		return doubted
-	case f.Type == doc.Money && spec.Hint == "largest":
-		p := r.totalProofs(t, fs, f)
+	case isTotal(spec):
+		p := r.totalProofs(f)
 		p.most = false // it is so of a prize, too
 		return p.count() == 0
 	case f.Type == doc.Money:
-		net, tax, _, ok := check.TaxCheck(t)
-		k := slices.IndexFunc(fs, func(o doc.Field) bool { return ok && o.Name == t.Fields[tax].Name })
-		return k >= 0 && (f.Name == t.Fields[net].Name || f.Name == fs[k].Name) && fs[k].Value != "0.00" && !r.isTax(fs[k]) // two prices
-	case f.Type == doc.Identifier && spec.Required:
-		return r.maybeMisread(f)
+		net, tax, _ := r.taxed()
+		return tax.Name != "" && (f.Name == net.Name || f.Name == tax.Name) && tax.Value != "0.00" && !r.isTax(tax) // two prices
+	default:
+		return isNumber(spec) && r.maybeMisread(f)
 	}
-	return false
 }
 
-func (r *reader) proves(t doc.Type, fs []doc.Field, f doc.Field) bool {
-	spec, _ := t.Field(f.Name)
-	printed := slices.Contains(f.Checks, page.FoundOnPage)
+func (r *reader) proves(f doc.Field) bool {
+	spec, printed := r.specOf(f), slices.Contains(f.Checks, page.FoundOnPage)
 	switch {
-	case f.Type == doc.Money && spec.Hint == "largest":
-		return printed && r.totalProven(t, fs, f)
+	case isTotal(spec):
+		return printed && r.totalProven(f)
 	case f.Type == doc.Money:
-		return r.partProven(t, fs, f) && !r.isService(f)
+		return r.partProven(f) && !r.isService(f)
 	case f.Type == doc.Currency:
-		return r.page.MoneyProven(f.Value) && !r.dollarsAbroad(f.Value) || r.moneyKnown(f.Value) || printed && r.currencyOfAll(t, fs, f)
+		return r.page.MoneyProven(f.Value) && !r.dollarsAbroad(f.Value) || r.moneyKnown(f.Value) || printed && r.currencyOfAll(f)
 	case !printed:
 		return false
 	case f.Type == doc.IBAN:
 		return slices.Contains(f.Checks, "iban") && r.accountProven(f.Value)
-	case f.Type == doc.Date && spec.Hint == "first":
-		proven, _ := r.dayProven(t, fs, f)
+	case isDay(spec):
+		proven, _ := r.dayProven(r.page.Type, r.found, f)
 		return proven && plainDay(f.Raw)
-	case f.Type == doc.Identifier && spec.Required:
-		return f.Confidence >= sureNumber && !isVAT(f.Value) && (r.inHead(t, fs, f) || r.alsoInHead(t, fs, f)) && r.captioned(f) && !r.maybeMisread(f)
+	case isNumber(spec):
+		return f.Confidence >= sureNumber && !isVAT(f.Value) && r.inHead(f) && r.captioned(f) && !r.maybeMisread(f)
 	case spec.Hint == "seller name":
 		return r.party.Proven(spec, f.Value, f.Confidence)
 	}
 	return false
-}
-
-// isVAT says whether a number is one for the tax on sales, with the letters of its country and check digits that hold.
-func isVAT(number string) bool {
-	holds, known := value.CheckVAT(value.Compact(number))
-	return holds && known && value.HasLetters(number[:min(2, len(number))], 2)
 }
 
 // Bounds of a number that its caption proves.
@@ -112,63 +124,19 @@ const (
 	nearCaption  = 0.85 // of a total with another word before its own: "Takeout total"
 )
 
-// inHead says whether a value stands above the document's total, wherever that is printed first. Below it come the numbers of
-// card slips, deposits and earlier documents, under the same captions.
-func (r *reader) inHead(t doc.Type, fs []doc.Field, f doc.Field) bool {
-	return f.Box != nil && r.overTotal(t, fs, f.Page-1, *f.Box)
-}
-
-// alsoInHead says whether a number that was read off a payment slip or the next page stands as a word above the total, too.
-func (r *reader) alsoInHead(t doc.Type, fs []doc.Field, f doc.Field) bool {
-	number := value.Compact(f.Value)
-	return slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
-		return slices.ContainsFunc(rw.Tokens, func(w layout.Token) bool {
-			return value.Compact(w.Text) == number && r.overTotal(t, fs, rw.Page, w.Box)
-		})
-	})
-}
-
-func (r *reader) overTotal(t doc.Type, fs []doc.Field, on int, box doc.Box) bool {
-	return !slices.ContainsFunc(fs, func(o doc.Field) bool {
-		spec, _ := t.Field(o.Name)
-		above, below, others := false, false, false
-		for _, c := range r.page.Candidates {
-			is, over := c.Value == o.Value, c.Page < on || c.Page == on && c.Box[1] < box[1]
-			if c.Type == doc.Money {
-				above, below, others = above || is && over, below || is && !over, others || !is && over && c.Decimals == 2
-			}
-		}
-		return spec.Hint == "largest" && above && (others || !below) // many bills begin with what they come to
-	})
-}
-
-// plainDay says whether a text can be nothing but a day: its month is named, or its parts have the same mark between them.
-// "1 -2.99" is a quantity and a price.
-func plainDay(raw string) bool {
-	if _, letters := value.Counts(raw); letters > 2 {
-		return true
-	}
-	marks := strings.Map(func(r rune) rune {
-		if strings.ContainsRune("./-", r) {
-			return r
-		}
-		return -1
-	}, strings.TrimRight(raw, "./- "))
-	return len(marks) == 2 && marks[0] == marks[1]
-}
-
 // currencyOfAll says whether a caption names this currency and no other one does, or the document's total has its sign,
 // which no other currency has, and nothing on the page has another's.
-func (r *reader) currencyOfAll(t doc.Type, fs []doc.Field, f doc.Field) bool {
+func (r *reader) currencyOfAll(f doc.Field) bool {
 	if i := r.fieldNamed(f.Name); i >= 0 {
 		if c, others := r.atCaptions(i, f.Value, func(string) bool { return true }); c != nil && !others {
 			return true
 		}
 	}
-	return r.page.AmountsSay(f.Value) && slices.ContainsFunc(fs, func(o doc.Field) bool {
-		spec, _ := t.Field(o.Name)
-		return spec.Hint == "largest" && slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
-			return c.Type == doc.Money && c.Value == o.Value && r.signed(c.Row, f.Value)
+	total := r.hinted("largest")
+	return r.page.AmountsSay(f.Value) && r.anyAmount(func(c page.Candidate) bool {
+		text := r.text(c)
+		return c.Value == total.Value && slices.ContainsFunc(value.FindCurrencies(text, value.Hints{}), func(sign value.Found) bool {
+			return sign.Value == f.Value && len(value.SharedSign(text[sign.Start:sign.End])) == 0
 		})
 	})
 }
@@ -193,66 +161,17 @@ func (r *reader) dollarsAbroad(currency string) bool {
 	return shared
 }
 
-// signed says whether a row has a sign or the code of a currency that no other has.
-func (r *reader) signed(row int, currency string) bool {
-	text := r.page.Layout.Rows[row].Text
-	return slices.ContainsFunc(value.FindCurrencies(text, value.Hints{}), func(c value.Found) bool {
-		return c.Value == currency && len(value.SharedSign(text[c.Start:c.End])) == 0
-	})
-}
-
 func (r *reader) fieldNamed(name string) int {
 	return slices.IndexFunc(r.page.Fields, func(s doc.FieldSpec) bool { return s.Name == name })
 }
-
-// captioned says whether a number stands right beside or under a caption that only its field has, as no other does, and is
-// whole.
-func (r *reader) captioned(f doc.Field) bool {
-	isNumber := func(s string) bool {
-		d, _ := value.Counts(s)
-		return d >= leastDigits
-	}
-	i := r.fieldNamed(f.Name)
-	if i < 0 || !isNumber(f.Value) {
-		return false
-	}
-	c, others := r.atCaptions(i, f.Value, isNumber)
-	if c != nil { // "Cust. No.: 4711" under "Invoice 08.26" has a caption of its own
-		rw := r.page.Layout.Rows[c.Row]
-		if strings.Contains(f.Value, ":") || c.Relation == page.Below && c.At.From > rw.Cells[rw.Tokens[c.At.From].Cell].From {
-			return false
-		}
-	}
-	return c != nil && !others && endsAt(r.page.Layout.Rows[c.Row], c.At) && !r.otherwiseCaptioned(i, *c)
-}
-
-// otherwiseCaptioned says whether words between a caption and its value make it the caption of something else: "Number KSeF: …".
-func (r *reader) otherwiseCaptioned(i int, c page.Scored) bool {
-	if c.Relation != page.RightOf {
-		return false
-	}
-	rw, end := r.page.Layout.Rows[c.Row], -1
-	for _, m := range r.page.OnLabels(rw) {
-		if m.Field == i && m.At.To <= c.At.From {
-			end = max(end, m.At.To)
-		}
-	}
-	if end < 0 {
-		return false
-	}
-	_, letters := value.Counts(rw.TextOf(layout.Span{From: end, To: c.At.From}))
-	return letters > 2 && strings.Contains(rw.TextOf(layout.Span{From: end, To: c.At.From}), ":")
-}
-
-// takenOff begins a line about what was invoiced before: "less part invoice 4711".
-var takenOff = locale.NewPattern(`(?i)^\W*{less}(?:\W|$)`)
 
 // atCaptions gives the place where a value stands at a caption that only field i has, nil for none, and whether another value
 // that fits does so too. One under a caption says nothing against one beside its own, nor does one at a much weaker caption.
 func (r *reader) atCaptions(i int, v string, fits func(string) bool) (own *page.Scored, others bool) {
 	var at []page.Scored
 	for _, c := range r.choices.Of(i) {
-		if c.Relation == page.NoLabel || c.Between > 0 || c.Label < exactCaption || c.Strength < ownCaption || takenOff.MatchString(r.page.Layout.Rows[c.Row].Text) || c.Value != v && r.refersBack(r.page.Layout.Rows[c.Row]) {
+		if c.Relation == page.NoLabel || c.Between > 0 || c.Label < exactCaption || c.Strength < ownCaption ||
+			locale.Begins("less", r.text(c.Candidate)) || c.Value != v && r.refersBack(c.Candidate) { // "less part invoice 4711"
 			continue
 		}
 		if c.Value == v && (own == nil || c.Relation < own.Relation) {
@@ -262,24 +181,5 @@ func (r *reader) atCaptions(i int, v string, fits func(string) bool) (own *page.
 	}
 	return own, own != nil && slices.ContainsFunc(at, func(c page.Scored) bool {
 		return c.Value != v && fits(c.Value) && c.Relation <= own.Relation && c.Strength > own.Strength-muchStronger && (c.Strength >= bareCaption || own.Strength < bareCaption)
-	})
-}
-
-// service adds to a sum as a tax does.
-var service = locale.NewPattern(`(?i){service}`)
-
-// isService says whether an amount stands beside a word for service, and at no caption of its own field.
-func (r *reader) isService(f doc.Field) bool {
-	i := r.fieldNamed(f.Name)
-	return i >= 0 && slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
-		return f.Box != nil && c.Type == doc.Money && c.Value == f.Value && c.Page+1 == f.Page && c.Box == *f.Box && service.MatchString(r.page.Layout.Rows[c.Row].Text)
-	}) && !slices.ContainsFunc(r.choices.Of(i), func(c page.Scored) bool { return c.Value == f.Value && c.Relation != page.NoLabel })
-}
-
-// isDue says whether a day is the one on which the document is to be paid.
-func isDue(t doc.Type, fs []doc.Field, day string) bool {
-	return slices.ContainsFunc(fs, func(f doc.Field) bool {
-		spec, _ := t.Field(f.Name)
-		return spec.Hint == "payable" && f.Value == day
 	})
 }

@@ -1,6 +1,7 @@
 package fields
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -26,78 +27,95 @@ type proofs struct {
 }
 
 func (p proofs) count() int {
-	n := 0
-	for _, is := range []bool{p.said, p.taxed, p.added, p.handed, p.paid, p.most} {
-		if is {
-			n++
-		}
-	}
-	return n
+	return len(slices.DeleteFunc([]bool{p.said, p.taxed, p.added, p.handed, p.paid, p.most}, func(is bool) bool { return !is }))
 }
 
-// payingWord begins a row that says how something was paid.
-var payingWord = locale.NewPattern(`(?i)^\W*{payment methods}`)
+// leastProofs is how many of its proofs a total needs.
+const leastProofs = 2
 
-func (r *reader) totalProofs(t doc.Type, fs []doc.Field, f doc.Field) proofs {
+func (r *reader) totalProven(f doc.Field) bool {
+	p := r.totalProofs(f)
+	cashBack := slices.ContainsFunc(r.over(f), func(c page.Candidate) bool { // then it has more in it than was bought
+		return c.Minor() > 0 && locale.Has("cash back", r.text(c))
+	})
+	return p.count() >= leastProofs && !p.rival && !cashBack && (p.taxed || !p.parts && !p.partly)
+}
+
+func (r *reader) totalProofs(f doc.Field) (p proofs) {
 	i := r.fieldNamed(f.Name)
 	n, ok := value.Minor(f.Value)
 	if i < 0 || !ok || f.Box == nil {
-		return proofs{}
+		return p
 	}
-	var p proofs
-	own, cents := page.Scored{}, r.centsOf(f)
+	own, _ := r.saidAt(i, f)
+	if p.said = own.Value != "" && own.Between == 0; !p.said {
+		own = page.Scored{}
+	}
+	cents, invoice, totals := r.centsOf(f), r.isInvoice(), r.page.Totals()
+	amount := func(c page.Candidate) bool { return c.Decimals == 2 || c.Decimals == cents }
+	larger := func(c page.Candidate) bool { return amount(c) && c.Minor() > n && r.page.Tender[c.Minor()] != -1 }
 	for _, c := range r.choices.Of(i) {
-		if c.Relation != page.NoLabel && c.Label >= nearCaption && c.Between == 0 && c.Value == f.Value && c.Strength >= own.Strength {
-			own, p.said = c, true
+		if value.Abs(c.Minor()-n) > page.MaxTwin && c.Relation != page.NoLabel && c.Label >= exactCaption && c.Between == 0 && amount(c.Candidate) {
+			p.parts = p.parts || invoice && c.Minor() < n && c.Relation == page.RightOf && c.Page == f.Page-1 && c.Box[3] <= f.Box[1]
+			p.rival = p.rival || p.said && r.isTwin(own, c) || c.Strength >= own.Strength && larger(c.Candidate)
 		}
 	}
-	for _, c := range r.choices.Of(i) {
-		m, _ := value.Minor(c.Value)
-		if value.Abs(m-n) <= page.MaxTwin || c.Relation == page.NoLabel || c.Label < exactCaption || c.Between > 0 || c.Decimals != 2 && c.Decimals != cents {
-			continue
-		}
-		p.parts = p.parts || m < n && r.page.FieldHinted("payable") >= 0 && c.Relation == page.RightOf && c.Page == f.Page-1 && c.Box[3] <= f.Box[1]
-		p.rival = p.rival || p.said && r.isTwin(own, c) || c.Strength >= own.Strength && m > n && r.page.Tender[m] != -1
+	p.partly = invoice && slices.ContainsFunc(totals, func(c page.Candidate) bool { return larger(c) && c.Minor() > n+page.MaxTwin && below(c, f) })
+	p.taxed = r.taxedSum(f.Name)
+	if due, there := r.saidAt(r.checks.Due, f); there && due.Between == 0 && (p.taxed || r.untaxed()) {
+		p.said = true // where nothing was paid before, many invoices print no other caption: "To pay"
 	}
-	p.partly = r.page.FieldHinted("payable") >= 0 && slices.ContainsFunc(r.page.Totals(), func(c page.Candidate) bool {
-		m, _ := value.Minor(c.Value)
-		return m > n+page.MaxTwin && (c.Decimals == 2 || c.Decimals == cents) && r.page.Tender[m] != -1 && c.Page == f.Page-1 && c.Box[1] >= f.Box[3]
-	})
-	p.taxed = r.taxedSum(t, fs, f.Name)
-	p.said = p.said || (p.taxed || r.untaxed(t, fs)) && r.saidDue(t, f) // "To pay"
-	p.added = (p.said || r.totalSaid(f)) && r.columnAdds(f)
+	_, there := r.saidAt(i, f)
+	p.added = (p.said || there) && r.columnAdds(f)
 	p.handed = r.page.Tender[n] == 1
-	p.most = (p.taxed || !r.unexplained(t, fs) && (p.handed || len(r.over(f)) < 2)) && !slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
-		m, ok := value.Minor(c.Value)
-		return ok && c.Type == doc.Money && (c.Decimals == 2 || c.Decimals == cents) && m > n && r.page.Tender[m] != -1
-	})
-	p.paid = slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
-		return c.Type == doc.Money && c.Value == f.Value && (c.Page > f.Page-1 || c.Box[1] > f.Box[3]) && payingWord.MatchString(r.page.Layout.Rows[c.Row].Text)
-	}) || slices.ContainsFunc(r.page.Totals(), func(c page.Candidate) bool {
+	unexplained := (r.answer(r.checks.Net).Name != "" || r.answer(r.checks.Tax).Name != "") && !r.untaxed() // how they come to the total
+	p.most = (p.taxed || !unexplained && (p.handed || len(r.over(f)) < 2)) && !r.anyAmount(larger)
+	p.paid = r.anyAmount(func(c page.Candidate) bool {
+		return c.Value == f.Value && (c.Page > f.Page-1 || c.Box[1] > f.Box[3]) && locale.Begins("payment methods", r.text(c))
+	}) || slices.ContainsFunc(totals, func(c page.Candidate) bool {
 		return c.Value == f.Value && (c.Page != f.Page-1 || c.Box[1] > f.Box[3] || c.Box[3] < f.Box[1])
 	})
 	return p
 }
 
+// saidAt gives the place where an amount stands at a caption of field i, if it does, and says whether it was read there.
+func (r *reader) saidAt(i int, f doc.Field) (at page.Scored, there bool) {
+	if i < 0 || f.Box == nil {
+		return at, false
+	}
+	for _, c := range r.choices.Of(i) {
+		if c.Value == f.Value && c.Relation != page.NoLabel && c.Label >= nearCaption {
+			return c, c.Box == *f.Box
+		}
+	}
+	return at, false
+}
+
+func (r *reader) anyAmount(is func(page.Candidate) bool) bool {
+	return slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Type == doc.Money && is(c) })
+}
+
+// below says whether a candidate stands lower than a field, on its page.
+func below(c page.Candidate, f doc.Field) bool {
+	return f.Box != nil && c.Page == f.Page-1 && c.Box[1] >= f.Box[3]
+}
+
+// printedAt gives the amount that a field was read from.
+func (r *reader) printedAt(f doc.Field) (page.Candidate, bool) {
+	for _, c := range r.page.Candidates {
+		if f.Box != nil && c.Type == doc.Money && c.Page == f.Page-1 && c.Box == *f.Box {
+			return c, true
+		}
+	}
+	return page.Candidate{}, false
+}
+
 // centsOf is how many decimals the amounts of a document have: forints have none.
 func (r *reader) centsOf(f doc.Field) int {
-	if k := r.printedAt(f); k >= 0 && r.page.Candidates[k].Decimals == 0 {
+	if c, ok := r.printedAt(f); ok && c.Decimals == 0 {
 		return 0
 	}
 	return 2
-}
-
-// printedAt gives the amount that a field was read from, as an index of the candidates; -1 for none.
-func (r *reader) printedAt(f doc.Field) int {
-	return slices.IndexFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Type == doc.Money && c.Page == f.Page-1 && c.Box == *f.Box })
-}
-
-// saidDue says whether a total stands at the caption of what is due: where nothing was paid before, many invoices print no other.
-func (r *reader) saidDue(t doc.Type, f doc.Field) bool {
-	_, _, due, ok := check.PaidCheck(t)
-	return ok && slices.ContainsFunc(r.choices.Of(due), func(c page.Scored) bool {
-		return c.Relation != page.NoLabel && c.Label >= nearCaption && c.Between == 0 && c.Value == f.Value && c.Box == *f.Box
-	})
 }
 
 // besideSlip is how many heights the totals of two slips on one sheet stand apart at least, side by side.
@@ -110,101 +128,94 @@ func (r *reader) isTwin(own, c page.Scored) bool {
 	if !last || c.Relation != page.RightOf || own.Relation != page.RightOf || c.Minor() <= page.MaxTwin {
 		return false
 	}
-	aside := value.Abs(int64(c.Box[2]-own.Box[2])) > int64(besideSlip*r.page.Layout.Heights[c.Page])
-	return c.Strength == own.Strength && c.LabelLen == own.LabelLen && r.page.AmountsOn(rw) == 1 || aside && r.page.FieldHinted("payable") < 0 && c.Strength >= ownCaption
+	aside := value.Abs(c.Box[2]-own.Box[2]) > besideSlip*r.page.Layout.Heights[c.Page]
+	return c.Strength == own.Strength && c.LabelLen == own.LabelLen && r.page.AmountsOn(rw) == 1 || aside && !r.isInvoice() && c.Strength >= ownCaption
 }
 
-// unexplained says whether a net sum or a tax was found, and nothing is known of how they come to the total.
-func (r *reader) unexplained(t doc.Type, fs []doc.Field) bool {
-	net, tax, _, ok := check.TaxCheck(t)
-	return ok && !r.untaxed(t, fs) && slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Name == t.Fields[net].Name || f.Name == t.Fields[tax].Name })
-}
+// mostAdded is how many amounts over a total are added up at most: of many, some come to it by chance.
+const mostAdded = 25
 
-func smaller(c page.Candidate, than int64) bool {
-	n, ok := value.Minor(c.Value)
-	return ok && c.Decimals == 2 && n > 0 && n < than
-}
-
-// leastProofs is how many of its proofs a total needs.
-const leastProofs = 2
-
-func (r *reader) totalProven(t doc.Type, fs []doc.Field, f doc.Field) bool {
-	p := r.totalProofs(t, fs, f)
-	return p.count() >= leastProofs && !p.rival && !r.cashPaidOut(f) && (p.taxed || !p.parts && !p.partly)
-}
-
-var cashBack = locale.NewPattern(`(?i){cash back}`)
-
-// cashPaidOut says whether a till paid out cash over a total, which has more in it than was bought then.
-func (r *reader) cashPaidOut(total doc.Field) bool {
-	return slices.ContainsFunc(r.over(total), func(c page.Candidate) bool {
-		return c.Minor() > 0 && cashBack.MatchString(r.page.Layout.Rows[c.Row].Text)
-	})
-}
-
-// partProven says whether another amount than the total is proven: by the total that is.
-func (r *reader) partProven(t doc.Type, fs []doc.Field, f doc.Field) bool {
-	net, tax, gross, taxed := check.TaxCheck(t)
-	if taxed && (f.Name == t.Fields[net].Name || f.Name == t.Fields[tax].Name) {
-		return isProven(fs, t.Fields[gross].Name) && (r.taxedSum(t, fs, f.Name) || r.untaxed(t, fs) || f.Name == t.Fields[tax].Name && r.taxWithin(t, fs, f))
-	}
-	for _, c := range t.Checks {
-		terms, ok := check.ParseSum(t, c)
-		if !ok || !slices.ContainsFunc(terms, func(x check.Term) bool { return t.Fields[x.Field].Name == f.Name }) {
-			continue
-		}
-		if check.PaidBefore(terms) && t.Fields[terms[2].Field].Name == f.Name {
-			if r.dueProven(t, fs, f, terms) {
-				return true
-			}
-			continue
-		}
-		if sumProven(t, fs, f.Name, terms) && !slices.ContainsFunc(terms, func(x check.Term) bool { return x.Optional && r.unnamedChange(fs, t.Fields[x.Field].Name) }) {
-			return true
+// columnAdds says whether the amounts right over a total, in its column, come to it: goods, or what was added to a net sum
+// beside the tax, as tips and fees.
+func (r *reader) columnAdds(f doc.Field) bool {
+	over, sum := r.over(f), int64(0)
+	for k, c := range over[:min(len(over), mostAdded)] {
+		if sum += c.Minor(); sum == minor(f) {
+			return k > 0 && sum > 0
 		}
 	}
 	return false
 }
 
-func isProven(fs []doc.Field, name string) bool {
-	return slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Name == name && slices.Contains(f.Checks, page.Proven) })
+// over gives the amounts over another one that end where it does, the nearest first.
+func (r *reader) over(f doc.Field) []page.Candidate {
+	on := f.Page - 1
+	if f.Box == nil || on < 0 || on >= len(r.page.Layout.Heights) {
+		return nil
+	}
+	slack, cents, end := r.page.Layout.Heights[on], r.centsOf(f), f.Box[2]
+	cell := func(c page.Candidate) int { // where it ends with its currency: "12.00 EUR"
+		return r.page.Layout.Rows[c.Row].BoxOf(r.cellOf(c))[2]
+	}
+	if c, ok := r.printedAt(f); ok {
+		end = cell(c)
+	}
+	out := slices.DeleteFunc(slices.Clone(r.page.Candidates), func(c page.Candidate) bool {
+		return c.Type != doc.Money || c.Decimals != cents || c.Page != on || c.Box[3] > f.Box[1]+slack/2 ||
+			min(value.Abs(c.Box[2]-f.Box[2]), value.Abs(cell(c)-end)) > slack
+	})
+	slices.SortFunc(out, func(a, b page.Candidate) int { return cmp.Compare(b.Box[1], a.Box[1]) })
+	return out
 }
 
-// unnamedChange says whether an amount was taken for a discount or a charge on a line that speaks of none: parts of a sum come to it as well.
-func (r *reader) unnamedChange(fs []doc.Field, name string) bool {
-	k := slices.IndexFunc(fs, func(f doc.Field) bool { return f.Name == name })
-	if k < 0 || fs[k].Box == nil {
-		return false
+// explained says whether the page has what a sum of the type lacks that failed for a field: what a line says was rounded,
+// tips or fees between the net sum and the total, or a part that was kept back.
+func (r *reader) explained(f doc.Field) bool {
+	net, tax, gross := r.taxed()
+	if slices.Contains([]string{net.Name, tax.Name, gross.Name}, f.Name) && r.roundedSum() {
+		return true
 	}
-	return slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
-		text := r.page.Layout.Rows[c.Row].Text
-		return c.Type == doc.Money && c.Page == fs[k].Page-1 && c.Box == *fs[k].Box && !taxes.Adjusts(text) && !taxes.CarriageStart.MatchString(text)
+	if r.specOf(f).Hint != "largest" {
+		return f.Type == doc.Money && r.restOf(r.hinted("largest"), f)
+	}
+	_, said := r.saidAt(r.fieldNamed(f.Name), f) // amounts add up to others as well
+	return f.Confidence >= addedTotal && said && r.columnAdds(f)
+}
+
+// partProven says whether another amount than the total is proven: by the total that is.
+func (r *reader) partProven(f doc.Field) bool {
+	if net, tax, gross := r.taxed(); f.Name == net.Name || f.Name == tax.Name {
+		return isProven(gross) && (r.taxedSum(f.Name) || r.untaxed() || f.Name == tax.Name && r.taxWithin(tax, gross))
+	}
+	i := r.fieldNamed(f.Name)
+	return slices.ContainsFunc(r.checks.All, func(terms []check.Term) bool {
+		if check.PaidBefore(terms) && terms[2].Field == i {
+			return r.dueProven(r.answer(terms[0].Field), r.answer(terms[1].Field), f)
+		}
+		return slices.ContainsFunc(terms, func(x check.Term) bool { return x.Field == i }) && r.sumProven(i, terms)
 	})
 }
 
-// sumProven says whether a sum holds of which a field is part, with three amounts that are something and stand in places of their
-// own, or with all others proven.
-func sumProven(t doc.Type, fs []doc.Field, name string, terms []check.Term) bool {
+// sumProven says whether a sum holds of which field i is part, with three amounts that are something and stand in places of their
+// own, or with all others proven. A discount or charge must stand on a line that speaks of one: parts of a sum come to it as well.
+func (r *reader) sumProven(i int, terms []check.Term) bool {
 	sum, printed, proven, parts := int64(0), map[doc.Box]bool{}, true, 0
 	for _, x := range terms {
-		k := slices.IndexFunc(fs, func(f doc.Field) bool { return f.Name == t.Fields[x.Field].Name })
-		if k < 0 {
-			if !x.Optional {
-				return false
-			}
+		f := r.answer(x.Field)
+		if f.Name == "" && x.Optional {
 			continue
 		}
-		n, ok := value.Minor(fs[k].Value)
-		if !ok || len(fs[k].FailedChecks) > 0 {
+		n, ok := value.Minor(f.Value)
+		c, there := r.printedAt(f)
+		if !ok || len(f.FailedChecks) > 0 || x.Optional && there && !taxes.Adjusts(r.text(c)) && !taxes.Carriage(r.text(c)) {
 			return false
 		}
-		sum += x.Sign * n
-		proven = proven && (fs[k].Name == name || slices.Contains(fs[k].Checks, page.Proven))
+		sum, proven = sum+x.Sign*n, proven && (x.Field == i || isProven(f))
 		if value.Abs(n) > page.MaxTwin {
 			parts++
 		}
-		if fs[k].Box != nil {
-			printed[*fs[k].Box] = true
+		if f.Box != nil {
+			printed[*f.Box] = true
 		}
 	}
 	return sum == 0 && parts > 2 && (len(printed) > 2 || proven)
@@ -212,26 +223,16 @@ func sumProven(t doc.Type, fs []doc.Field, name string, terms []check.Term) bool
 
 // dueProven says whether an amount is what is left to pay: its own caption says so, and it is the total less what was paid before. Where it
 // is all of the total, nothing under that may say that something was paid or kept back.
-func (r *reader) dueProven(t doc.Type, fs []doc.Field, f doc.Field, terms []check.Term) bool {
-	of := func(i int) *doc.Field {
-		k := slices.IndexFunc(fs, func(f doc.Field) bool { return f.Name == t.Fields[i].Name })
-		if k < 0 {
-			return nil
-		}
-		return &fs[k]
-	}
-	total, paid := of(terms[0].Field), of(terms[1].Field)
-	if total == nil || !slices.Contains(total.Checks, page.Proven) || r.sums.Payment == sums.Inferred {
+func (r *reader) dueProven(total, paid, due doc.Field) bool {
+	switch {
+	case !isProven(total) || r.sums.Payment == sums.Inferred:
 		return false
+	case minor(paid) != 0:
+		return minor(total)-minor(paid) == minor(due) && paid.Box != nil && len(paid.FailedChecks) == 0
+	case minor(total) != minor(due):
+		return r.restOf(total, due)
 	}
-	a, _ := value.Minor(total.Value)
-	b, _ := value.Minor(f.Value)
-	if paid != nil {
-		if n, _ := value.Minor(paid.Value); n != 0 {
-			return a-n == b && paid.Box != nil && len(paid.FailedChecks) == 0
-		}
-	}
-	return a == b && r.sums.Payment == sums.Unpaid && !r.balanced(*total) && !r.unexplainedUnder(t, fs, *total) || a != b && r.restOf(*total, f)
+	return r.sums.Payment == sums.Unpaid && !r.balanced(total) && !r.unexplainedUnder(total)
 }
 
 // restOf says whether an amount is what a total leaves after the amounts between the two, which have a minus or are kept back.
@@ -239,67 +240,48 @@ func (r *reader) restOf(total, rest doc.Field) bool {
 	if total.Box == nil || rest.Box == nil || total.Page != rest.Page {
 		return false
 	}
-	left, _ := value.Minor(total.Value)
-	want, _ := value.Minor(rest.Value)
-	for _, c := range r.page.Candidates {
-		if c.Type != doc.Money || c.Decimals != 2 || c.Page != total.Page-1 || c.Box[1] < total.Box[3] || c.Box[3] > rest.Box[1] {
+	left := minor(total)
+	for _, c := range taxes.WithCents(r.page.Candidates) {
+		if !below(c, total) || c.Box[3] > rest.Box[1] {
 			continue
 		}
-		if c.Minor() >= 0 && !sums.Withheld.MatchString(r.page.Layout.Rows[c.Row].Text) {
+		if c.Minor() >= 0 && !sums.Withheld(r.text(c)) {
 			return false
 		}
 		left -= value.Abs(c.Minor())
 	}
-	return left == want
+	return left == minor(rest)
 }
 
-var (
-	converted = locale.NewPattern(`(?i){converted}`)
-	// inTerms is said of the amounts in sentences under a total that change nothing of it.
-	inTerms = locale.NewPattern(`(?i){converted}|{cash discounts}|{discounts}|{thereof}|{late fees}|{stated capital}|{taxes}`)
-)
+// inTerms is said of the amounts in sentences under a total that change nothing of it.
+var inTerms = locale.NewPattern(`(?i){converted}|{cash discounts}|{discounts}|{thereof}|{late fees}|{stated capital}|{taxes}`)
 
 // unexplainedUnder says whether an amount that belongs to nothing known stands under a total, in its column or in a sentence: something
 // may have been paid, kept back or credited then. Instalments that come to the total explain each other.
-func (r *reader) unexplainedUnder(t doc.Type, fs []doc.Field, total doc.Field) bool {
-	known, issued := map[string]bool{"0.00": true}, ""
-	for _, f := range fs {
+func (r *reader) unexplainedUnder(total doc.Field) bool {
+	known := map[string]bool{"0.00": true}
+	for _, f := range r.found {
 		known[f.Value] = true
-		if spec, _ := t.Field(f.Name); spec.Hint == "first" {
-			issued = f.Value
-		}
 	}
 	for _, x := range r.taxes.Find() {
 		known[x.Amount.Value], known[x.Basis.Value] = true, true
 	}
-	all, _ := value.Minor(total.Value)
-	instalments := int64(0)
-	for _, c := range r.page.Candidates {
-		if c.Type != doc.Money || c.Decimals != 2 || known[c.Value] || c.Page != total.Page-1 || total.Box == nil || c.Box[1] < total.Box[3] {
-			continue
-		}
-		rows := r.page.Layout.Rows
-		inColumn := value.Abs(int64(c.Box[2]-total.Box[2])) <= int64(2*r.page.Layout.Heights[c.Page])
-		switch {
-		case r.inProse(c):
-			if value.Abs(c.Minor()) < all && !inTerms.MatchString(rows[c.Row].Text) && !(r.inSentence(rows[c.Row]) && inTerms.MatchString(rows[c.Row-1].Text)) {
+	rows, instalments := r.page.Layout.Rows, int64(0)
+	for _, c := range taxes.WithCents(r.page.Candidates) {
+		switch cell := r.cellOf(c); {
+		case known[c.Value] || !below(c, total):
+		case cell.To-cell.From >= sentenceWords:
+			if value.Abs(c.Minor()) < minor(total) && !inTerms.MatchString(r.text(c)) && !(r.inSentence(rows[c.Row]) && inTerms.MatchString(rows[c.Row-1].Text)) {
 				return true
 			}
-		case !inColumn || converted.MatchString(rows[c.Row].Text):
-		case r.sums.LaterThan(issued, c):
+		case value.Abs(c.Box[2]-total.Box[2]) > 2*r.page.Layout.Heights[c.Page] || locale.Has("converted", r.text(c)):
+		case r.sums.LaterThan(r.hinted("first").Value, c):
 			instalments += c.Minor()
 		default:
 			return true
 		}
 	}
-	return instalments != 0 && instalments != all
-}
-
-// inProse says whether an amount stands in a sentence.
-func (r *reader) inProse(c page.Candidate) bool {
-	rw := r.page.Layout.Rows[c.Row]
-	cell := rw.Cells[rw.Tokens[c.At.From].Cell]
-	return cell.To-cell.From >= sentenceWords
+	return instalments != 0 && instalments != minor(total)
 }
 
 // balancedWithin is how many heights under a total its balance stands at most.
@@ -307,13 +289,17 @@ const balancedWithin = 5
 
 // balanced says whether nothing is left of a total: the line under it comes to 0.00, is no tax, and the total does not stand again below.
 func (r *reader) balanced(total doc.Field) bool {
-	nothing, again := false, false
-	for _, c := range r.page.Candidates {
-		if c.Type != doc.Money || total.Box == nil || c.Page != total.Page-1 || c.Box[1] < total.Box[3] {
-			continue
-		}
-		again = again || c.Value == total.Value && len(r.page.OnRow(c.Row, doc.Percent)) == 0 // a tax says what it is of
-		nothing = nothing || c.Value == "0.00" && c.Box[1]-total.Box[3] < balancedWithin*r.page.Layout.Heights[c.Page] && !taxes.TaxWord.MatchString(r.page.Layout.Rows[c.Row].Text)
-	}
-	return nothing && !again
+	return r.anyAmount(func(c page.Candidate) bool {
+		return below(c, total) && c.Value == "0.00" && c.Box[1]-total.Box[3] < balancedWithin*r.page.Layout.Heights[c.Page] && !r.taxes.Near(c.Row, 0)
+	}) && !r.anyAmount(func(c page.Candidate) bool {
+		return below(c, total) && c.Value == total.Value && len(r.page.OnRow(c.Row, doc.Percent)) == 0 // a tax says what it is of
+	})
+}
+
+// isService says whether an amount stands beside a word for service, which adds to a sum as a tax does, and at no caption of its own field.
+func (r *reader) isService(f doc.Field) bool {
+	i := r.fieldNamed(f.Name)
+	at, ok := r.printedAt(f)
+	return i >= 0 && ok && locale.Has("service", r.text(at)) &&
+		!slices.ContainsFunc(r.choices.Of(i), func(c page.Scored) bool { return c.Value == f.Value && c.Relation != page.NoLabel })
 }

@@ -47,27 +47,28 @@ func (r *reader) daysStanding(i int) map[string]standing {
 var dayLike = regexp.MustCompile(`\b\d{1,2}([./-])\d{1,2}[./-](?:\d{4}|\d{2,3})\b`)
 
 func (r *reader) standingOf(i int, c page.Candidate) standing {
-	if c.Range > 0 || r.refersBack(r.page.Layout.Rows[c.Row]) {
+	if c.Range > 0 || r.refersBack(c) {
 		return otherwise // the time that is charged, or the day of another invoice
 	}
 	rw, at := r.wordsBefore(c)
-	own, others := false, false
+	own, others, otherDays := false, false, false
 	said := rw.TextOf(at)
 	for _, m := range r.page.OnLabels(rw) {
-		if m.At.From < at.To && at.From < m.At.To {
+		if m.At.Overlaps(at) {
 			own = own || m.Field == i && len(m.Form) > preposition && r.whole(rw, at, m)
 			ft := r.page.Fields[m.Field].Type
-			others = others || m.Field != i && (ft == doc.Date || ft == doc.Identifier && !value.HasDigit(said)) // "Invoice no. 12/02/2026"
+			otherDays = otherDays || m.Field != i && ft == doc.Date
+			others = others || m.Field != i && ft == doc.Identifier && !value.HasDigit(said) // "Invoice no. 12/02/2026"
 		}
 	}
 	_, letters := value.Counts(said)
 	f := r.page.FeaturesOf(c)
 	switch {
-	case own, f.BesideID && !r.otherDays(i, rw, at): // "Rechnung      Zahlbar bis 15.12.2026"
+	case own, f.BesideID && !otherDays: // "Rechnung      Zahlbar bis 15.12.2026"
 		return captioned
-	case others || otherDay.MatchString(said) || prize.MatchString(r.page.Layout.Rows[c.Row].Text):
+	case others || otherDays || otherDay.MatchString(said) || locale.Has("prizes", r.text(c)):
 		return otherwise
-	case f.Clock && value.TimeOfDay.MatchString(r.page.Layout.Rows[c.Row].Text):
+	case f.Clock && value.TimeOfDay.MatchString(r.text(c)):
 		return clocked
 	case rw.Index != c.Row && letters > 2:
 		return otherwise // what stands over it says so
@@ -75,7 +76,7 @@ func (r *reader) standingOf(i int, c page.Candidate) standing {
 		return placed
 	case rw.Index == c.Row && r.inSentence(rw):
 		return otherwise
-	case letters <= 2 || weekday.MatchString(said) || numberEnds.MatchString(said) && !page.OverlapsAny(at, r.page.OnRow(rw.Index, doc.Date)): // the words are the number's
+	case letters <= 2 || locale.Is("before days", said) || locale.Is("weekdays", said) || numberEnds.MatchString(said) && !page.OverlapsAny(at, r.page.OnRow(rw.Index, doc.Date)): // the words are the number's
 		return bare
 	}
 	return otherwise
@@ -91,15 +92,12 @@ func (r *reader) inSentence(rw *layout.Row) bool {
 	}
 	above, h := r.page.Layout.Rows[rw.Index-1], r.page.Layout.Heights[rw.Page]
 	text := strings.TrimSpace(above.Text)
-	return above.Page == rw.Page && len(above.Cells) == 1 && rw.Box[1]-above.Box[3] < h && value.Abs(int64(rw.Box[0]-above.Box[0])) < int64(h) &&
+	return above.Page == rw.Page && len(above.Cells) == 1 && rw.Box[1]-above.Box[3] < h && value.Abs(rw.Box[0]-above.Box[0]) < h &&
 		len(strings.Fields(text)) >= sentenceWords && !strings.ContainsAny(text[len(text)-1:], ".:!?")
 }
 
 // anyDay is how many letters a caption has at most that is one of any day: "date", "datum", "fecha".
 const anyDay = 5
-
-// issuing are words beside such a caption that make it the document's own, or say that the time is meant too.
-var issuing = locale.NewPattern(`(?i){invoices}|{issued}`)
 
 // whole says whether the caption of any day is all that stands before one: "Fecha de pedido" and "Delivery note 12 dated" have more words, which
 // say whose day it is.
@@ -114,11 +112,12 @@ func (r *reader) whole(rw *layout.Row, at layout.Span, m page.LabelMatch) bool {
 			rest += " " + word
 		}
 	}
-	if caption := rw.TextOf(m.At); initials.MatchString(rest) && caption != strings.ToUpper(caption) && !issuing.MatchString(rest) {
+	issuing := locale.Has("invoices", rest) || locale.Has("issued", rest) // these make it the document's own, or say that the time is meant too
+	if caption := rw.TextOf(m.At); initials.MatchString(rest) && caption != strings.ToUpper(caption) && !issuing {
 		return false
 	}
 	_, letters := value.Counts(rest)
-	return m.Edge && (value.HasDigit(before) || !value.HasLetters(before, preposition+1)) || letters <= preposition || issuing.MatchString(rest) // "Bill 4711 Date: …"
+	return m.Edge && (value.HasDigit(before) || !value.HasLetters(before, preposition+1)) || letters <= preposition || issuing // "Bill 4711 Date: …"
 }
 
 // initials beside the word for a day name another paper, short as they are: "PO date", "Data DDT".
@@ -127,22 +126,18 @@ var initials = regexp.MustCompile(`^\W*(?:[A-Z]\.?){2,3}\W*$`)
 // preposition is how many letters a word has that leads to the day of anything: "Rechnung 4711 vom", "order of".
 const preposition = 3
 
-// weekday is all that stands before a day which says nothing more of it.
-var weekday = locale.NewPattern(`(?i)^\W*(?:{before days}|{weekdays}[.,]?)\W*$`)
-
 // wordsBefore gives what a reader takes for the caption of a day: the words before it in its cell, else the cell before it,
 // or over it.
 func (r *reader) wordsBefore(c page.Candidate) (*layout.Row, layout.Span) {
 	rw := r.page.Layout.Rows[c.Row]
 	k := rw.Tokens[c.At.From].Cell
-	if cell := rw.Cells[k]; value.HasAlnum(rw.TextOf(layout.Span{From: cell.From, To: c.At.From})) { // ": 14.03.2026" has its caption in the cell before
-		before := layout.Span{From: cell.From, To: c.At.From}
-		if above := r.captionOver(rw, cell); above != nil && secondOfTwo.MatchString(rw.TextOf(before)) {
+	before, above := layout.Span{From: rw.Cells[k].From, To: c.At.From}, r.captionOver(rw, rw.Cells[k])
+	if text := rw.TextOf(before); value.HasAlnum(text) { // ": 14.03.2026" has its caption in the cell before
+		if above != nil && secondOfTwo.MatchString(text) {
 			return above.Row, above.At
 		}
 		return rw, before
 	}
-	above := r.captionOver(rw, rw.Cells[k])
 	if k > 0 && !value.HasDigit(rw.TextOf(rw.Cells[k-1])) && !r.headsDay(above, rw, k) {
 		return rw, rw.Cells[k-1]
 	}
@@ -161,7 +156,7 @@ func (r *reader) headsDay(above *layout.Piece, rw *layout.Row, k int) bool {
 		})
 	}
 	return above != nil && r.page.AmountsOn(rw) == 0 && ofDay(above.Row, above.At) && !ofDay(rw, rw.Cells[k-1]) &&
-		value.Abs(int64(above.Row.BoxOf(above.At)[0]-rw.BoxOf(rw.Cells[k])[0])) < int64(r.page.Layout.Heights[rw.Page])
+		value.Abs(above.Row.BoxOf(above.At)[0]-rw.BoxOf(rw.Cells[k])[0]) < r.page.Layout.Heights[rw.Page]
 }
 
 // secondOfTwo is a number before a day where both have one caption over them: "Invoice no. / date" over "4711 / 14.03.2026".
@@ -170,7 +165,7 @@ var secondOfTwo = regexp.MustCompile(`^\S*\d\S*\s*/\s*$`)
 // Bounds of what heads a day from above.
 const (
 	overRows   = 3 // where it is a caption
-	stampWords = 2 // right over a day that stands alone: "RECEIVED"
+	stampWords = 2 // right over a day of an invoice that stands alone: "RECEIVED"
 )
 
 // captionOver gives what heads a cell from above: a caption, or words right over it in a table or on a stamp.
@@ -180,10 +175,11 @@ func (r *reader) captionOver(rw *layout.Row, c layout.Span) *layout.Piece {
 		above := r.page.Layout.Rows[i]
 		for _, o := range above.Cells {
 			x, text := above.BoxOf(o), above.TextOf(o)
-			if x[0] >= b[2] || x[2] <= b[0] || value.HasDigit(text) {
+			if !layout.InColumn(x, b) || value.HasDigit(text) {
 				continue
 			}
-			near := i == rw.Index-1 && (len(rw.Cells) > 1 || r.isStamp(rw, b, x, o, text))
+			stamp := r.isInvoice() && o.To-o.From <= stampWords && b[1]-x[3] < r.page.Layout.Heights[rw.Page] && !invoiceTitle(text)
+			near := i == rw.Index-1 && (len(rw.Cells) > 1 || stamp)
 			if near || slices.ContainsFunc(r.page.OnLabels(above), func(m page.LabelMatch) bool { return m.At.From >= o.From && m.At.To == o.To }) {
 				return &layout.Piece{Row: above, At: o, Text: text}
 			}
@@ -192,13 +188,10 @@ func (r *reader) captionOver(rw *layout.Row, c layout.Span) *layout.Piece {
 	return nil
 }
 
-// isStamp says whether a word or two stand so close over the only thing on a line of an invoice that they belong to it.
-func (r *reader) isStamp(rw *layout.Row, b, over doc.Box, o layout.Span, text string) bool {
-	return r.page.FieldHinted("payable") >= 0 && o.To-o.From <= stampWords && b[1]-over[3] < r.page.Layout.Heights[rw.Page] && !invoiceTitle.MatchString(text)
+// invoiceTitle says whether a text names the kind of an invoice, as what stands over its day or under its number may.
+func invoiceTitle(text string) bool {
+	return locale.Has("invoices", text) || locale.Has("credit notes", text)
 }
-
-// invoiceTitle may stand over the day of an invoice.
-var invoiceTitle = locale.NewPattern(`(?i){invoices}|{credit notes}`)
 
 // dayProven says whether a day is the document's own: its place says so, and no other day stands as well. Where the places say
 // nothing of any, the only day is not doubted, and is not proven.
@@ -214,58 +207,26 @@ func (r *reader) dayProven(t doc.Type, fs []doc.Field, f doc.Field) (proven, dou
 			return false, own <= placed || s > own
 		}
 	}
-	return own > otherwise && r.readClearly(f) && (own >= clocked || f.Confidence >= datedDay), own == otherwise
-}
-
-// byRules is the score of a candidate before anything learned has scored it.
-func byRules(c page.Scored) float64 {
-	if c.Method == page.ByScorer {
-		return c.Rule
-	}
-	return c.Score
-}
-
-// readClearly says whether some place of a day was read beyond doubt.
-func (r *reader) readClearly(f doc.Field) bool {
-	return slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Type == doc.Date && c.Value == f.Value && c.Conf >= clearDay })
+	readClearly := slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Type == doc.Date && c.Value == f.Value && c.Conf >= sureDay })
+	return own > otherwise && readClearly && (own >= clocked || f.Confidence >= sureDay), own == otherwise
 }
 
 // numberEnds is of what stands before the day of a slip: "Bon 4711".
 var numberEnds = regexp.MustCompile(`\d{2,}\W*$`)
 
-// nearlyAsGood is the share of the best score that a day needs by which its place may decide.
-const nearlyAsGood = 0.75
-
-// wholeYear is how many digits the year of a day has that its place may decide for: "DISC 10.00" is hardly one in December.
-const wholeYear = 4
-
-// preferPlaced puts the day that its place speaks for before one that stands among words which say something else.
-func (r *reader) preferPlaced(ranked [][]page.Scored) {
-	for i, spec := range r.page.Fields {
-		if spec.Type != doc.Date || spec.Hint != "first" || len(ranked[i]) < 2 {
-			continue
-		}
-		all, list := r.daysStanding(i), ranked[i]
-		if all[list[0].Value] > otherwise || list[0].Recalled {
-			continue
-		}
-		best := 0
-		for k, c := range list {
-			if c.Decimals == wholeYear && all[c.Value] > all[list[best].Value] && byRules(c) >= nearlyAsGood*byRules(list[0]) {
-				best = k
-			}
-		}
-		if best > 0 {
-			c := list[best]
-			c.Score = list[0].Score
-			ranked[i] = append([]page.Scored{c}, slices.Delete(slices.Clone(list), best, best+1)...)
-		}
-	}
+// plainDay says whether a text can be nothing but a day: its month is named, or its parts have the same mark between them.
+// "1 -2.99" is a quantity and a price.
+func plainDay(raw string) bool {
+	raw = strings.TrimRight(raw, "./- ")
+	marks := []int{strings.Count(raw, "."), strings.Count(raw, "/"), strings.Count(raw, "-")}
+	slices.Sort(marks)
+	return value.HasLetters(raw, 3) || slices.Equal(marks, []int{0, 0, 2})
 }
 
-// otherDays says whether a piece of a row is the caption of another day than field i.
-func (r *reader) otherDays(i int, rw *layout.Row, at layout.Span) bool {
-	return slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool {
-		return m.At.From < at.To && at.From < m.At.To && m.Field != i && r.page.Fields[m.Field].Type == doc.Date
+// isDue says whether a day is the one on which the document is to be paid.
+func isDue(t doc.Type, fs []doc.Field, day string) bool {
+	return slices.ContainsFunc(fs, func(f doc.Field) bool {
+		spec, _ := t.Field(f.Name)
+		return spec.Hint == "payable" && f.Value == day
 	})
 }

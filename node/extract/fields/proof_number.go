@@ -11,30 +11,87 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
+// inHead says whether a number stands above the document's total, wherever that is printed first. Below it come the numbers of
+// card slips, deposits and earlier documents, under the same captions. One that was read off a payment slip or the next page
+// may stand above as a word, too.
+func (r *reader) inHead(f doc.Field) bool {
+	number := value.Compact(f.Value)
+	return f.Box != nil && r.overTotal(f.Page-1, *f.Box) || slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
+		return slices.ContainsFunc(rw.Tokens, func(w layout.Token) bool { return value.Compact(w.Text) == number && r.overTotal(rw.Page, w.Box) })
+	})
+}
+
+func (r *reader) overTotal(on int, box doc.Box) bool {
+	return !slices.ContainsFunc(r.found, func(o doc.Field) bool {
+		above, below, others := false, false, false
+		for _, c := range r.page.Candidates {
+			is, over := c.Value == o.Value, c.Page < on || c.Page == on && c.Box[1] < box[1]
+			if c.Type == doc.Money {
+				above, below, others = above || is && over, below || is && !over, others || !is && over && c.Decimals == 2
+			}
+		}
+		return r.specOf(o).Hint == "largest" && above && (others || !below) // many bills begin with what they come to
+	})
+}
+
+// isVAT says whether a number is one for the tax on sales, with the letters of its country and check digits that hold.
+func isVAT(number string) bool {
+	holds, known := value.CheckVAT(value.Compact(number))
+	return holds && known && value.HasLetters(number[:min(2, len(number))], 2)
+}
+
+// captioned says whether a number stands right beside or under a caption that only its field has, as no other does, and is
+// whole.
+func (r *reader) captioned(f doc.Field) bool {
+	i := r.fieldNamed(f.Name)
+	if i < 0 || !hasDigits(f.Value) || strings.Contains(f.Value, ":") {
+		return false
+	}
+	c, others := r.atCaptions(i, f.Value, hasDigits)
+	return c != nil && !others && endsAt(r.page.Layout.Rows[c.Row], c.At) && !r.otherwiseCaptioned(i, *c)
+}
+
+// hasDigits says whether a text has enough of them for the number of a document.
+func hasDigits(s string) bool {
+	digits, _ := value.Counts(s)
+	return digits >= leastDigits
+}
+
+// otherwiseCaptioned says whether words between a caption and its value make it the caption of something else: "Number KSeF: …",
+// or "Cust. No.: 4711" under "Invoice 08.26".
+func (r *reader) otherwiseCaptioned(i int, c page.Scored) bool {
+	if c.Relation != page.RightOf {
+		return c.Relation == page.Below && c.At.From > r.cellOf(c.Candidate).From
+	}
+	rw, end := r.page.Layout.Rows[c.Row], -1
+	for _, m := range r.page.OnLabels(rw) {
+		if m.Field == i && m.At.To <= c.At.From {
+			end = max(end, m.At.To)
+		}
+	}
+	if end < 0 {
+		return false
+	}
+	between := rw.TextOf(layout.Span{From: end, To: c.At.From})
+	return value.HasLetters(between, 3) && strings.Contains(between, ":")
+}
+
 // Print does not tell 0 from O, and 1 from I, where letters and digits mix: nor does who reads it.
 
-// Runs of a number in which such a letter may be a digit, or a digit a letter.
-var (
-	mixed    = regexp.MustCompile(`(?i)[a-z]\d+[a-z]|\d[a-z]+\d`)            // 0B8, A1B
-	atEdge   = regexp.MustCompile(`(?i)[a-z][oil]\d|\d[oi]$|\d[oi][^a-z\d]`) // RO12, 12O
-	random   = regexp.MustCompile(`(?i)[a-z]{5,}`)                           // OCBPPIHO, unless it is a word
-	lookLike = regexp.MustCompile(`(?i)[0o1il]`)
-)
+// runs are parts of a number in which such a letter may be a digit, or a digit a letter.
+var runs = []*regexp.Regexp{
+	regexp.MustCompile(`(?i)[a-z]\d+[a-z]|\d[a-z]+\d`),            // 0B8, A1B
+	regexp.MustCompile(`(?i)[a-z][oil]\d|\d[oi]$|\d[oi][^a-z\d]`), // RO12, 12O
+	regexp.MustCompile(`(?i)[a-z]{5,}`),                           // OCBPPIHO, unless it is a word
+}
 
 // maybeMisread says whether a number that was recognised may be spelled otherwise, and is not printed twice.
 func (r *reader) maybeMisread(f doc.Field) bool {
-	if f.Source != doc.FromOCR || !lookLike.MatchString(f.Value) {
-		return false
+	doubtful := func(run string) bool {
+		return strings.ContainsAny(run, "0oO1iIlL") && !value.Spelled(value.Squash(run))
 	}
-	in := func(re *regexp.Regexp) bool {
-		for _, run := range re.FindAllString(f.Value, -1) {
-			if lookLike.MatchString(run) && !value.Spelled(value.Squash(run)) {
-				return true
-			}
-		}
-		return false
-	}
-	return (in(mixed) || in(atEdge) || in(random)) && r.timesPrinted(f.Value) < 2
+	return f.Source == doc.FromOCR && slices.ContainsFunc(runs, func(re *regexp.Regexp) bool { return slices.ContainsFunc(re.FindAllString(f.Value, -1), doubtful) }) &&
+		r.timesPrinted(f.Value) < 2
 }
 
 // timesPrinted counts where a number stands, also within a longer word: in a reference for the payment, or a web address.
@@ -44,36 +101,6 @@ func (r *reader) timesPrinted(number string) int {
 		n += strings.Count(value.Compact(rw.TextOf(layout.Span{From: 0, To: len(rw.Tokens)})), value.Compact(number))
 	}
 	return n
-}
-
-// overTitleScore is low enough that a person looks.
-const overTitleScore = 0.5
-
-// numberOverTitle gives a document that has no number at any caption the one that heads it: large, by itself, and right over what the
-// document is, as the print of Polish e-invoices has it.
-func (r *reader) numberOverTitle(ranked [][]page.Scored) {
-	for i, spec := range r.page.Fields {
-		if spec.Type != doc.Identifier || !spec.Required || likelyEnough(spec, ranked[i]) {
-			continue
-		}
-		for k, rw := range r.page.Layout.Rows[:max(0, len(r.page.Layout.Rows)-1)] {
-			for _, c := range rw.Cells {
-				digits, _ := value.Counts(rw.TextOf(c))
-				if rw.Page == 0 && c.To-c.From == 1 && digits >= leastDigits && rw.BoxOf(c).H() > r.page.Layout.Heights[0] && titleUnder(rw.BoxOf(c), r.page.Layout.Rows[k+1]) {
-					ranked[i] = append([]page.Scored{r.page.LineValue(spec.Type, rw, c, rw.TextOf(c), overTitleScore)}, ranked[i]...)
-					return
-				}
-			}
-		}
-	}
-}
-
-// titleUnder says whether a row names the kind of an invoice right under a box.
-func titleUnder(box doc.Box, rw *layout.Row) bool {
-	return slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
-		b, text := rw.BoxOf(c), rw.TextOf(c)
-		return b[0] < box[2] && b[2] > box[0] && b[1]-box[3] < box.H() && !value.HasDigit(text) && invoiceTitle.MatchString(text)
-	})
 }
 
 // endsAt says whether a number ends where it was thought to: digits, a single letter or a code behind it may belong to it.
@@ -96,23 +123,5 @@ func endsAt(rw *layout.Row, at layout.Span) bool {
 var suffix = regexp.MustCompile(`^(?:[/-] ?)?[A-Z]{1,3}\d?$`)
 
 func restOfCell(rw *layout.Row, at layout.Span) string {
-	return rw.TextOf(layout.Span{From: at.To, To: rw.Cells[rw.Tokens[at.To-1].Cell].To})
-}
-
-// withSuffix gives the number of a document the code that ends its cell, unless that is a caption.
-func (r *reader) withSuffix(ranked [][]page.Scored) {
-	for i, spec := range r.page.Fields {
-		if spec.Type != doc.Identifier || !spec.Required || spec.Pattern != "" || len(ranked[i]) == 0 || ranked[i][0].At.To == 0 {
-			continue
-		}
-		c := ranked[i][0]
-		rw := r.page.Layout.Rows[c.Row]
-		rest := restOfCell(rw, c.At)
-		if !suffix.MatchString(rest) || slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool { return m.At.From == c.At.To }) {
-			continue
-		}
-		c.At.To = rw.Cells[rw.Tokens[c.At.To-1].Cell].To
-		c.Raw, c.Value, c.Box = c.Raw+" "+rest, c.Value+" "+rest, rw.BoxOf(c.At)
-		ranked[i] = append([]page.Scored{c}, ranked[i][1:]...)
-	}
+	return rw.TextOf(layout.Span{From: at.To, To: rw.CellOf(at.To - 1).To})
 }

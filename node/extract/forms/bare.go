@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -14,94 +15,67 @@ const fewestBare = 3
 
 // bare reads a table without captions: the most rows below each other whose cells are, in their order, what the columns
 // of the type hold.
-func (r Reader) bare(spec doc.FieldSpec) (doc.Field, bool) {
-	f := doc.Field{Name: spec.Name, Type: doc.Table, Method: "table", Confidence: bareSure}
+func (r Reader) bare(spec doc.FieldSpec) (rows [][]doc.Field) {
 	var best, run []*layout.Row
 	for _, row := range r.Page.Layout.Rows {
-		if len(run) > 0 && sumOnly.MatchString(row.TextOf(row.Cells[0])) {
+		if len(run) > 0 && sumOnly(row) {
 			continue
 		}
 		if _, ok := r.inOrder(spec, row); !ok || len(r.Page.OnLabels(row)) > 0 {
 			run = nil
 			continue
 		}
-		if len(run) > 0 && (run[len(run)-1].Page != row.Page || float64(row.Box[1]-run[len(run)-1].Box[3]) > rowApart*float64(r.Page.Layout.Heights[row.Page])) {
+		if n := len(run) - 1; n >= 0 && !r.near(run[n], run[n].Box, row, rowApart) {
 			run = nil
 		}
-		if run = append(run, row); len(run) > len(best) {
-			best = slices.Clone(run)
+		if run = append(run, row); len(run) > len(best) && len(run) >= fewestBare {
+			best = run
 		}
 	}
-	if len(best) < fewestBare {
-		return doc.Field{}, false
-	}
-	var box doc.Box
+	x := page.IndexLabels(page.LabelsOf(spec.Columns))
 	for _, row := range best {
 		columns, _ := r.inOrder(spec, row)
 		var cells []doc.Field
 		for c, k := range columns {
-			parts := []layout.Span{row.Cells[c]}
-			if count, rest, ok := r.counted(spec, row, k, row.Cells[c], columns); ok {
-				parts, k = []layout.Span{count, rest}, k-1
-			}
-			for i, at := range parts {
-				if cell, ok := r.cell(spec.Columns[k+i], []line{{row, at}}, ""); ok {
-					cells = append(cells, cell)
+			at := row.Cells[c]
+			if n, word := leading(spec, x, line{row, at}, k); n >= 0 && !slices.Contains(columns, n) {
+				if own := r.cell(spec.Columns[n], "", lineOf(row, word, word+1)); own != nil {
+					if cells = append(cells, own...); word+1 < at.To {
+						at.From = word + 1
+					}
 				}
 			}
+			cells = append(cells, r.cell(spec.Columns[k], "", line{row, at})...)
 		}
-		cells = append(cells, r.captioned(spec, row, cells)...)
 		for i := range cells {
-			cells[i].Confidence = bareSure
+			cells[i].Confidence = check.CellDerived
 		}
-		f.Rows, box = append(f.Rows, cells), box.Union(row.Box)
+		rows = append(rows, check.InOrder(spec, cells))
 	}
-	f.Page, f.Box, f.Source = r.Page.PageNumber(best[0].Page), &box, layout.SourceOf(r.Page.Layout.Pages[best[0].Page])
-	return f, true
+	return rows
 }
 
-// captioned gives the cells whose captions stand in the row itself: "Bill No. 3 Concrete works". What follows the value is
-// the text of the row then.
-func (r Reader) captioned(spec doc.FieldSpec, row *layout.Row, cells []doc.Field) (out []doc.Field) {
-	x := page.IndexLabels(page.LabelsOf(spec.Columns))
-	for _, m := range x.InCells(row) {
-		col, cell := spec.Columns[m.Field], row.Cells[row.Tokens[m.At.From].Cell]
-		if m.At.From > cell.From || m.At.To >= cell.To || slices.ContainsFunc(cells, func(f doc.Field) bool { return f.Name == col.Name }) {
-			continue
-		}
-		f, ok := r.cell(col, []line{{row, layout.Span{From: m.At.To, To: m.At.To + 1}}}, "")
-		if !ok {
-			continue
-		}
-		out = append(out, f)
-		for i := range cells {
-			k := columnIndex(spec, cells[i].Name)
-			if rest := (layout.Span{From: m.At.To + 1, To: cell.To}); rest.From < rest.To && ofWords(spec.Columns[k].Type) && cells[i].Box != nil && *cells[i].Box == row.BoxOf(cell) {
-				if text, ok := r.cell(spec.Columns[k], []line{{row, rest}}, ""); ok {
-					cells[i] = text
-				}
-			}
+// leading gives the column, or -1, and the word of a value that begins the text of column k: behind its own caption, as in
+// "Bill No. 3 Concrete works", or a count whose column stands before that of the text, as in "2 Large Fry".
+func leading(spec doc.FieldSpec, x *page.LabelIndex, l line, k int) (column, word int) {
+	if !ofWords(spec.Columns[k].Type) || l.at.To-l.at.From < 2 {
+		return -1, 0
+	}
+	for _, m := range x.InCells(l.row) {
+		if m.At.From == l.at.From && m.At.To < l.at.To && m.Field != k {
+			return m.Field, m.At.To
 		}
 	}
-	return out
-}
-
-// counted cuts the number off the text of a row whose column of numbers stands before that: "2 Large Fry".
-func (r Reader) counted(spec doc.FieldSpec, row *layout.Row, k int, cell layout.Span, filled []int) (count, rest layout.Span, ok bool) {
-	if k == 0 || !ofWords(spec.Columns[k].Type) || spec.Columns[k-1].Type != doc.Number || slices.Contains(filled, k-1) || cell.To-cell.From < 2 {
-		return count, rest, false
+	if d, letters := value.Counts(l.row.Tokens[l.at.From].Text); k > 0 && spec.Columns[k-1].Type == doc.Number && letters == 0 && d > 0 && d <= mostCounted {
+		return k - 1, l.at.From
 	}
-	d, l := value.Counts(row.Tokens[cell.From].Text)
-	return layout.Span{From: cell.From, To: cell.From + 1}, layout.Span{From: cell.From + 1, To: cell.To}, l == 0 && d > 0 && d <= mostCounted
+	return -1, 0
 }
 
 const mostCounted = 3 // digits of how many there are of a thing
 
 // mostUnit is how many letters the unit of a number has at most: "12 Stück".
 const mostUnit = 5
-
-// bareSure is the confidence in cells whose columns nobody named.
-const bareSure = 0.4
 
 // inOrder gives the column of each cell of a row, where all cells fit, in the order of the columns: the last cell the last
 // one that holds such a thing, as amounts stand at the end.

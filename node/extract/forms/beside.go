@@ -29,18 +29,18 @@ func (r Reader) right(m page.LabelMatch) (line, bool) {
 			return line{}, false
 		}
 	}
-	end := row.Cells[row.Tokens[from].Cell].To
-	to := r.beforeCaption(row, from, end)
-	if to == from || strings.HasSuffix(row.Tokens[to-1].Text, ":") || r.numbersBox(row, from, to) {
-		return line{}, false
-	}
-	return line{row, layout.Span{From: from, To: to}}, true
+	l, ok := r.upToCaption(row, from)
+	nextBox := boxNumber.MatchString(l.text()) && slices.ContainsFunc(r.Page.OnLabels(row), func(o page.LabelMatch) bool { return o.At.From == l.at.To })
+	return l, ok && !nextBox
 }
 
-// numbersBox says whether all of a span is the number of the box whose caption follows.
-func (r Reader) numbersBox(row *layout.Row, from, to int) bool {
-	return boxNumber.MatchString(row.TextOf(layout.Span{From: from, To: to})) &&
-		slices.ContainsFunc(r.Page.OnLabels(row), func(o page.LabelMatch) bool { return o.At.From == to })
+// upToCaption gives the words from one on, to the end of their cell or the next caption; false where they are a caption themselves.
+func (r Reader) upToCaption(row *layout.Row, from int) (line, bool) {
+	if from >= len(row.Tokens) {
+		return line{}, false
+	}
+	to := r.beforeCaption(row, from, row.CellOf(from).To)
+	return lineOf(row, from, to), to > from && !strings.HasSuffix(row.Tokens[to-1].Text, ":")
 }
 
 // onlyCaptions says whether a span is captions one after another, as above boxes that stand side by side.
@@ -68,7 +68,7 @@ func pastBrackets(row *layout.Row, from int) int {
 	if from >= len(row.Tokens) || !strings.HasPrefix(row.Tokens[from].Text, "(") && !strings.HasPrefix(row.Tokens[from].Text, "[") {
 		return from
 	}
-	for i := from; i < row.Cells[row.Tokens[from].Cell].To; i++ {
+	for i := from; i < row.CellOf(from).To; i++ {
 		if t := strings.TrimSuffix(row.Tokens[i].Text, ":"); strings.HasSuffix(t, ")") || strings.HasSuffix(t, "]") {
 			if !value.HasLetters(row.TextOf(layout.Span{From: from, To: i + 1}), 1) {
 				return from // the code of a city: "(209) 333-9750"
@@ -90,7 +90,7 @@ func (r Reader) beforeCaption(row *layout.Row, from, to int) int {
 			to = o.At.From
 		}
 	}
-	for to > from && r.ticked(page.LabelMatch{Row: row, At: layout.Span{From: to, To: to + 1}}) && to < len(row.Tokens) {
+	for to > from && isTick(row, to-1) && to < len(row.Tokens) {
 		to-- // the box is that of the other field
 	}
 	return to
@@ -106,16 +106,10 @@ func (r Reader) under(m page.LabelMatch) (line, bool) {
 		if b.Box[1]-caption[3] > page.Reach*h {
 			break
 		}
-		for _, c := range b.Cells {
-			box := b.BoxOf(c)
-			if !across(box, caption) || box[0] < caption[0]-4*h || box[1] < caption[1]+h/2 || explains(b.TextOf(c)) {
-				continue
+		for _, c := range cellsUnder(b, caption) {
+			if box := b.BoxOf(c); box[0] >= caption[0]-4*h && box[1] >= caption[1]+h/2 && !explains(b.TextOf(c)) {
+				return r.upToCaption(b, c.From)
 			}
-			to := r.beforeCaption(b, c.From, c.To)
-			if to == c.From || strings.HasSuffix(b.Tokens[to-1].Text, ":") {
-				return line{}, false
-			}
-			return line{b, layout.Span{From: c.From, To: to}}, true
 		}
 	}
 	return line{}, false
@@ -129,10 +123,9 @@ func (r Reader) unitOf(m page.LabelMatch) string {
 	if u := value.UnitSaid(m.Row.TextOf(layout.Span{From: m.At.From, To: max(pastBrackets(m.Row, m.At.To), m.At.To)})); u != "" {
 		return u
 	}
-	caption := m.Row.BoxOf(m.At)
 	for _, b := range r.Page.Layout.Below(m.Row, 1) {
-		for _, c := range b.Cells {
-			if across(b.BoxOf(c), caption) && explains(b.TextOf(c)) {
+		for _, c := range cellsUnder(b, m.Row.BoxOf(m.At)) {
+			if explains(b.TextOf(c)) {
 				return value.UnitSaid(b.TextOf(c))
 			}
 		}
@@ -146,29 +139,26 @@ const larger = 1.2
 // over says whether a caption stands over its value: what is beside it is as small as itself, and what
 // is under it is larger.
 func over(m page.LabelMatch, beside, under line) bool {
-	caption := float64(highest(line{m.Row, m.At}))
-	return float64(highest(beside)) < larger*caption && float64(highest(under)) >= larger*caption
+	caption := highest(line{m.Row, m.At})
+	return highest(beside) < larger*caption && highest(under) >= larger*caption
 }
 
-func highest(l line) int {
+func highest(l line) float64 {
 	high := 1
 	for _, t := range l.row.Tokens[l.at.From:l.at.To] {
 		high = max(high, t.Box.H())
 	}
-	return high
+	return float64(high)
 }
 
 // first gives where the value of a caption begins.
 func (r Reader) first(m page.LabelMatch) (line, page.Relation, bool) {
 	beside, isBeside := r.right(m)
 	under, isUnder := r.under(m)
-	switch {
-	case isBeside && (sameCell(m, beside) && (m.Edge || value.HasDigit(beside.text())) || !(isUnder && (over(m, beside, under) || r.Page.Boxed(m)))):
+	if isBeside && (sameCell(m, beside) && (m.Edge || value.HasDigit(beside.text())) || !(isUnder && (over(m, beside, under) || r.Page.Boxed(m)))) {
 		return beside, page.RightOf, true
-	case isUnder:
-		return under, page.Below, true
 	}
-	return line{}, page.NoLabel, false
+	return under, page.Below, isUnder
 }
 
 // sameCell says whether a value stands in the cell of its caption: "Date: 3 May".

@@ -120,12 +120,7 @@ func stacked(text *layout.Text, rw *layout.Row, cell layout.Span) []caption {
 		if float64(next.Box[1]-box[3]) > nextLine*h {
 			break
 		}
-		var below []layout.Span
-		for _, c := range next.Cells {
-			if across(next.BoxOf(c), box) {
-				below = append(below, c)
-			}
-		}
+		below := cellsUnder(next, box)
 		if len(below) == 0 {
 			continue // of a column beside it
 		}
@@ -146,7 +141,7 @@ func under(text *layout.Text, rw *layout.Row, box doc.Box) bool {
 		if next.Page != rw.Page || next.Box[1]-box[3] > underCaption*text.Heights[rw.Page] {
 			break
 		}
-		if slices.ContainsFunc(next.Cells, func(c layout.Span) bool { return across(next.BoxOf(c), box) }) {
+		if len(cellsUnder(next, box)) > 0 {
 			return true
 		}
 	}

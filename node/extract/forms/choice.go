@@ -29,14 +29,10 @@ const (
 func (r Reader) choices(m page.LabelMatch, spec doc.FieldSpec) []found {
 	options, relation := r.options(m)
 	if len(options) == 0 {
-		if spec.Type != doc.Choice {
-			return nil
+		if first, relation, ok := r.first(m); ok && spec.Type == doc.Choice && !isTick(first.row, first.at.From) {
+			return r.textOf(spec, []line{first}, relation)
 		}
-		first, relation, ok := r.first(m)
-		if !ok || isTick(first.row, first.at.From) {
-			return nil
-		}
-		return r.textOf(spec, []line{first}, relation)
+		return nil
 	}
 	out := []found{}
 	for _, o := range options {
@@ -54,88 +50,76 @@ func (r Reader) choices(m page.LabelMatch, spec doc.FieldSpec) []found {
 
 // yesNo gives what a caption is answered with: the one of two boxes that is ticked, its own box, or a word.
 func (r Reader) yesNo(m page.LabelMatch, spec doc.FieldSpec) []found {
-	options, relation := r.options(m)
-	answer := func(l line, v string, relation page.Relation) []found {
-		start := l.row.Starts[l.at.From]
-		return []found{{Candidate: page.CandidateAt(l.row, spec.Type, start, start+len(l.text()), v), relation: relation}}
+	answer := func(l line, yes bool, relation page.Relation) []found {
+		c := joined(spec.Type, l)
+		c.Value = yesOrNo(yes)
+		return []found{{Candidate: c, relation: relation}}
 	}
-	var said []option
+	options, relation := r.options(m)
+	var empty []found
 	for _, o := range options {
 		if v, ok := value.Canonical(doc.YesNo, o.text(), r.Page.Hints); ok && o.on {
-			return answer(o.line, v, relation)
+			return answer(o.line, v == "yes", relation)
 		} else if ok {
-			said = append(said, o)
+			empty = append(empty, answer(o.line, v != "yes", relation)...) // "[ ] yes"
 		}
 	}
-	if len(said) == 1 { // "[ ] yes"
-		v, _ := value.Canonical(doc.YesNo, said[0].text(), r.Page.Hints)
-		return answer(said[0].line, map[string]string{"yes": "no", "no": "yes"}[v], relation)
-	}
-	if len(said) > 1 {
+	switch next := pastBrackets(m.Row, m.At.To); {
+	case len(empty) > 1:
 		return nil // nobody answered
+	case len(empty) == 1:
+		return empty
+	case ticked(m):
+		return answer(lineOf(m.Row, m.At.From-1, m.At.From), isOn(m.Row, m.At.From-1), page.RightOf)
+	case next < len(m.Row.Tokens) && isTick(m.Row, next) && m.Row.CellOf(next).To == next+1:
+		return answer(lineOf(m.Row, next, next+1), isOn(m.Row, next), page.RightOf)
 	}
-	own := -1
-	if r.ticked(m) {
-		own = m.At.From - 1
-	} else if next := pastBrackets(m.Row, m.At.To); next < len(m.Row.Tokens) && isTick(m.Row, next) && !(next+1 < len(m.Row.Tokens) && m.Row.Tokens[next+1].Cell == m.Row.Tokens[next].Cell) {
-		own = next
-	}
-	if own >= 0 {
-		v := "no"
-		if on, _ := ticks.Is(m.Row.Tokens[own].Text); on {
-			v = "yes"
+	if first, relation, ok := r.first(m); ok {
+		word, _, _ := strings.Cut(first.text(), ",")
+		if v, ok := value.Canonical(doc.YesNo, word, r.Page.Hints); ok {
+			return answer(first, v == "yes", relation)
 		}
-		return answer(line{m.Row, layout.Span{From: own, To: own + 1}}, v, page.RightOf)
-	}
-	first, relation, ok := r.first(m)
-	if !ok {
-		return nil
-	}
-	word, _, _ := strings.Cut(first.text(), ",")
-	if v, ok := value.Canonical(doc.YesNo, word, r.Page.Hints); ok {
-		return answer(first, v, relation)
 	}
 	return nil
+}
+
+func yesOrNo(yes bool) string {
+	if yes {
+		return "yes"
+	}
+	return "no"
+}
+
+func isOn(row *layout.Row, i int) bool {
+	on, _ := ticks.Is(row.Tokens[i].Text)
+	return on
 }
 
 // options gives the boxes that a caption has: beside it, and on the lines under these, or else under it.
 func (r Reader) options(m page.LabelMatch) ([]option, page.Relation) {
 	relation := page.RightOf
 	first, ok := r.optionsFrom(m.Row, pastBrackets(m.Row, m.At.To))
+	if !ok && !ticked(m) { // else it is an option itself
+		if under, isUnder := r.under(m); isUnder {
+			relation = page.Below
+			first, ok = r.optionsFrom(under.row, under.at.From)
+		}
+	}
 	if !ok {
-		if r.ticked(m) {
-			return nil, relation // it is an option itself
-		}
-		under, isUnder := r.under(m)
-		if !isUnder {
-			return nil, relation
-		}
-		relation = page.Below
-		if first, ok = r.optionsFrom(under.row, under.at.From); !ok {
-			return nil, relation
-		}
+		return nil, relation
 	}
-	lines := []line{first}
-	caption := m.Row.BoxOf(m.At)
+	out, last := optionsOn(first), first
 	for _, row := range r.Page.Layout.Below(first.row, optionRows) {
-		last := lines[len(lines)-1].box()
-		h := r.Page.Layout.Heights[row.Page]
-		i := slices.IndexFunc(row.Tokens, func(t layout.Token) bool { return t.Box[0] >= first.box()[0]-h && t.Box[0] <= first.box()[0]+h })
-		if float64(row.Box[1]-last[3]) > optionLine*float64(h) {
+		i := slices.IndexFunc(row.Tokens, func(t layout.Token) bool {
+			return value.Abs(t.Box[0]-first.box()[0]) <= r.Page.Layout.Heights[row.Page]
+		})
+		if !r.near(last.row, last.box(), row, optionLine) || i < 0 || !isTick(row, i) || relation == page.RightOf && i > 0 && row.Tokens[i-1].Box[2] > m.Row.BoxOf(m.At)[0] {
 			break
 		}
-		if i < 0 || !isTick(row, i) || relation == page.RightOf && i > 0 && row.Tokens[i-1].Box[2] > caption[0] {
+		if last, ok = r.optionsFrom(row, i); !ok {
 			break
 		}
-		next, ok := r.optionsFrom(row, i)
-		if !ok || next.at.From != i {
-			break
-		}
-		lines = append(lines, next)
-	}
-	var out []option
-	for _, l := range lines {
-		out = append(out, optionsOn(l)...)
+		out = append(out, optionsOn(last)...)
 	}
 	return out, relation
 }
@@ -143,30 +127,23 @@ func (r Reader) options(m page.LabelMatch) ([]option, page.Relation) {
 // optionsFrom gives the part of a row with boxes and their words, from a word on.
 func (r Reader) optionsFrom(row *layout.Row, from int) (line, bool) {
 	from = pastMarks(row, from)
-	h, to, boxes := r.Page.Layout.Heights[row.Page], from, 0
-	for to < len(row.Tokens) {
+	h, to, boxes := r.Page.Layout.Heights[row.Page], from, false
+	for ; to < len(row.Tokens); to++ {
 		if begins := to > from && row.Tokens[to].Cell != row.Tokens[to-1].Cell; begins {
 			gap := row.Tokens[to].Box[0] - row.Tokens[to-1].Box[2]
-			if gap > optionGap*h || !isTick(row, to) && !isTick(row, to-1) && !(boxes == 0 && to-from < 3) && !tickFollows(row, to) {
+			if gap > optionGap*h || !isTick(row, to) && !isTick(row, to-1) && !(!boxes && to-from < 3) && !tickFollows(row, to) {
 				break
 			}
 		}
-		if isTick(row, to) {
-			boxes++
-		}
-		to++
+		boxes = boxes || isTick(row, to)
 	}
-	if boxes == 0 {
-		return line{}, false
-	}
-	to = r.beforeCaption(row, from, to)
-	l := line{row, layout.Span{From: from, To: to}}
+	l := lineOf(row, from, r.beforeCaption(row, from, to))
 	return l, hasTick(row, l.at)
 }
 
 // tickFollows says whether the cell that begins at a word ends with a box, or one stands behind it.
 func tickFollows(row *layout.Row, from int) bool {
-	to := row.Cells[row.Tokens[from].Cell].To
+	to := row.CellOf(from).To
 	return isTick(row, to-1) || to < len(row.Tokens) && isTick(row, to)
 }
 
@@ -177,8 +154,7 @@ func optionsOn(l line) []option {
 	before := !isTick(l.row, l.at.From) && isTick(l.row, l.at.To-1)
 	start := l.at.From
 	for i := l.at.From; i < l.at.To; i++ {
-		on, ok := ticks.Is(l.row.Tokens[i].Text)
-		if !ok {
+		if !isTick(l.row, i) {
 			continue
 		}
 		words := layout.Span{From: start, To: i}
@@ -188,7 +164,7 @@ func optionsOn(l line) []option {
 				words.To++
 			}
 		}
-		out = append(out, option{line{l.row, words}, on})
+		out = append(out, option{line{l.row, words}, isOn(l.row, i)})
 	}
 	return out
 }
@@ -200,19 +176,16 @@ func (r Reader) Answer(row *layout.Row, v layout.Span) (ticked string, at layout
 	if !ok || !hasTick(row, v) {
 		return "", v, false
 	}
-	chosen, _ := Chosen(row, l.at)
-	return strings.Join(chosen, ", "), l.at, true
+	return chosen(l), l.at, true
 }
 
-// Chosen gives the words of what is ticked in a text that has boxes; false when it has none.
-func Chosen(row *layout.Row, at layout.Span) (chosen []string, ok bool) {
-	if !hasTick(row, at) {
-		return nil, false
-	}
-	for _, o := range optionsOn(line{row, at}) {
+// chosen gives the words of what is ticked in a text that has boxes.
+func chosen(l line) string {
+	var words []string
+	for _, o := range optionsOn(l) {
 		if o.on && o.at.From < o.at.To {
-			chosen = append(chosen, o.text())
+			words = append(words, o.text())
 		}
 	}
-	return chosen, true
+	return strings.Join(words, ", ")
 }

@@ -32,22 +32,24 @@ func (d described) isBox(c caption) bool {
 
 // shares says how many of the words of a caption a description has.
 func (d described) shares(caption string) float64 {
-	words, n := wordsIn(caption), 0
-	for _, w := range words {
-		if slices.ContainsFunc(d.words, func(o string) bool { return len(o) >= leastStem && sameStem(w, o) }) {
-			n++
-		}
-	}
-	return float64(n) / float64(max(1, len(words)))
+	words := wordsIn(caption)
+	return float64(among(words, d.words, sameStem)) / float64(max(1, len(words)))
+}
+
+// among says how many of some words are like one of others.
+func among(words, others []string, same func(a, b string) bool) int {
+	return count(words, func(w string) bool { return slices.ContainsFunc(others, func(o string) bool { return same(w, o) }) })
+}
+
+// hasLabel says whether a text is one of some captions, however it is written.
+func hasLabel(labels []string, text string) bool {
+	return slices.ContainsFunc(labels, func(l string) bool { return value.Squash(l) == value.Squash(text) })
 }
 
 func describedBy(f doc.FieldSpec) described {
-	d := described{title: wordsIn(f.Title), words: plainWords(f.Description)}
+	d := described{title: wordsIn(f.Title), words: plainWords(f.Description), quoted: quotedIn(f.Description)}
 	if m := boxSaid.FindStringSubmatch(f.Description); m != nil {
 		d.box = strings.ToLower(m[1])
-	}
-	for _, part := range quotedIn(f.Description) {
-		d.quoted = append(d.quoted, value.Squash(part))
 	}
 	return d
 }
@@ -72,7 +74,7 @@ func quotedIn(text string) (out []string) {
 func withQuoted(f doc.FieldSpec) []string {
 	out := slices.Clone(f.Labels)
 	for _, q := range quotedIn(f.Description) {
-		if !slices.ContainsFunc(out, func(l string) bool { return value.Squash(l) == value.Squash(q) }) {
+		if !hasLabel(out, q) {
 			out = append(out, q)
 		}
 	}
@@ -81,20 +83,18 @@ func withQuoted(f doc.FieldSpec) []string {
 
 // covers says whether a caption has all words of a field's title, as "Name and address" has those of both.
 func covers(caption, title string) bool {
-	words, there := wordsIn(title), wordsIn(caption)
-	return len(words) > 0 && !slices.ContainsFunc(words, func(w string) bool {
-		return !slices.ContainsFunc(there, func(o string) bool { return kin(w, o) })
-	})
+	words := wordsIn(title)
+	return len(words) > 0 && among(words, wordsIn(caption), kin) == len(words)
 }
 
 // besides gives the caption of whom an address belongs to, where it has none of its own: "Customer" over the name and the address.
-func besides(fields []doc.FieldSpec, i int, done map[int]bool) []string {
+func besides(fields []doc.FieldSpec, i int) []string {
 	words := wordsIn(fields[i].Title)
 	if len(words) < 2 || !locale.Is("addresses", words[len(words)-1]) {
 		return nil
 	}
 	for k, f := range fields {
-		if whose := wordsIn(f.Title); k != i && ofWords(f.Type) && len(whose) > 0 && sameStem(whose[0], words[0]) && (done[k] || len(f.Labels) > 0) {
+		if whose := wordsIn(f.Title); k != i && ofWords(f.Type) && len(whose) > 0 && sameStem(whose[0], words[0]) && len(f.Labels) > 0 {
 			return f.Labels[:1]
 		}
 	}
@@ -141,14 +141,9 @@ func (d described) tells(caption string) (much float64, quoted bool) {
 	if len(d.words) == 0 || form == "" {
 		return 0, false
 	}
-	shared := 0
-	for _, t := range d.title {
-		if slices.ContainsFunc(words, func(w string) bool { return sameStem(t, w) }) {
-			shared++
-		}
-	}
+	shared := among(d.title, words, sameStem)
 	extra := forTitle*float64(shared)/float64(max(1, len(d.title))) + forLetter*float64(min(mostLetter, utf8.RuneCountInString(form)))
-	if slices.Contains(d.quoted, form) {
+	if hasLabel(d.quoted, caption) {
 		return quotedLike + extra, true
 	}
 	if len(words) == 1 && shared == 0 || !hasRun(d.words, form) {
@@ -173,11 +168,8 @@ func hasRun(words []string, form string) bool {
 
 // speaks says whether a text has letters enough to be a caption: two signs are a word in Chinese and Japanese.
 func speaks(text string) bool {
-	signs := 0
-	for _, r := range text {
-		if unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul) {
-			signs++
-		}
-	}
+	signs := count([]rune(text), func(r rune) bool {
+		return unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul)
+	})
 	return signs > 1 || value.HasLetters(text, leastStem)
 }

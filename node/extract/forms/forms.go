@@ -6,6 +6,7 @@
 package forms
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -23,13 +24,7 @@ type Reader struct{ Page *page.Page }
 
 // Reads says whether values of a field are read here.
 func Reads(spec doc.FieldSpec) bool {
-	switch spec.Type {
-	case doc.Choice, doc.YesNo:
-		return true
-	case doc.Text, doc.Number:
-		return spec.Hint == ""
-	}
-	return false
+	return Ticked(spec) || (spec.Type == doc.Text || spec.Type == doc.Number) && spec.Hint == ""
 }
 
 // Ticked says whether a field is answered by boxes.
@@ -44,6 +39,25 @@ type line struct {
 func (l line) text() string { return l.row.TextOf(l.at) }
 func (l line) box() doc.Box { return l.row.BoxOf(l.at) }
 
+// lineOf gives the words of a row from one to another.
+func lineOf(row *layout.Row, from, to int) line { return line{row, layout.Span{From: from, To: to}} }
+
+// joined makes a candidate, still without a value, of the lines of one text.
+func joined(t doc.FieldType, lines ...line) page.Candidate {
+	c := page.Candidate{Type: t, Page: lines[0].row.Page, Row: lines[0].row.Index, At: lines[0].at, Conf: 1}
+	var raw []string
+	for _, l := range lines {
+		raw, c.Box, c.Conf = append(raw, l.text()), c.Box.Union(l.box()), min(c.Conf, l.row.ConfOf(l.at))
+	}
+	c.Raw = strings.Join(raw, " ")
+	return c
+}
+
+// near says whether a row stands on the page of another, and within so many word heights under a box of that.
+func (r Reader) near(above *layout.Row, box doc.Box, row *layout.Row, heights float64) bool {
+	return row.Page == above.Page && float64(row.Box[1]-box[3]) <= heights*float64(r.Page.Layout.Heights[row.Page])
+}
+
 // found is a value, where it stands to its caption, and how much speaks against it.
 type found struct {
 	page.Candidate
@@ -55,7 +69,7 @@ type found struct {
 func (r Reader) Find(i int, spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
 	for _, m := range r.Page.Matches {
-		if m.Field != i || m.At.From > r.cellOf(m).From && !m.Edge && !r.ticked(m) && !columnar(m) {
+		if m.Field != i || m.At.From > m.Row.CellOf(m.At.From).From && !m.Edge && !ticked(m) && !columnar(m) {
 			continue // a word of running text
 		}
 		for _, f := range r.valuesAt(m, spec) {
@@ -65,10 +79,6 @@ func (r Reader) Find(i int, spec doc.FieldSpec) []page.Scored {
 		}
 	}
 	return r.Page.BestOfEach(out)
-}
-
-func (r Reader) cellOf(m page.LabelMatch) layout.Span {
-	return m.Row.Cells[m.Row.Tokens[m.At.From].Cell]
 }
 
 // columnar says whether a caption follows the value of another one on its line: "Date: 3 May  Weight 12 kg".
@@ -90,8 +100,8 @@ func (r Reader) valuesAt(m page.LabelMatch, spec doc.FieldSpec) []found {
 
 // texts gives the text of a caption, with all its lines.
 func (r Reader) texts(m page.LabelMatch, spec doc.FieldSpec) []found {
-	if ticked := r.choices(m, spec); ticked != nil {
-		return ticked
+	if on := r.choices(m, spec); on != nil {
+		return on
 	}
 	first, relation, ok := r.first(m)
 	if !ok || isNumbering(first.text()) {
@@ -120,7 +130,7 @@ func (r Reader) share(m page.LabelMatch, lines []line) []line {
 		}
 	}
 	switch {
-	case before+behind == 0 && len(lines) > 1 && nameOnly(m.Row.TextOf(r.cellOf(m)), r.Page.Fields[m.Field].Title):
+	case before+behind == 0 && len(lines) > 1 && nameOnly(m.Row.TextOf(m.Row.CellOf(m.At.From)), r.Page.Fields[m.Field].Title):
 		return lines[:1]
 	case len(lines) <= before+behind:
 		return lines
@@ -140,14 +150,7 @@ func nameOnly(caption, title string) bool {
 const longerCaption = 0.2
 
 func (r Reader) textOf(spec doc.FieldSpec, lines []line, relation page.Relation) []found {
-	c := page.CandidateAt(lines[0].row, spec.Type, 0, 0, "")
-	c.At, c.Box, c.Conf = lines[0].at, doc.Box{}, 1
-	var raw []string
-	for _, l := range lines {
-		raw = append(raw, l.text())
-		c.Box, c.Conf = c.Box.Union(l.box()), min(c.Conf, l.row.ConfOf(l.at))
-	}
-	c.Raw = strings.Join(raw, " ")
+	c := joined(spec.Type, lines...)
 	v, ok := value.Canonical(spec.Type, strings.Trim(c.Raw, ":_ "), r.Page.Hints)
 	if c.Value = v; !ok || !value.HasAlnum(v) {
 		return nil
@@ -157,7 +160,7 @@ func (r Reader) textOf(spec doc.FieldSpec, lines []line, relation page.Relation)
 
 const (
 	mostLines   = 40  // of one text
-	lineGap     = 0.9 // word heights between two lines of it, at most
+	lineGap     = 0.9 // word heights between two lines of it, or of one row of a table, at most
 	fullLine    = 0.8 // of the widest row reaches a line that was broken at the edge
 	flush       = 0.6 // word heights by which its lines may begin apart
 	headingSize = 1.6 // of its first line: a line that is larger heads something else
@@ -187,17 +190,12 @@ func (r Reader) goingOn(m page.LabelMatch, first line) []line {
 			}
 			continue // of another column
 		}
-		at := row.Cells[i]
-		next := line{row, layout.Span{From: at.From, To: r.beforeCaption(row, at.From, at.To)}}
+		next, ok := r.upToCaption(row, row.Cells[i].From)
 		own := first.row == m.Row && !inline && slices.ContainsFunc(row.Cells[:i], func(c layout.Span) bool { return row.BoxOf(c)[2] > caption[0] })
-		if next.at.To == at.From || own || captioned(next) || strings.HasSuffix(next.text(), ":") || isTick(row, at.From) {
+		if !ok || own || captioned(next) || isTick(row, next.at.From) || float64(next.box()[1]-last[3]) > lineGap*h || highest(next) > headingSize*highest(first) {
 			break
 		}
-		box := next.box()
-		if gap := float64(box[1] - last[3]); gap > lineGap*h || float64(highest(next)) > headingSize*float64(highest(first)) {
-			break
-		}
-		out, last = append(out, next), box
+		out, last = append(out, next), next.box()
 	}
 	return out
 }
@@ -219,9 +217,9 @@ func (r Reader) reachesEdge(last doc.Box, pageIndex int) bool {
 	return float64(last[2]) >= fullLine*float64(edge)
 }
 
-// numbers gives the number that begins what belongs to a caption, with its unit.
+// numbers gives the number that begins what belongs to a caption, with its unit. Of a meter the number stands before its reading.
 func (r Reader) numbers(m page.LabelMatch, spec doc.FieldSpec) []found {
-	for beside, ok := r.right(m); ok; beside, ok = r.next(beside) {
+	for beside, ok := r.right(m); ok; beside, ok = r.upToCaption(beside.row, beside.at.To) {
 		if f, ok := r.numberOn(m, spec, beside, page.RightOf); ok {
 			return []found{r.behindRate(spec, f, beside)}
 		}
@@ -234,35 +232,26 @@ func (r Reader) numbers(m page.LabelMatch, spec doc.FieldSpec) []found {
 	return nil
 }
 
-// next gives the cell behind a line, unless a caption stands there: of a meter the number stands before its reading.
-func (r Reader) next(l line) (line, bool) {
-	from := l.at.To
-	if from >= len(l.row.Tokens) {
-		return line{}, false
-	}
-	to := r.beforeCaption(l.row, from, l.row.Cells[l.row.Tokens[from].Cell].To)
-	return line{l.row, layout.Span{From: from, To: to}}, to > from && !strings.HasSuffix(l.row.Tokens[to-1].Text, ":")
-}
-
 // wordsBefore is how many words may stand before a number that is a value: "ca. 3 kg".
 const wordsBefore = 2
 
-func (r Reader) numberOn(m page.LabelMatch, spec doc.FieldSpec, l line, relation page.Relation) (found, bool) {
-	text := l.text()
-	qs := value.FindQuantities(text, r.Page.Hints)
-	if a, ok := value.ParseMoney(text, r.Page.Hints); ok && len(qs) == 0 { // an amount, where people asked for a number
-		c := page.CandidateAt(l.row, spec.Type, l.row.Starts[l.at.From], l.row.Starts[l.at.From]+len(text), value.TrimZeros(a.Value))
-		return found{Candidate: c, relation: relation}, true
+// quantityIn gives the first number of a text, or the amount that it is, where people asked for a number.
+func (r Reader) quantityIn(text string) (value.Quantity, bool) {
+	if qs := value.FindQuantities(text, r.Page.Hints); len(qs) > 0 {
+		return qs[0], true
 	}
-	if len(qs) == 0 || len(strings.Fields(text[:qs[0].Start])) > wordsBefore {
+	a, ok := value.ParseMoney(text, r.Page.Hints)
+	return value.Quantity{Found: value.Found{Value: value.TrimZeros(a.Value), End: len(text)}}, ok
+}
+
+func (r Reader) numberOn(m page.LabelMatch, spec doc.FieldSpec, l line, relation page.Relation) (found, bool) {
+	q, ok := r.quantityIn(l.text())
+	if !ok || len(strings.Fields(l.text()[:q.Start])) > wordsBefore {
 		return found{}, false
 	}
-	q := qs[0]
 	start := l.row.Starts[l.at.From]
 	c := page.CandidateAt(l.row, spec.Type, start+q.Start, start+q.End, q.Value)
-	if c.Unit = q.Unit; c.Unit == "" {
-		c.Unit = r.unitOf(m)
-	}
+	c.Unit = cmp.Or(q.Unit, r.unitOf(m))
 	return found{Candidate: c, relation: relation}, true
 }
 
@@ -272,7 +261,7 @@ func (r Reader) behindRate(spec doc.FieldSpec, rate found, l line) found {
 	if !strings.HasSuffix(rate.Raw, "%") || strings.Contains(said, "%") || locale.Has("shares", said) {
 		return rate
 	}
-	for ok := true; ok; l, ok = r.next(l) {
+	for ok := true; ok; l, ok = r.upToCaption(l.row, l.at.To) {
 		text, start := l.text(), l.row.Starts[l.at.From]
 		for _, a := range value.Find(doc.Money, text, r.Page.Hints) {
 			if raw := text[a.Start:a.End]; value.CentsForm.MatchString(raw) || strings.ContainsFunc(raw, isCurrency) {
@@ -304,4 +293,4 @@ func pastMarks(row *layout.Row, from int) int {
 }
 
 // ticked says whether a box stands right before a caption.
-func (r Reader) ticked(m page.LabelMatch) bool { return m.At.From > 0 && isTick(m.Row, m.At.From-1) }
+func ticked(m page.LabelMatch) bool { return m.At.From > 0 && isTick(m.Row, m.At.From-1) }

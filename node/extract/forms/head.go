@@ -14,13 +14,7 @@ import (
 const stackLines = 3
 
 func named(columns []column) int {
-	n := 0
-	for _, c := range columns {
-		if c.spec >= 0 {
-			n++
-		}
-	}
-	return n
+	return count(columns, func(c column) bool { return c.spec >= 0 })
 }
 
 // headAt gives the columns that a row heads, left to right, and the last row of the head: captions may take several lines.
@@ -36,7 +30,7 @@ func (r Reader) headAt(x *page.LabelIndex, i int) ([]column, int) {
 	columns, last := r.stack(columns, i)
 	name := func(c *column, text string) {
 		for _, l := range x.Exact[value.Squash(text)] {
-			if !slices.ContainsFunc(columns, func(o column) bool { return o.spec == l.Field }) {
+			if !hasColumn(columns, l.Field) {
 				c.spec = l.Field
 			}
 		}
@@ -59,26 +53,21 @@ func (r Reader) headAt(x *page.LabelIndex, i int) ([]column, int) {
 // belongs to the head.
 func (r Reader) stack(columns []column, i int) ([]column, int) {
 	last := i
-	for k := i + 1; k <= i+stackLines; k++ {
-		more, ok := r.headLine(columns, k, k-1, func(c *column, text string) { c.lines = append(slices.Clone(c.lines), text) })
-		if !ok {
-			break
+	for _, step := range []int{1, -1} {
+		for k := i + step; value.Abs(k-i) <= stackLines; k += step {
+			more, ok := r.headLine(columns, k, k-step)
+			if !ok {
+				break
+			}
+			columns, last = more, max(last, k)
 		}
-		columns, last = more, k
-	}
-	for k := i - 1; k >= i-stackLines; k-- {
-		more, ok := r.headLine(columns, k, k+1, func(c *column, text string) { c.lines = append([]string{text}, c.lines...) })
-		if !ok {
-			break
-		}
-		columns = more
 	}
 	return columns, last
 }
 
 // headLine adds row k, which is next to row from, to the columns of a head. Beside captions of two lines those of one stand
 // half way between them: rows that overlap may have captions of their own.
-func (r Reader) headLine(columns []column, k, from int, put func(c *column, text string)) ([]column, bool) {
+func (r Reader) headLine(columns []column, k, from int) ([]column, bool) {
 	if k < 0 || k >= len(r.Page.Layout.Rows) || r.Page.Layout.Rows[k].Page != r.Page.Layout.Rows[from].Page {
 		return nil, false
 	}
@@ -100,18 +89,19 @@ func (r Reader) headLine(columns []column, k, from int, put func(c *column, text
 		b := o.BoxOf(cell)
 		under, several := -1, false
 		for c := range out {
-			if across(b, out[c].box) {
+			if layout.InColumn(b, out[c].box) {
 				under, several = c, several || under >= 0
 			}
 		}
 		switch {
 		case several || under >= 0 && !centred(b, out[under].box):
 			// It stands over several columns, of which some have no captions of their own.
+		case under >= 0 && k > from:
+			out[under].box, out[under].lines = out[under].box.Union(b), append(slices.Clone(out[under].lines), o.TextOf(cell))
 		case under >= 0:
-			put(&out[under], o.TextOf(cell))
-			out[under].box = out[under].box.Union(b)
+			out[under].box, out[under].lines = out[under].box.Union(b), append([]string{o.TextOf(cell)}, out[under].lines...)
 		case half:
-			out = append(out, column{box: b, spec: -1, unit: value.UnitSaid(o.TextOf(cell)), lines: []string{o.TextOf(cell)}})
+			out = append(out, newColumn(line{o, cell}))
 		default:
 			return nil, false
 		}
@@ -122,19 +112,14 @@ func (r Reader) headLine(columns []column, k, from int, put func(c *column, text
 
 // overSeveral says whether a caption is that of several columns, whose own stand on the row under it.
 func overSeveral(caption doc.Box, row *layout.Row) bool {
-	n := 0
-	for _, cell := range row.Cells {
-		if b := row.BoxOf(cell); across(caption, b) {
-			if n++; n > 1 || !centred(caption, b) {
-				return true
-			}
-		}
-	}
-	return false
+	under := cellsUnder(row, caption)
+	return len(under) > 1 || len(under) == 1 && !centred(caption, row.BoxOf(under[0]))
 }
 
-// across says whether two boxes have a part of the width in common.
-func across(a, b doc.Box) bool { return a[0] < b[2] && a[2] > b[0] }
+// cellsUnder gives the cells of a row that have a part of their width in common with a box.
+func cellsUnder(row *layout.Row, box doc.Box) []layout.Span {
+	return slices.DeleteFunc(slices.Clone(row.Cells), func(c layout.Span) bool { return !layout.InColumn(row.BoxOf(c), box) })
+}
 
 // centred says whether the middle of one box lies within the width of the other.
 func centred(a, b doc.Box) bool {
@@ -143,38 +128,39 @@ func centred(a, b doc.Box) bool {
 }
 
 // columnsOn gives the columns that one row heads.
-func columnsOn(row *layout.Row, ms []page.LabelMatch) []column {
-	taken := map[int]bool{}
-	var out []column
-	for _, cell := range row.Cells {
-		if isTick(row, cell.From) && cell.To-cell.From == 1 {
+func columnsOn(row *layout.Row, ms []page.LabelMatch) (out []column) {
+	for _, at := range Heads(row, ms) {
+		if isTick(row, at.From) && at.To-at.From == 1 {
 			continue // the corner of a frame
 		}
-		starts := []int{cell.From} // two heads may stand so close that they are one cell
+		c, best := newColumn(line{row, at}), 0.0
 		for _, m := range ms {
-			if m.At.From > cell.From && m.At.From < cell.To && !slices.Contains(starts, m.At.From) && slices.ContainsFunc(ms, func(o page.LabelMatch) bool { return o.At.From >= cell.From && o.At.To <= m.At.From }) {
-				starts = append(starts, m.At.From)
+			if m.At.Within(at) && m.Weight() > best && !hasColumn(out, m.Field) {
+				best, c.spec = m.Weight(), m.Field
 			}
 		}
-		slices.Sort(starts)
-		for k, from := range starts {
-			to := cell.To
-			if k+1 < len(starts) {
-				to = starts[k+1]
-			}
-			at := layout.Span{From: from, To: to}
-			c := column{box: row.BoxOf(at), spec: -1, unit: value.UnitSaid(row.TextOf(at)), lines: []string{row.TextOf(at)}}
-			best := 0.0
-			for _, m := range ms {
-				if w := m.Weight(); m.At.From >= from && m.At.To <= to && !taken[m.Field] && w > best {
-					best, c.spec = w, m.Field
-				}
-			}
-			if c.spec >= 0 {
-				taken[c.spec] = true
-			}
-			out = append(out, c)
-		}
+		out = append(out, c)
 	}
 	return out
+}
+
+// Heads cuts a row with some labels into the heads of its columns. Two may stand so close that they are one cell: there each
+// label behind another one begins a head.
+func Heads(row *layout.Row, ms []page.LabelMatch) (out []layout.Span) {
+	for _, cell := range row.Cells {
+		from := cell.From
+		for k := from + 1; k < cell.To; k++ {
+			if slices.ContainsFunc(ms, func(m page.LabelMatch) bool { return m.At.From == k }) &&
+				slices.ContainsFunc(ms, func(m page.LabelMatch) bool { return m.At.From >= cell.From && m.At.To <= k }) {
+				out, from = append(out, layout.Span{From: from, To: k}), k
+			}
+		}
+		out = append(out, layout.Span{From: from, To: cell.To})
+	}
+	return out
+}
+
+// hasColumn says whether one of some columns is column k of the type.
+func hasColumn(columns []column, k int) bool {
+	return slices.ContainsFunc(columns, func(c column) bool { return c.spec == k })
 }

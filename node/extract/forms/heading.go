@@ -1,8 +1,6 @@
 package forms
 
 import (
-	"slices"
-
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -20,10 +18,7 @@ func Heading(reading doc.Reading, title string) string {
 		}
 		for _, cell := range rw.Cells {
 			said := rw.TextOf(cell)
-			own := slices.ContainsFunc(wordsIn(said), func(w string) bool {
-				return slices.ContainsFunc(called, func(o string) bool { return sameStem(w, o) })
-			})
-			if h := rw.BoxOf(cell).H(); own && h > high && cell.To-cell.From <= mostLike && !value.HasDigit(said) {
+			if h := rw.BoxOf(cell).H(); h > high && among(wordsIn(said), called, sameStem) > 0 && cell.To-cell.From <= mostLike && !value.HasDigit(said) {
 				best, high = said, h
 			}
 		}

@@ -48,9 +48,7 @@ func like(captions []caption, fields []doc.FieldSpec, table string) []doc.FieldS
 	}
 	done := map[int]bool{} // they have a caption that stands there
 	for i, f := range out {
-		done[i] = f.Type == doc.Table || slices.ContainsFunc(captions, func(c caption) bool {
-			return slices.ContainsFunc(f.Labels, func(l string) bool { return value.Squash(l) == value.Squash(c.text) })
-		})
+		done[i] = f.Type == doc.Table || slices.ContainsFunc(captions, func(c caption) bool { return hasLabel(f.Labels, c.text) })
 		if done[i] {
 			continue
 		}
@@ -86,7 +84,7 @@ func like(captions []caption, fields []doc.FieldSpec, table string) []doc.FieldS
 	}
 	for i := range out {
 		if !done[i] {
-			out[i].Labels = append(slices.Clone(out[i].Labels), besides(out, i, done)...)
+			out[i].Labels = append(slices.Clone(out[i].Labels), besides(out, i)...)
 		}
 		out[i].Labels = withQuoted(out[i])
 	}
@@ -113,32 +111,17 @@ func alike(f doc.FieldSpec, caption string) float64 {
 	best := 0.0
 	for _, name := range append([]string{f.Title}, f.Labels...) {
 		words, there := wordsIn(name), wordsIn(caption)
-		if len(words) == 0 || len(there) == 0 {
+		stems := among(words, there, sameStem)
+		n := among(words, there, func(a, b string) bool { return sameStem(a, b) || means(a, b) })
+		if n == 0 {
 			continue
 		}
-		n, less := 0, 0.0
-		for _, w := range words {
-			has := func(same func(a, b string) bool) bool {
-				return slices.ContainsFunc(there, func(o string) bool { return same(w, o) })
-			}
-			switch {
-			case has(kin):
-			case has(sameStem): // an insurer is not who is insured
-				less += otherForm
-			case has(means):
-				less += synonym
-			default:
-				continue
-			}
-			n++
-		}
+		less := otherForm*float64(stems-among(words, there, kin)) + synonym*float64(n-stems) // an insurer is not who is insured
 		much := float64(n)/float64(len(words)) - otherWord*float64(max(0, len(there)-n)) - less
 		if countsNumber(name) && countsNumber(caption) {
 			much += otherWord / 2 // "Invoice no.", and not "Invoice"
 		}
-		if n > 0 {
-			best = max(best, much)
-		}
+		best = max(best, much)
 	}
 	return best
 }

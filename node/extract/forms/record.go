@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -17,13 +19,13 @@ const pairApart = 1.2
 // pairAt gives the columns of the two rows of such a head, of which row i is the first, and how many of them the type names: one
 // caption stands under another, and both are columns of their own.
 func (r Reader) pairAt(x *page.LabelIndex, i int) (pair [2][]column, both int) {
-	if i+1 >= len(r.Page.Layout.Rows) || r.Page.Layout.Rows[i+1].Page != r.Page.Layout.Rows[i].Page ||
-		float64(r.Page.Layout.Rows[i+1].Box[1]-r.Page.Layout.Rows[i].Box[3]) > pairApart*float64(r.Page.Layout.Heights[r.Page.Layout.Rows[i].Page]) {
+	rows := r.Page.Layout.Rows
+	if i+1 >= len(rows) || !r.near(rows[i], rows[i].Box, rows[i+1], pairApart) {
 		return pair, 0
 	}
 	under := false
 	for k := range pair {
-		row := r.Page.Layout.Rows[i+k]
+		row := rows[i+k]
 		if len(row.Text) > mostHeight || value.HasDigit(row.Text) {
 			return pair, 0
 		}
@@ -38,7 +40,7 @@ func (r Reader) pairAt(x *page.LabelIndex, i int) (pair [2][]column, both int) {
 			if a.spec == b.spec {
 				return pair, 0
 			}
-			under = under || across(a.box, b.box)
+			under = under || layout.InColumn(a.box, b.box)
 		}
 	}
 	if !under {
@@ -48,57 +50,41 @@ func (r Reader) pairAt(x *page.LabelIndex, i int) (pair [2][]column, both int) {
 }
 
 // pairsUnder reads the entries under a head of two rows, of which the second is row i.
-func (r Reader) pairsUnder(spec doc.FieldSpec, pair [2][]column, i int) (out [][]doc.Field, next int, box doc.Box) {
-	head := r.Page.Layout.Rows[i]
-	last, h := head.Box, float64(r.Page.Layout.Heights[head.Page])
-	for next = i + 1; next+1 < len(r.Page.Layout.Rows); next += 2 {
-		first, second := r.Page.Layout.Rows[next], r.Page.Layout.Rows[next+1]
-		if second.Page != head.Page || float64(first.Box[1]-last[3]) > rowApart*h || r.ends(spec, pair[0], first, 0) {
-			break
-		}
+func (r Reader) pairsUnder(spec doc.FieldSpec, pair [2][]column, i int) (out [][]doc.Field, next int) {
+	rows := r.Page.Layout.Rows
+	for next = i + 1; next+1 < len(rows); next += 2 {
+		last, first, second := rows[next-1], rows[next], rows[next+1]
 		above, below := r.cellsOf(spec, pair[0], split(first, pair[0])), r.cellsOf(spec, pair[1], split(second, pair[1]))
-		if len(above) == 0 || len(below) == 0 {
+		if second.Page != last.Page || !r.near(last, last.Box, first, rowApart) || r.ends(spec, pair[0], first, 0) || len(above) == 0 || len(below) == 0 {
 			break
 		}
-		row := slices.Concat(above, below)
-		slices.SortStableFunc(row, func(a, b doc.Field) int { return columnIndex(spec, a.Name) - columnIndex(spec, b.Name) })
-		out, last, box = append(out, row), second.Box, box.Union(first.Box).Union(second.Box)
+		out = append(out, check.InOrder(spec, append(above, below...)))
 	}
-	return out, next, box.Union(head.Box)
+	return out, next
 }
 
 // begins says whether the lines above row i are words of a cell that goes on beside or below the figures of that row, as these
 // stand in the middle of it. A title over a row has no line below.
 func (r Reader) begins(spec doc.FieldSpec, columns []column, above, parts [][]line, i int) bool {
-	figures := false
-	for c := range parts {
-		k := columns[c].spec
-		isWords := k >= 0 && ofWords(spec.Columns[k].Type)
-		if len(above[c]) > 0 && (!isWords || len(parts[c]) > 0 && !r.wordsBelow(i, columns[c])) {
-			return false
-		}
-		figures = figures || len(parts[c]) > 0 && k >= 0 && !isWords
-	}
-	return figures && filledCells(above) == 1
+	return filledCells(above) == 1 && filled(parts, func(c int) bool { return columns[c].ofFigures(spec) }) && filled(above, func(c int) bool {
+		return columns[c].spec >= 0 && !columns[c].ofFigures(spec) && (len(parts[c]) == 0 || r.wordsBelow(i, columns[c]))
+	})
 }
 
 // wordsBelow says whether nothing but words of a column stands right below row i.
 func (r Reader) wordsBelow(i int, c column) bool {
 	row := r.Page.Layout.Rows[i]
-	for _, b := range r.Page.Layout.Below(row, 1) {
-		if float64(b.Box[1]-row.Box[3]) < wrapApart*float64(r.Page.Layout.Heights[row.Page]) {
-			return len(b.Cells) == 1 && across(b.Box, c.box) && !value.HasDigit(b.Text)
-		}
-	}
-	return false
+	return slices.ContainsFunc(r.Page.Layout.Below(row, 1), func(b *layout.Row) bool {
+		return r.near(row, row.Box, b, lineGap) && len(b.Cells) == 1 && layout.InColumn(b.Box, c.box) && !value.HasDigit(b.Text)
+	})
 }
 
 // nameRest names columns whose captions say something else than the type does: the texts at the left, as of "Materials | Hours |
 // Rate", and the last one that is left where one of the type's is left as well.
-func (r Reader) nameRest(spec doc.FieldSpec, columns []column) {
+func nameRest(spec doc.FieldSpec, columns []column) {
 	var open []int // of the type
 	for k := range spec.Columns {
-		if !slices.ContainsFunc(columns, func(c column) bool { return c.spec == k }) {
+		if !hasColumn(columns, k) {
 			open = append(open, k)
 		}
 	}
@@ -106,9 +92,8 @@ func (r Reader) nameRest(spec doc.FieldSpec, columns []column) {
 		columns[0].spec = open[i]
 		open = slices.Delete(open, i, i+1)
 	}
-	rest := slices.IndexFunc(columns, func(c column) bool { return c.spec < 0 })
-	if len(open) == 1 && rest >= 0 && !slices.ContainsFunc(columns[rest+1:], func(c column) bool { return c.spec < 0 }) {
-		columns[rest].spec = open[0]
+	if len(open) == 1 && named(columns) == len(columns)-1 {
+		columns[slices.IndexFunc(columns, func(c column) bool { return c.spec < 0 })].spec = open[0]
 	}
 }
 
@@ -116,17 +101,8 @@ func (r Reader) nameRest(spec doc.FieldSpec, columns []column) {
 func textLike(spec doc.FieldSpec, open []int, caption string) int {
 	best, most := -1, -1
 	for i, k := range open {
-		if !ofWords(spec.Columns[k].Type) {
-			continue
-		}
-		n := 0
-		said := wordsIn(spec.Columns[k].Title + " " + spec.Columns[k].Description)
-		for _, w := range wordsIn(caption) {
-			if slices.ContainsFunc(said, func(o string) bool { return sameStem(w, o) }) {
-				n++
-			}
-		}
-		if n > most {
+		col := spec.Columns[k]
+		if n := among(wordsIn(caption), wordsIn(col.Title+" "+col.Description), sameStem); n > most && ofWords(col.Type) {
 			best, most = i, n
 		}
 	}
@@ -137,13 +113,7 @@ func textLike(spec doc.FieldSpec, open []int, caption string) int {
 const fullRow = 3
 
 func withoutTitles(rows [][]doc.Field) [][]doc.Field {
-	full := 0
-	for _, row := range rows {
-		if len(row) >= fullRow {
-			full++
-		}
-	}
-	if 2*full <= len(rows) {
+	if 2*count(rows, func(row []doc.Field) bool { return len(row) >= fullRow }) <= len(rows) {
 		return rows
 	}
 	return slices.DeleteFunc(rows, func(row []doc.Field) bool { return len(row) == 1 })

@@ -3,6 +3,7 @@ package forms
 import (
 	_ "embed"
 	"encoding/json"
+	"slices"
 	"sync"
 
 	"github.com/recto-edge/recto/node/extract/value"
@@ -50,12 +51,5 @@ func meaning(word string) []int {
 
 // means says whether two words mean the same on a business paper.
 func means(a, b string) bool {
-	for _, x := range meaning(a) {
-		for _, y := range meaning(b) {
-			if x == y {
-				return true
-			}
-		}
-	}
-	return false
+	return slices.ContainsFunc(meaning(a), func(group int) bool { return slices.Contains(meaning(b), group) })
 }

@@ -11,158 +11,91 @@ import (
 
 // cut finds the lines that carry an item's amount and divides the lines between
 // them.
-func (r *Reader) cut(h *head, lines []tableLine, g columnRoles) []item {
+func (r *Reader) cut(lines []tableLine, g columnRoles) []item {
 	anchors := r.anchors(lines, g)
 	if len(anchors) == 0 {
 		return nil
 	}
-	height := r.page.Layout.Heights[h.page]
 	starts := []int{0}
-	if eachOnOne(lines, anchors, g) {
-		starts[0] = anchors[0] // what stands above speaks of all items
+	last := anchors[len(anchors)-1]
+	if len(anchors) > 2 && last-anchors[0] < len(anchors) && !slices.ContainsFunc(anchors, func(a int) bool { return len(lines[a].in(g.text)) == 0 }) {
+		starts[0] = anchors[0] // each has one line, so that what stands above speaks of all
 	}
 	above := r.textAbove(lines[starts[0]:anchors[0]], lines[anchors[0]], g)
 	for k := 1; k < len(anchors); k++ {
 		starts = append(starts, r.divide(lines, starts[k-1], anchors[k-1], anchors[k], g, above))
 	}
+	for last+1 < len(lines) && lines[last+1].row.Page == lines[last].row.Page && r.lineGap(lines, last+1) < 4*r.page.Layout.Heights[lines[last].row.Page] {
+		last++
+	}
+	starts = append(starts, last+1)
 	var out []item
 	for k, a := range anchors {
-		end := lastLine(lines, a, height) + 1
-		if k+1 < len(anchors) {
-			end = starts[k+1]
-		}
-		out = append(out, item{lines: lines[starts[k]:end], anchor: a - starts[k]})
+		out = append(out, item{lines: lines[starts[k]:starts[k+1]], anchor: a - starts[k]})
 	}
 	return out
 }
 
 // anchors gives the lines with an item's amount, and those that have the other
-// figures of an item whose amount was not read.
+// figures of an item whose amount was not read. Where all lines with an amount have a position and a text, each such line is one.
 func (r *Reader) anchors(lines []tableLine, g columnRoles) []int {
-	var out []int
+	var out, lost []int
+	begins := func(i int) bool { return positioned(g.pos, lines[i]) && len(lines[i].in(g.text)) > 0 }
 	for i, l := range lines {
 		if r.hasAmount(l, g.total) {
 			out = append(out, i)
 		}
 	}
-	var lost []int
-	counted := numbered(lines, out, g)
+	numbered := len(out) > 0 && count(out, begins) == len(out)
 	for i, l := range lines {
-		if r.hasAmount(l, g.total) {
-			continue
-		}
-		k, _ := slices.BinarySearch(out, i)
-		if counted && positioned(l, g.pos) && len(l.cells[g.text]) > 0 {
-			lost = append(lost, i)
-			continue
-		}
-		if !r.filled(l, g.quantity) || !r.filled(l, g.price) {
-			continue
-		}
-		before := k > 0 && r.filledWithin(lines[max(out[k-1], i-maxItemLines):i], g.quantity)
-		after := k < len(out) && r.filled(lines[out[k]], g.quantity)
-		if (before || k == 0) && (after || k == len(out)) {
+		k, found := slices.BinarySearch(out, i)
+		if !found && (numbered && begins(i) || r.filled(g.quantity, l) && r.filled(g.price, l) &&
+			(k == 0 || r.filled(g.quantity, lines[max(out[k-1], i-maxItemLines):i]...)) && (k == len(out) || r.filled(g.quantity, lines[out[k]]))) {
 			lost = append(lost, i)
 		}
 	}
-	out = append(out, lost...)
-	slices.Sort(out)
-	return out
+	return slices.Sorted(slices.Values(append(out, lost...)))
 }
 
-// numbered says whether the position stands on the line of the amount and of the
-// text, as far as lines with an amount are known: then each position begins an item.
-func numbered(lines []tableLine, anchors []int, g columnRoles) bool {
-	if g.pos < 0 || g.text < 0 || len(anchors) == 0 {
-		return false
+// hasAmount says whether a line has an amount in column c: with decimals, where any amounts of the document have them.
+func (r *Reader) hasAmount(l tableLine, c int) bool {
+	return l.has(c, func(p layout.Piece) bool {
+		a, ok := value.ParseMoney(p.Text, r.page.Hints)
+		return ok && (a.Decimals > 0 || r.page.Largest == 0)
+	})
+}
+
+// filled says whether one of some lines has a figure in column c.
+func (r *Reader) filled(c int, lines ...tableLine) bool {
+	return slices.ContainsFunc(lines, func(l tableLine) bool {
+		return l.has(c, func(p layout.Piece) bool { return r.figure(p.Text) != nil })
+	})
+}
+
+// lineGap gives how far line i stands below those before it, in pixels; the
+// edge of a page counts as one line.
+func (r *Reader) lineGap(lines []tableLine, i int) int {
+	if i == 0 || lines[i].row.Page != lines[i-1].row.Page {
+		return r.page.Layout.Heights[lines[i].row.Page]
 	}
-	for _, a := range anchors {
-		if !positioned(lines[a], g.pos) || len(lines[a].cells[g.text]) == 0 {
+	return lines[i].row.Box[1] - lines[i-1].row.Box[3]
+}
+
+// textAbove says whether the description of an item begins above its figures.
+func (r *Reader) textAbove(above []tableLine, anchor tableLine, g columnRoles) bool {
+	height := r.page.Layout.Heights[anchor.row.Page]
+	for _, l := range above {
+		if r.filled(g.quantity, l) || r.filled(g.price, l) || r.filled(g.rate, l) {
 			return false
 		}
-	}
-	return true
-}
-
-func (r *Reader) hasAmount(l tableLine, c int) bool {
-	if c < 0 {
-		return false
-	}
-	for _, p := range l.cells[c] {
-		if a, ok := value.ParseMoney(p.Text, r.page.Hints); ok && (a.Decimals > 0 || !r.Decimals()) {
+		if l.has(g.text, func(p layout.Piece) bool {
+			return value.HasLetters(p.Text, 3) && p.Row.BoxOf(p.At)[3] < anchor.row.Box[1]+height/3
+		}) {
 			return true
 		}
 	}
 	return false
 }
-
-// Decimals says whether the document's amounts have decimals at all.
-func (r *Reader) Decimals() bool { return r.page.Largest > 0 }
-
-// filled says whether a line has a figure in column c.
-func (r *Reader) filled(l tableLine, c int) bool {
-	return c >= 0 && slices.ContainsFunc(l.cells[c], func(p layout.Piece) bool { _, ok := r.figure(p.Text); return ok })
-}
-
-// filledWhole leaves out figures within running text.
-func (r *Reader) filledWhole(l tableLine, c int) bool {
-	return c >= 0 && slices.ContainsFunc(l.cells[c], func(p layout.Piece) bool { _, ok := r.figure(p.Text); return ok && p.Whole() })
-}
-
-func (r *Reader) filledWithin(ls []tableLine, c int) bool {
-	return slices.ContainsFunc(ls, func(l tableLine) bool { return r.filled(l, c) })
-}
-
-// lineGap gives how far line i stands below those before it, in pixels; the
-// edge of a page counts as one line.
-func lineGap(lines []tableLine, i, height int) int {
-	if i == 0 || lines[i].row.Page != lines[i-1].row.Page {
-		return height
-	}
-	return lines[i].row.Box[1] - lines[i-1].row.Box[3]
-}
-
-// eachOnOne says whether the items, of which there are several, have each their text beside their
-// amount and nothing between them.
-func eachOnOne(lines []tableLine, anchors []int, g columnRoles) bool {
-	for k, a := range anchors {
-		if a != anchors[0]+k || g.text < 0 || len(lines[a].cells[g.text]) == 0 {
-			return false
-		}
-	}
-	return len(anchors) > 2
-}
-
-// lastLine gives the last line of the last item.
-func lastLine(lines []tableLine, anchor, height int) int {
-	i := anchor
-	for i+1 < len(lines) && lineGap(lines, i+1, height) < 4*height && lines[i+1].row.Page == lines[anchor].row.Page {
-		i++
-	}
-	return i
-}
-
-// textAbove says whether the description of an item begins above its figures.
-func (r *Reader) textAbove(above []tableLine, anchor tableLine, g columnRoles) bool {
-	if g.text < 0 {
-		return false
-	}
-	height := r.page.Layout.Heights[anchor.row.Page]
-	for _, l := range above {
-		if r.filled(l, g.quantity) || r.filled(l, g.price) || r.filled(l, g.rate) {
-			return false
-		}
-		for _, p := range l.cells[g.text] {
-			if value.HasLetters(p.Text, 3) && p.Row.BoxOf(p.At)[3] < anchor.row.Box[1]+height/3 {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// besideLine is by which share of their height two lines overlap that stand beside each other.
-const besideLine = 0.3
 
 // maxItemLines bounds how far from its amount an item begins, in lines.
 const maxItemLines = 40
@@ -172,23 +105,20 @@ const maxItemLines = 40
 // second, and where the gap is widest if text stands above the figures in this
 // table; else it begins with that figure's line.
 func (r *Reader) divide(lines []tableLine, start, a, b int, g columnRoles, above bool) int {
-	limit := b
 	start, a = max(start, b-maxItemLines), max(a, b-maxItemLines)
-	for i := a + 1; i < b; i++ {
-		if r.startsNext(lines[start:i], lines[i], g) {
-			limit = i
-			break
-		}
+	limit := a + 1
+	for limit < b && !r.startsNext(lines[start:limit], lines[limit], g) {
+		limit++
 	}
 	if !above {
-		for limit-1 > a && layout.Overlap(lines[limit-1].row.Box, lines[limit].row.Box) > besideLine && lines[limit-1].row.Box[1] > lines[a].row.Box[3] {
+		for limit-1 > a && layout.Overlap(lines[limit-1].row.Box, lines[limit].row.Box) > overlapping && lines[limit-1].row.Box[1] > lines[a].row.Box[3] {
 			limit-- // a line that stands beside it, but a little higher
 		}
 		return limit
 	}
 	best, most := limit, -1<<30
 	for i := a + 1; i <= limit; i++ {
-		if gap := lineGap(lines, i, r.page.Layout.Heights[lines[i].row.Page]); gap >= most {
+		if gap := r.lineGap(lines, i); gap >= most {
 			best, most = i, gap
 		}
 	}
@@ -199,13 +129,14 @@ func (r *Reader) divide(lines []tableLine, start, a, b int, g columnRoles, above
 // have theirs already, so that it belongs to the next item.
 func (r *Reader) startsNext(before []tableLine, l tableLine, g columnRoles) bool {
 	for _, c := range []int{g.quantity, g.rate} {
-		if r.filledWhole(l, c) && r.filledWithin(before, c) {
+		if l.has(c, func(p layout.Piece) bool { return p.Whole() && r.figure(p.Text) != nil }) && r.filled(c, before...) { // not within running text
 			return true
 		}
 	}
-	return g.pos >= 0 && positioned(l, g.pos) && slices.ContainsFunc(before, func(b tableLine) bool { return positioned(b, g.pos) })
+	return positioned(g.pos, l) && positioned(g.pos, before...)
 }
 
-func positioned(l tableLine, c int) bool {
-	return len(l.cells[c]) > 0 && isPosition(l.cells[c][0].Text)
+// positioned says whether one of some lines begins column c with a position.
+func positioned(c int, lines ...tableLine) bool {
+	return slices.ContainsFunc(lines, func(l tableLine) bool { return len(l.in(c)) > 0 && isPosition(l.in(c)[0].Text) })
 }

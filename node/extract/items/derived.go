@@ -2,66 +2,120 @@ package items
 
 import (
 	"math/big"
+	"regexp"
 	"slices"
 	"strconv"
+	"strings"
+	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// countPositions fills in positions that were not read between or beside those
-// that were, or that are not printed at all.
-func (r *Reader) countPositions(spec doc.FieldSpec, rows [][]doc.Field) {
-	k := columnIndex(spec, "pos")
-	if k < 0 {
-		return
-	}
-	at := make([]int, len(rows))
-	read := 0
-	for i, row := range rows {
-		at[i] = -1
-		if f := check.Cell(row, "pos"); f != nil {
-			read++
-			if n, err := strconv.Atoi(f.Value); err == nil {
-				at[i] = n
-			}
-		}
-	}
-	for i := range at {
-		if at[i] < 0 && i > 0 && at[i-1] >= 0 {
-			at[i] = at[i-1] + 1
-		}
-	}
-	for i := len(at) - 1; i >= 0; i-- {
-		if at[i] < 0 && i+1 < len(at) && at[i+1] > 0 {
-			at[i] = at[i+1] - 1
-		}
-	}
-	for i := range rows {
-		n := at[i]
-		if read == 0 {
-			n = i + 1
-		}
-		if n < 0 || check.Cell(rows[i], "pos") != nil {
-			continue
-		}
-		f := doc.Field{Name: "pos", Value: strconv.Itoa(n), Type: spec.Columns[k].Type, Confidence: cellDerived, Method: "derived",
-			Page: rows[i][0].Page, Source: rows[i][0].Source, Box: rows[i][0].Box}
-		rows[i] = slices.Insert(rows[i], 0, f)
-	}
-}
-
 // derive adds to the rows of a table what the page says elsewhere, or by arithmetic.
 func (r *Reader) derive(spec doc.FieldSpec, rows [][]doc.Field) {
-	r.clean(spec, rows)
+	clean(rows)
 	r.third(spec, rows)
-	r.countPositions(spec, rows)
+	countPositions(spec, rows)
 	r.unroundPrices(rows)
 	r.oneRate(spec, rows)
 }
 
-// priceDigits are the decimals that prices are kept with where they are printed with fewer.
+// with gives a row with one more cell, where the table has that column: its value follows from another cell, and has its place.
+func with(spec doc.FieldSpec, row []doc.Field, name, v string, from doc.Field) []doc.Field {
+	k := check.Column(spec, name)
+	if k < 0 {
+		return row
+	}
+	return check.InOrder(spec, append(row, doc.Field{Name: name, Value: v, Raw: from.Raw, Type: spec.Columns[k].Type,
+		Confidence: check.CellDerived, Method: page.Derived, Page: from.Page, Source: from.Source, Box: from.Box}))
+}
+
+var dayBefore = regexp.MustCompile(`^(?:\d{1,2}[./]\d{1,2}[./]?(?:\d{2,4})?|\d{4}-\d{2}-\d{2})\s+`)
+
+// clean takes off the descriptions what stood in a narrow column before all of them: the day of each
+// entry, or its number.
+func clean(rows [][]doc.Field) {
+	day := func(_ int, text string) string { return dayBefore.FindString(text) }
+	number := func(i int, text string) string {
+		word, rest, _ := strings.Cut(text, " ")
+		if strings.TrimRight(word, ".)") != strconv.Itoa(i+1) || strings.IndexFunc(rest, unicode.IsLetter) != 0 || check.HasField(rows[i], "pos") {
+			return ""
+		}
+		return word + " "
+	}
+	for _, before := range []func(int, string) string{day, number} {
+		var texts []*doc.Field
+		for i, row := range rows {
+			if f := check.Cell(row, "description"); f != nil && before(i, f.Value) != "" {
+				texts = append(texts, f)
+			}
+		}
+		for i := 0; i < len(rows) && len(rows) > 1 && len(texts) == len(rows); i++ {
+			texts[i].Value = strings.TrimPrefix(texts[i].Value, before(i, texts[i].Value))
+		}
+	}
+}
+
+// figuresOf gives the quantity, price and amount of a row; nil for what it lacks.
+func figuresOf(row []doc.Field) (q, p, t *big.Rat) {
+	of := func(name string) *big.Rat {
+		if f := check.Cell(row, name); f != nil {
+			return exact(f.Value)
+		}
+		return nil
+	}
+	return of("quantity"), of("unit_price"), of("line_total")
+}
+
+// third works out the quantity or price of a row that has the other and the amount, where the rows
+// beside it have all three: a single digit in a column of its own is easily not seen.
+func (r *Reader) third(spec doc.FieldSpec, rows [][]doc.Field) {
+	if !slices.ContainsFunc(rows, func(row []doc.Field) bool { q, p, t := figuresOf(row); return q != nil && p != nil && t != nil }) {
+		return
+	}
+	for i, row := range rows {
+		switch q, p, t := figuresOf(row); {
+		case t == nil:
+		case q == nil && p != nil && p.Sign()*t.Sign() > 0 && over(t, p).IsInt():
+			rows[i] = with(spec, row, "quantity", decimalOf(over(t, p)), *check.Cell(row, "line_total"))
+		case p == nil && q != nil && q.Sign()*t.Sign() > 0:
+			rows[i] = with(spec, row, "unit_price", decimalOf(over(t, q)), *check.Cell(row, "line_total"))
+		}
+	}
+}
+
+// countPositions fills in positions that were not read between or beside those
+// that were, or that are not printed at all.
+func countPositions(spec doc.FieldSpec, rows [][]doc.Field) {
+	read, next := map[int]int{}, 1
+	for i, row := range slices.Backward(rows) {
+		if f := check.Cell(row, "pos"); f != nil && value.DigitsOnly(f.Value) {
+			read[i] = value.Int(f.Value)
+			next = read[i] - i
+		}
+	}
+	if len(read) == 0 && hasColumn(rows, "pos") {
+		return // they are no whole numbers
+	}
+	for i, row := range rows {
+		if n, ok := read[i]; ok {
+			next = n
+		} else if next >= 0 && !check.HasField(row, "pos") {
+			rows[i] = with(spec, row, "pos", strconv.Itoa(next), doc.Field{Page: row[0].Page, Source: row[0].Source, Box: row[0].Box})
+		}
+		next++
+	}
+}
+
+func hasColumn(rows [][]doc.Field, name string) bool {
+	return slices.ContainsFunc(rows, func(row []doc.Field) bool { return check.HasField(row, name) })
+}
+
+// priceDigits are the decimals that a price has at most, and is kept with where it is printed with fewer.
 const priceDigits = 4
 
 // unroundPrices gives prices the decimals that were not printed: 5,000 at 0.05 for 260.00
@@ -71,52 +125,26 @@ func (r *Reader) unroundPrices(rows [][]doc.Field) {
 		return
 	}
 	for _, row := range rows {
-		q, p, t := check.Cell(row, "quantity"), check.Cell(row, "unit_price"), check.Cell(row, "line_total")
-		if v, ok := unrounded(p, q, t); ok {
-			p.Alternatives = append(p.Alternatives, doc.Alternative{Value: p.Value, Confidence: p.Confidence})
-			p.Value, p.Confidence, p.Method = v, cellDerived, "derived"
+		q, p, t := figuresOf(row)
+		if p == nil || q == nil || t == nil || q.Sign() == 0 || isProduct(q, p, t) {
+			continue
+		}
+		price, full := check.Cell(row, "unit_price"), exact(over(t, q).FloatString(priceDigits))
+		if decimals, ok := value.DecimalsOf(price.Raw); ok && decimals < priceDigits && isProduct(q, full, t) && full.FloatString(decimals) == p.FloatString(decimals) {
+			price.Alternatives = append(price.Alternatives, doc.Alternative{Value: price.Value, Confidence: price.Confidence})
+			price.Value, price.Confidence, price.Method = decimalOf(full), check.CellDerived, page.Derived
 		}
 	}
-}
-
-// unrounded gives the price that makes amount of quantity, where the one printed is that
-// price with fewer decimals, and does not.
-func unrounded(price, quantity, amount *doc.Field) (string, bool) {
-	p, q, t := exact(price), exact(quantity), exact(amount)
-	if p == nil || q == nil || t == nil || q.Sign() == 0 || isProduct(q, p, t) {
-		return "", false
-	}
-	decimals, ok := value.DecimalsOf(price.Raw)
-	full, _ := new(big.Rat).SetString(new(big.Rat).Quo(t, q).FloatString(priceDigits))
-	if !ok || decimals >= priceDigits || !isProduct(q, full, t) || full.FloatString(decimals) != p.FloatString(decimals) {
-		return "", false
-	}
-	return decimalOf(full), true
-}
-
-// exact gives the number in a cell; nil where there is none.
-func exact(f *doc.Field) *big.Rat {
-	if f == nil {
-		return nil
-	}
-	v, _ := new(big.Rat).SetString(f.Value)
-	return v
 }
 
 // oneRate gives all rows the tax rate of the document, where it has only one and the table
 // has no column for it.
 func (r *Reader) oneRate(spec doc.FieldSpec, rows [][]doc.Field) {
-	k := columnIndex(spec, "tax_rate")
-	taxes := r.taxes.Find()
-	if k < 0 || len(taxes) == 0 || slices.ContainsFunc(rows, func(row []doc.Field) bool { return check.HasField(row, "tax_rate") }) {
+	ts := r.taxes.Find()
+	if len(ts) == 0 || hasColumn(rows, "tax_rate") || slices.ContainsFunc(ts, func(t taxes.Row) bool { return t.Rate.Value != ts[0].Rate.Value }) {
 		return
 	}
-	for _, t := range taxes {
-		if t.Rate.Value != taxes[0].Rate.Value {
-			return
-		}
-	}
 	for i, row := range rows {
-		rows[i] = inOrder(spec, append(slices.Clone(row), r.page.NewCell(spec.Columns[k], taxes[0].Rate, cellDerived, "derived")))
+		rows[i] = with(spec, row, "tax_rate", ts[0].Rate.Value, r.page.NewCell(doc.FieldSpec{}, ts[0].Rate, 0, ""))
 	}
 }

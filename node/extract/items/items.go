@@ -1,8 +1,8 @@
 // Package items reads tables of line items: quantities, prices, texts, amounts.
 //
 // Table finds the head of a table by the captions of its columns (head.go), the rows under it
-// (body.go), cuts them into items (cut.go), and gives each column its role: by its caption, and
-// where that says too little, by which products hold (roles.go). A list without a head is read by
+// (body.go) and what of them stands in which column (bands.go), cuts them into items (cut.go), and gives each column its role:
+// by its caption, and where that says too little, by which products hold (roles.go). A list without a head is read by
 // its arithmetic (bare.go), one without columns by the sum that its amounts come to (summed.go).
 package items
 
@@ -52,46 +52,61 @@ func (r *Reader) Table(spec doc.FieldSpec, changes map[int]bool) (doc.Field, boo
 		return r.taxes.Table(spec)
 	}
 	x := page.IndexLabels(page.LabelsOf(spec.Columns))
-	f := doc.Field{Name: spec.Name, Type: doc.Table, Method: "table", Confidence: cellSure}
-	var its []item
-	var tables []int // the row with which each begins
-	bare := false
-	for next := 0; ; {
-		h, ok := r.findHead(spec, x, next)
-		if !ok && len(f.Rows) == 0 && !bare {
-			h, ok = r.bareHead(spec)
-			bare = true
-		}
-		if !ok {
-			break
-		}
-		var rows []*layout.Row
-		rows, next = r.bodyRows(h)
-		next = max(next, h.last+1)
-		tables = append(tables, len(its))
-		for _, it := range r.items(spec, &h, rows) {
-			cells := r.itemRow(spec, h, it)
-			if changes[it.lines[it.anchor].row.Index] || len(cells) < 2 || bare && !check.HasField(cells, "quantity") {
-				continue
-			}
-			its, f.Rows = append(its, it), append(f.Rows, cells)
+	var tables [][][]doc.Field
+	for i := 0; i < len(r.page.Layout.Rows); i++ {
+		if h, ok := r.headAt(spec, x, i); ok {
+			rows, next := r.rowsUnder(h, changes)
+			tables, i = append(tables, rows), next-1
 		}
 	}
-	from := overview(f.Rows, tables)
-	f.Rows = f.Rows[from:]
-	page, box := placeOf(its[from:])
-	if len(f.Rows) == 0 {
-		f.Rows, page = r.summed(spec)
-		for _, cells := range f.Rows {
-			box = box.Union(*cells[0].Box).Union(*cells[1].Box)
+	rows := withoutOverview(tables)
+	if len(rows) == 0 {
+		rows = r.bare(spec, changes)
+	}
+	if len(rows) == 0 {
+		rows = r.summed(spec)
+	}
+	f, ok := check.Table(spec, rows, "table", check.CellSure)
+	if ok {
+		r.derive(spec, f.Rows)
+	}
+	return f, ok
+}
+
+// rowsUnder reads the table under a head, and gives the row at which to look for the next one.
+func (r *Reader) rowsUnder(h *head, changes map[int]bool) (rows [][]doc.Field, next int) {
+	body, next := r.bodyRows(h)
+	for _, it := range r.items(h, body) {
+		if cells := r.itemRow(h, it); len(cells) > 1 && !changes[it.line().row.Index] {
+			rows = append(rows, cells)
 		}
 	}
-	if len(f.Rows) == 0 {
-		return doc.Field{}, false
+	return rows, next
+}
+
+// withoutOverview gives the rows of some tables, but for those at the beginning that only sum up the others, as the first page of a
+// telephone bill does: both come to the same, and the later ones are more.
+func withoutOverview(tables [][][]doc.Field) [][]doc.Field {
+	rows, at := slices.Concat(tables...), 0
+	for _, t := range tables {
+		if at += len(t); len(rows) > 2*at && amountOf(rows[:at]) != 0 && amountOf(rows[:at]) == amountOf(rows[at:]) {
+			return rows[at:]
+		}
 	}
-	r.derive(spec, f.Rows)
-	f.Page, f.Box, f.Source = r.page.PageNumber(page), &box, layout.SourceOf(r.page.Layout.Pages[page])
-	return f, true
+	return rows
+}
+
+// amountOf adds up the amounts of items; 0 when one has none.
+func amountOf(rows [][]doc.Field) (sum int64) {
+	for _, row := range rows {
+		c := check.Cell(row, "line_total")
+		if c == nil {
+			return 0
+		}
+		n, _ := value.Minor(c.Value)
+		sum += n
+	}
+	return sum
 }
 
 // item is one entry of a table: its lines, and which of them has its amount.
@@ -100,45 +115,21 @@ type item struct {
 	anchor int
 }
 
-func (it item) page() int { return it.lines[it.anchor].row.Page }
-
-// box gives the place of the item on the page of its amount.
-func (it item) box() doc.Box {
-	var b doc.Box
-	for _, l := range it.lines {
-		if l.row.Page == it.page() {
-			b = b.Union(l.row.Box)
-		}
-	}
-	return b
-}
-
-// placeOf gives the page on which items begin, and the place of those on it.
-func placeOf(its []item) (page int, box doc.Box) {
-	for _, it := range its {
-		if page = its[0].page(); it.page() == page {
-			box = box.Union(it.box())
-		}
-	}
-	return page, box
-}
+// line gives the line of the amount.
+func (it item) line() tableLine { return it.lines[it.anchor] }
 
 // pieces gives what stands in a column, line by line. When anchored is set, the
 // amount's line comes first, and of the others only what is a cell of its own.
-func (it item) pieces(c int, anchored bool) []layout.Piece {
-	if c < 0 {
-		return nil
+func (it item) pieces(c int, anchored bool) (out []layout.Piece) {
+	if anchored {
+		out = slices.Clone(it.line().in(c))
 	}
-	var out []layout.Piece
 	for i, l := range it.lines {
-		for _, p := range l.cells[c] {
-			if !anchored || i == it.anchor || p.Whole() {
+		for _, p := range l.in(c) {
+			if !anchored || i != it.anchor && p.Whole() {
 				out = append(out, p)
 			}
 		}
-	}
-	if a := it.lines[it.anchor].cells[c]; anchored && len(a) > 0 {
-		out = append(slices.Clone(a), slices.DeleteFunc(out, func(p layout.Piece) bool { return p.Row == a[0].Row })...)
 	}
 	return out
 }
@@ -147,32 +138,26 @@ func (it item) pieces(c int, anchored bool) []layout.Piece {
 // the head names and all lines with figures, then, when the lines with amounts
 // are known, with the columns that these show, and with those that arithmetic
 // says are quantity, price and amount.
-func (r *Reader) items(spec doc.FieldSpec, h *head, rows []*layout.Row) []item {
+func (r *Reader) items(h *head, rows []*layout.Row) []item {
 	r.addUnnamed(h, rows)
-	r.addText(spec, h, rows)
-	lines := r.body(h, rows, func(i int) bool { return figuresOn(rows[i]) >= 2 })
-	g := r.rolesByHead(spec, h, lines)
-	its := r.cut(h, lines, g)
-	if len(its) == 0 {
-		return nil
-	}
+	lines := r.body(h, rows, hasFigures)
 	anchored := map[*layout.Row]bool{}
-	for _, it := range its {
-		anchored[it.lines[it.anchor].row] = true
+	for _, i := range r.anchors(lines, r.rolesByHead(h, lines)) {
+		anchored[rows[i]] = true
 	}
-	rows = r.withoutSections(rows, anchored)
-	lines = r.body(h, rows, func(i int) bool { return anchored[rows[i]] })
-	g = r.rolesByHead(spec, h, lines)
-	if its = r.cut(h, lines, g); len(its) == 0 {
+	if len(anchored) == 0 {
 		return nil
 	}
-	if better := r.rolesByValues(spec, h, its, g); better != g {
-		if again := r.cut(h, lines, better); len(again) > 0 {
+	lines = r.body(h, r.withoutSections(rows, anchored), func(rw *layout.Row) bool { return anchored[rw] })
+	g := r.rolesByHead(h, lines)
+	its := r.cut(lines, g)
+	if better := r.rolesByValues(h, its, g); better != g {
+		if again := r.cut(lines, better); len(again) > 0 {
 			g, its = better, again
 		}
 	}
 	its = r.real(its, g)
-	r.giveRoles(spec, h, its, g)
+	r.giveRoles(h, its, g)
 	return its
 }
 
@@ -180,36 +165,15 @@ func (r *Reader) items(spec doc.FieldSpec, h *head, rows []*layout.Row) []item {
 // a quantity or a price, a line without either, and without a position, is a
 // surcharge or a note, unless the sum of the items needs it.
 func (r *Reader) real(its []item, g columnRoles) []item {
-	if g.total < 0 {
+	rest := slices.DeleteFunc(slices.Clone(its), func(it item) bool { return r.allowance(it.line(), g) })
+	if g.total < 0 || len(rest) == 0 {
 		return its
 	}
-	var full, rest []item
-	var sum, fullSum int64
-	for _, it := range its {
+	full := slices.DeleteFunc(slices.Clone(rest), func(it item) bool {
 		ls := it.lines[:it.anchor+1]
-		n := int64(0)
-		for _, p := range it.pieces(g.total, true) {
-			if a, ok := value.ParseMoney(p.Text, r.page.Hints); ok {
-				n, _ = value.Minor(a.Value)
-				break
-			}
-		}
-		if r.allowance(it, g) {
-			continue
-		}
-		rest, sum = append(rest, it), sum+n
-		if r.filledWithin(ls, g.quantity) || r.filledWithin(ls, g.price) || g.pos >= 0 && slices.ContainsFunc(it.lines, func(l tableLine) bool { return positioned(l, g.pos) }) {
-			full, fullSum = append(full, it), fullSum+n
-		}
-	}
-	if len(rest) == 0 {
-		return its
-	}
-	if len(full) == len(rest) {
-		return rest
-	}
-	totals := r.page.LabelledAmounts()
-	if 2*len(full) < len(rest) || totals[sum] && !totals[fullSum] {
+		return !r.filled(g.quantity, ls...) && !r.filled(g.price, ls...) && !positioned(g.pos, it.lines...)
+	})
+	if 2*len(full) < len(rest) || len(full) < len(rest) && r.addUp(rest, g) && !r.addUp(full, g) {
 		return rest
 	}
 	return full
@@ -218,15 +182,32 @@ func (r *Reader) real(its []item, g columnRoles) []item {
 // allowance says whether a line with an amount is a discount or surcharge on what
 // stands above it: it is named so, but for what is taken off a price in its own cell,
 // and has no price.
-func (r *Reader) allowance(it item, g columnRoles) bool {
-	l := it.lines[it.anchor]
-	if r.filled(l, g.price) && r.filled(l, g.quantity) {
-		return false
-	}
+func (r *Reader) allowance(l tableLine, g columnRoles) bool {
 	for c := range l.cells {
 		if c != g.pos && c != g.price && len(l.cells[c]) > 0 && taxes.Adjusts(l.cells[c][0].Text) {
-			return true
+			return !r.filled(g.price, l) || !r.filled(g.quantity, l)
 		}
 	}
 	return false
+}
+
+// addUp says whether the amounts of some items come to one that has the label of a sum.
+func (r *Reader) addUp(its []item, g columnRoles) bool {
+	var sum int64
+	for _, it := range its {
+		if ns := r.numbers(it.pieces(g.total, true)); len(ns) > 0 {
+			sum += value.Hundredths(ns[0].v.FloatString(2))
+		}
+	}
+	return r.page.LabelledAmounts()[sum]
+}
+
+// count says how many of a list are of some kind.
+func count[T any](list []T, is func(T) bool) (n int) {
+	for _, x := range list {
+		if is(x) {
+			n++
+		}
+	}
+	return n
 }

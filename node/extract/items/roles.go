@@ -1,13 +1,14 @@
 package items
 
 import (
+	"cmp"
+	"maps"
 	"math"
-	"math/big"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -18,57 +19,39 @@ type columnRoles struct {
 	pos, text, quantity, price, rate, total int
 }
 
-// figure reads the number in the text of a cell, whatever stands beside it.
-func (r *Reader) figure(s string) (*big.Rat, bool) {
-	v, ok := r.columnValue(doc.FieldSpec{Type: doc.Number}, s)
-	if !ok {
-		return nil, false
-	}
-	return new(big.Rat).SetString(v)
-}
-
 // rolesByHead takes the roles from the head alone, as far as the lines hold
 // figures there.
-func (r *Reader) rolesByHead(spec doc.FieldSpec, h *head, lines []tableLine) columnRoles {
-	figures, amounts, rates := make([]int, len(h.columns)), make([]int, len(h.columns)), make([]int, len(h.columns))
-	for _, l := range lines[:min(len(lines), maxBandRows)] {
-		for c := range h.columns {
-			if r.filled(l, c) {
-				figures[c]++
-			}
-			if r.hasAmount(l, c) {
-				amounts[c]++
-			}
-			if slices.ContainsFunc(l.cells[c], func(p layout.Piece) bool { return r.isRate(p.Text) }) {
-				rates[c]++
-			}
-		}
-	}
+func (r *Reader) rolesByHead(h *head, lines []tableLine) columnRoles {
+	lines = lines[:min(len(lines), maxBandRows)]
+	figures := func(c int) int { return count(lines, func(l tableLine) bool { return r.filled(c, l) }) }
+	amounts := func(c int) int { return count(lines, func(l tableLine) bool { return r.hasAmount(l, c) }) }
 	taken := map[int]bool{}
 	best := func(name string, share func(c int) float64) int {
-		k := columnIndex(spec, name)
 		found, most := -1, 0.0
-		for c := range h.columns {
-			if w := h.columns[c].named[k] * share(c); !taken[c] && w > 0 && w >= most {
+		for c, col := range h.columns {
+			if col.named[name] == 0 || taken[c] {
+				continue
+			}
+			if w := col.named[name] * share(c); w > 0 && w >= most {
 				found, most = c, w
 			}
 		}
-		if found >= 0 {
-			taken[found] = true
-		}
+		taken[found] = true
 		return found
 	}
 	all := func(int) float64 { return 1 }
-	some := func(n []int) func(c int) float64 { return func(c int) float64 { return float64(min(n[c], 1)) } }
-	most := float64(max(1, slices.Max(amounts)))
+	some := func(c int) float64 { return float64(min(figures(c), 1)) }
 	g := columnRoles{pos: best("pos", all), text: best("description", all)}
-	g.total = best("line_total", func(c int) float64 { return float64(amounts[c]) / most }) // another currency's stand on some rows only
-	g.price = best("unit_price", some(figures))
-	g.quantity = best("quantity", some(figures))
-	// "VAT" stands over rates and over amounts of tax.
-	g.rate = best("tax_rate", func(c int) float64 { return float64(rates[c]) / float64(max(figures[c], rates[c], 1)) })
+	g.total = best("line_total", func(c int) float64 { return float64(amounts(c)) }) // another currency's stand on some rows only
+	g.price, g.quantity = best("unit_price", some), best("quantity", some)
+	g.rate = best("tax_rate", func(c int) float64 { // "VAT" stands over rates and over amounts of tax
+		rates := count(lines, func(l tableLine) bool {
+			return percentIn(l, c) || l.has(c, func(p layout.Piece) bool { return r.rateOf(p.Text) != "" })
+		})
+		return float64(rates) / float64(max(figures(c), rates, 1))
+	})
 	for c := len(h.columns) - 1; g.total < 0 && c >= 0; c-- { // no head over the amounts: they stand rightmost
-		if amounts[c] > 0 && !taken[c] {
+		if !taken[c] && amounts(c) > 0 {
 			g.total = c
 		}
 	}
@@ -90,36 +73,33 @@ const (
 	leastFit     = 0.1  // and one in which nothing is of its kind: its head still counts
 )
 
-// halfCent is how far a product may be from its rounded amount, and a little for the error of floats.
-const halfCent = 0.00501
-
 // rolesByValues tries which columns are quantity, price and amount, and takes
 // those under which most products hold, unless the head says otherwise.
-func (r *Reader) rolesByValues(spec doc.FieldSpec, h *head, its []item, g columnRoles) columnRoles {
+func (r *Reader) rolesByValues(h *head, its []item, g columnRoles) columnRoles {
+	if !hasFigureColumns(h.spec) {
+		return g
+	}
 	its = its[:min(len(its), maxTried)]
 	var columns []int
-	values := make([][][]float64, len(h.columns))
+	values := make([][][]float64, len(h.columns)) // by column and item
 	for c := range h.columns {
-		values[c] = r.figuresOf(its, c)
-		if n := countFilled(values[c]); n*3 >= len(its) && n > 0 && c != g.pos && c != g.text && !percents(its, c) && len(columns) < maxFigureColumns {
+		for _, it := range its {
+			values[c] = append(values[c], floats(r.numbers(it.pieces(c, true))))
+		}
+		n := count(values[c], func(v []float64) bool { return len(v) > 0 })
+		if n*3 >= len(its) && n > 0 && c != g.pos && c != g.text && c != g.rate && !percents(its, c) && len(columns) < maxFigureColumns {
 			columns = append(columns, c)
 		}
 	}
-	q, p, t := columnIndex(spec, "quantity"), columnIndex(spec, "unit_price"), columnIndex(spec, "line_total")
-	if q < 0 || p < 0 || t < 0 {
-		return g
-	}
-	best, most := g, h.fit(values, g, q, p, t)+usualOrder
-	for _, a := range columns {
-		for _, b := range columns {
-			for _, c := range columns {
-				if a == b || b == c || a == c || g.rate == a || g.rate == b || g.rate == c {
+	best, most := g, h.fit(values, g)+usualOrder
+	for _, g.quantity = range columns {
+		for _, g.price = range columns {
+			for _, g.total = range columns {
+				if g.quantity == g.price || g.price == g.total || g.quantity == g.total {
 					continue
 				}
-				try := g
-				try.quantity, try.price, try.total = a, b, c
-				if f := h.fit(values, try, q, p, t); f > most {
-					best, most = try, f
+				if f := h.fit(values, g); f > most {
+					best, most = g, f
 				}
 			}
 		}
@@ -127,37 +107,27 @@ func (r *Reader) rolesByValues(spec doc.FieldSpec, h *head, its []item, g column
 	return best
 }
 
+var figureColumns = []string{"quantity", "unit_price", "line_total"}
+
+func hasFigureColumns(spec doc.FieldSpec) bool {
+	return !slices.ContainsFunc(figureColumns, func(name string) bool { return check.Column(spec, name) < 0 })
+}
+
 // fit says how well head and arithmetic agree with a choice of columns.
-func (h *head) fit(values [][][]float64, g columnRoles, q, p, t int) float64 {
-	score := 0.0
-	for _, x := range []struct{ column, spec int }{{g.quantity, q}, {g.price, p}, {g.total, t}} {
-		if x.column < 0 {
+func (h *head) fit(values [][][]float64, g columnRoles) (score float64) {
+	for i, c := range []int{g.quantity, g.price, g.total} {
+		if c < 0 {
 			continue
 		}
-		named := h.columns[x.column].named
-		other := 0.0
-		for k, w := range named {
-			if k != x.spec {
-				other = max(other, w)
-			}
-		}
-		score += named[x.spec]
-		if named[x.spec] == 0 {
-			score -= other
+		named := h.columns[c].named
+		if w := named[figureColumns[i]]; w > 0 {
+			score += w
+		} else if len(named) > 0 { // it is named as another one
+			score -= slices.Max(slices.Collect(maps.Values(named)))
 		}
 	}
 	if g.quantity < 0 || g.price < 0 || g.total < 0 {
 		return score
-	}
-	held, all := 0, 0
-	for i := range values[g.total] {
-		if len(values[g.total][i]) == 0 || len(values[g.quantity][i]) == 0 || len(values[g.price][i]) == 0 {
-			continue
-		}
-		all++
-		if anyProduct(values[g.quantity][i], values[g.price][i], values[g.total][i]) {
-			held++
-		}
 	}
 	if g.total > g.price && g.total > g.quantity {
 		score += amountLast
@@ -165,139 +135,103 @@ func (h *head) fit(values [][][]float64, g columnRoles, q, p, t int) float64 {
 	if g.quantity < g.price {
 		score += usualOrder
 	}
-	if all == 0 {
-		return score
+	held, all := 0, 0
+	for i, ts := range values[g.total] {
+		if qs, ps := values[g.quantity][i], values[g.price][i]; anyProduct(qs, ps, ts) {
+			held, all = held+1, all+1
+		} else if len(qs)*len(ps)*len(ts) > 0 {
+			all++
+		}
 	}
-	return score + productsHold*float64(held)/float64(all)
+	return score + productsHold*float64(held)/float64(max(all, 1))
 }
+
+// floats gives numbers in the form in which many products are tried quickly.
+func floats(ns []number) (out []float64) {
+	for _, n := range ns {
+		f, _ := n.v.Float64()
+		out = append(out, f)
+	}
+	return out
+}
+
+// halfCent is how far a product may be from its rounded amount, and a little for the error of floats.
+const halfCent = 0.00501
 
 func anyProduct(qs, ps, ts []float64) bool {
 	for _, q := range qs {
 		for _, p := range ps {
-			for _, t := range ts {
-				if math.Abs(q*p-t) < halfCent {
-					return true
-				}
+			if slices.ContainsFunc(ts, func(t float64) bool { return math.Abs(q*p-t) < halfCent }) {
+				return true
 			}
 		}
 	}
 	return false
 }
 
-// isProduct says whether q times p is t, rounded to two digits.
-func isProduct(q, p, t *big.Rat) bool {
-	return new(big.Rat).Mul(q, p).FloatString(2) == t.FloatString(2)
-}
-
-// figuresOf gives the figures of each item in a column, at most three.
-func (r *Reader) figuresOf(its []item, c int) [][]float64 {
-	out := make([][]float64, len(its))
-	for i, it := range its {
-		for _, p := range it.pieces(c, true) {
-			if v, ok := r.figure(p.Text); ok && len(out[i]) < 3 {
-				f, _ := v.Float64()
-				out[i] = append(out[i], f)
-			}
-		}
-	}
-	return out
-}
-
-func countFilled(vs [][]float64) int {
-	n := 0
-	for _, v := range vs {
-		if len(v) > 0 {
-			n++
-		}
-	}
-	return n
+func percentIn(l tableLine, c int) bool {
+	return l.has(c, func(p layout.Piece) bool { return strings.Contains(p.Text, "%") })
 }
 
 // percents says whether a column holds percentages.
 func percents(its []item, c int) bool {
-	n := 0
-	for _, it := range its {
-		if slices.ContainsFunc(it.lines[it.anchor].cells[c], func(p layout.Piece) bool { return strings.Contains(p.Text, "%") }) {
-			n++
-		}
-	}
-	return 2*n >= len(its)
+	return 2*count(its, func(it item) bool { return percentIn(it.line(), c) }) >= len(its)
 }
 
 // giveRoles writes into the head which column holds what: the figures as found,
 // then the others, the best named and fitting first.
-func (r *Reader) giveRoles(spec doc.FieldSpec, h *head, its []item, g columnRoles) {
-	if g.rate < 0 {
-		for c := range h.columns {
-			if c != g.quantity && c != g.price && c != g.total && len(h.columns[c].named) == 0 && percents(its, c) && !offKey.MatchString(h.columns[c].words) {
-				g.rate = c
-			}
+func (r *Reader) giveRoles(h *head, its []item, g columnRoles) {
+	for c, col := range slices.Backward(h.columns) {
+		if g.rate < 0 && c != g.quantity && c != g.price && c != g.total && len(col.named) == 0 && percents(its, c) && !offKey.MatchString(col.words) {
+			g.rate = c
 		}
 	}
-	given := map[int]bool{}
-	for c := range h.columns {
-		h.columns[c].spec = -1
-	}
-	for _, x := range []struct {
+	type option struct {
 		column int
-		name   string
-	}{{g.quantity, "quantity"}, {g.price, "unit_price"}, {g.total, "line_total"}, {g.rate, "tax_rate"}} {
-		if k := columnIndex(spec, x.name); x.column >= 0 && k >= 0 {
-			h.columns[x.column].spec = k
-			given[k] = true
+		role   string
+		fit    float64
+	}
+	var others []option
+	for c, col := range h.columns {
+		for _, spec := range h.spec.Columns {
+			if w := col.named[spec.Name]; w > 0 {
+				others = append(others, option{c, spec.Name, w * r.holds(spec, its, c)})
+			}
 		}
 	}
-	for {
-		at, as, most := -1, -1, 0.0
-		for c := range h.columns {
-			if h.columns[c].spec >= 0 {
-				continue
-			}
-			for k, w := range h.columns[c].named {
-				if f := w * r.holds(spec.Columns[k], its, c); !given[k] && (f > most || f == most && at == c && k < as) {
-					at, as, most = c, k, f
-				}
-			}
+	slices.SortStableFunc(others, func(a, b option) int { return cmp.Compare(b.fit, a.fit) })
+	given := map[string]bool{}
+	for _, o := range append([]option{{g.quantity, "quantity", 0}, {g.price, "unit_price", 0}, {g.total, "line_total", 0}, {g.rate, "tax_rate", 0}}, others...) {
+		if o.column >= 0 && h.columns[o.column].role == "" && !given[o.role] && check.Column(h.spec, o.role) >= 0 {
+			h.columns[o.column].role, given[o.role] = o.role, true
 		}
-		if at < 0 {
-			break
-		}
-		h.columns[at].spec = as
-		given[as] = true
 	}
 }
 
 // holds says how well what stands in a column is of the kind of a column of the type.
 func (r *Reader) holds(col doc.FieldSpec, its []item, c int) float64 {
-	fit, all := 0, 0
+	var cells [][]layout.Piece
 	for _, it := range its[:min(len(its), maxTried)] {
-		ps := it.pieces(c, true)
-		if len(ps) == 0 {
-			continue
-		}
-		all++
-		text := ps[0].Text
-		ok := false
-		switch {
-		case col.Name == "pos":
-			ok = isPosition(text)
-		case col.Type == doc.Identifier:
-			ok = slices.ContainsFunc(ps, func(p layout.Piece) bool { return value.HasDigit(p.Text) })
-		case col.Name == "unit":
-			ok = page.Unitish.MatchString(text)
-		case col.Name == "description": // a head may name both the code and the text
-			ok = strings.ContainsFunc(text, unicode.IsLetter) && !ownCode.MatchString(text) && !letterCode.MatchString(text)
-		case col.Type == doc.Text || col.Type == doc.Name:
-			ok = strings.ContainsFunc(text, unicode.IsLetter)
-		default:
-			_, ok = r.columnValue(col, text)
-		}
-		if ok {
-			fit++
+		if ps := it.pieces(c, true); len(ps) > 0 {
+			cells = append(cells, ps)
 		}
 	}
-	if all == 0 {
+	if len(cells) == 0 {
 		return emptyFit
 	}
-	return leastFit + (1-leastFit)*float64(fit)/float64(all)
+	fit := count(cells, func(ps []layout.Piece) bool {
+		switch text := ps[0].Text; {
+		case col.Name == "pos":
+			return isPosition(text)
+		case col.Type == doc.Identifier:
+			return slices.ContainsFunc(ps, func(p layout.Piece) bool { return value.HasDigit(p.Text) })
+		case col.Name == "unit":
+			return page.Unitish.MatchString(text)
+		case col.Type == doc.Text || col.Type == doc.Name:
+			return value.HasLetters(text, 1) && (col.Name != "description" || !isCode(text)) // a head may name both the code and the text
+		}
+		_, ok := r.columnValue(col.Type, ps[0].Text)
+		return ok
+	})
+	return leastFit + (1-leastFit)*float64(fit)/float64(len(cells))
 }

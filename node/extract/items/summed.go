@@ -21,85 +21,46 @@ const mostSummed = 40
 // summed gives the rows of a table that has no head and no quantities: texts with amounts in one
 // column that come to the amount under them. Of several such sums it takes that of the most lines,
 // and of those the first on the page, which is the net one.
-func (r *Reader) summed(spec doc.FieldSpec) ([][]doc.Field, int) {
-	text, hasText := columnOf(spec, "description")
-	total, hasTotal := columnOf(spec, "line_total")
-	if !hasText || !hasTotal {
-		return nil, 0
+func (r *Reader) summed(spec doc.FieldSpec) (rows [][]doc.Field) {
+	text, total := check.Column(spec, "description"), check.Column(spec, "line_total")
+	if text < 0 || total < 0 {
+		return nil
 	}
 	var best []page.Candidate
-	for i, c := range r.page.Candidates {
-		if c.Type != doc.Money || c.Decimals != 2 {
-			continue
-		}
-		if parts := r.partsAbove(i); len(parts) > len(best) {
+	amounts := taxes.WithCents(r.page.Candidates)
+	for i, c := range amounts {
+		if parts := r.partsOf(c, amounts[:i]); len(parts) > len(best) {
 			best = parts
 		}
 	}
-	var rows [][]doc.Field
 	for _, c := range slices.Backward(best) {
 		if !taxes.Adjusts(r.page.Layout.Rows[c.Row].Text) {
-			rows = append(rows, []doc.Field{r.page.NewCell(text, r.textBefore(c), cellSure, "sum"), r.page.NewCell(total, c, cellProven, "sum")})
+			rows = append(rows, []doc.Field{r.page.NewCell(spec.Columns[text], r.textBefore(c), check.CellSure, "sum"), r.page.NewCell(spec.Columns[total], c, check.CellProven, "sum")})
 		}
 	}
-	if len(rows) == 0 {
-		return nil, 0
-	}
-	return rows, best[0].Page
+	return rows
 }
 
-// overview gives how many rows at the beginning only sum up those behind them, as the first page of a
-// telephone bill does: both come to the same, and the later ones are more. Tables are the rows with which
-// each table begins.
-func overview(rows [][]doc.Field, tables []int) int {
-	for _, at := range tables {
-		if first, rest := amountOf(rows[:at]), amountOf(rows[at:]); at > 0 && first == rest && first != 0 && len(rows) > 2*at {
-			return at
-		}
-	}
-	return 0
-}
-
-// amountOf adds up the amounts of items; 0 when one has none.
-func amountOf(rows [][]doc.Field) (sum int64) {
-	for _, row := range rows {
-		c := check.Cell(row, "line_total")
-		if c == nil {
-			return 0
-		}
-		n, _ := value.Minor(c.Value)
-		sum += n
-	}
-	return sum
-}
-
-// partsAbove gives the amounts in the column over amount i that come to it, nearest first: two at
+// partsOf gives those of the amounts before a sum that stand in its column and come to it, nearest first: two at
 // least, each with a text on its row that is no label of a sum or a tax.
-func (r *Reader) partsAbove(i int) []page.Candidate {
-	sum := r.page.Candidates[i]
-	want, _ := value.Minor(sum.Value)
-	h := r.page.Layout.Heights[sum.Page]
-	var parts []page.Candidate
-	got, last := int64(0), sum
-	for k := i - 1; k >= 0 && len(parts) < mostSummed && want > 0; k-- {
-		c := r.page.Candidates[k]
-		if c.Page != sum.Page || last.Box[1]-c.Box[3] > 6*h {
+func (r *Reader) partsOf(sum page.Candidate, before []page.Candidate) (parts []page.Candidate) {
+	h, left, last := r.page.Layout.Heights[sum.Page], sum.Minor(), sum
+	for _, c := range slices.Backward(before) {
+		if sum.Minor() <= 0 || len(parts) == mostSummed || c.Page != sum.Page || last.Box[1]-c.Box[3] > 6*h {
 			break
 		}
 		rw := r.page.Layout.Rows[c.Row]
-		column := min(value.Abs(c.Box[0]-sum.Box[0]), value.Abs(c.Box[2]-sum.Box[2])) <= h
-		if c.Type != doc.Money || c.Decimals != 2 || c.Row == last.Row || !column && !endsLine(rw, c) {
+		if c.Row == last.Row || min(value.Abs(c.Box[0]-sum.Box[0]), value.Abs(c.Box[2]-sum.Box[2])) > h && !endsLine(rw, c) {
 			continue
 		}
 		if text, _ := textCell(rw, c); r.tableEnds(rw) || !value.HasLetters(rw.TextOf(text), 4) || text.To > c.At.From {
 			break
 		}
-		n, _ := value.Minor(c.Value)
-		if taxes.Adjusts(rw.Text) && n > 0 {
-			n = -n
+		n := c.Minor()
+		if taxes.Adjusts(rw.Text) {
+			n = -value.Abs(n)
 		}
-		parts, got, last = append(parts, c), got+n, c
-		if got == want && len(parts) > 1 {
+		if parts, left, last = append(parts, c), left-n, c; left == 0 && len(parts) > 1 {
 			return parts
 		}
 	}

@@ -2,39 +2,39 @@ package items
 
 import (
 	"cmp"
-	"math/big"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// textUnderArticle gives the lines under a number to the description, where the head names both over
-// one column.
-func (m *rowMaker) textUnderArticle(of map[string][]layout.Piece, h head) {
-	k, ps := columnIndex(m.spec, "description"), of["article_no"]
-	both := slices.ContainsFunc(h.columns, func(c column) bool {
-		return c.spec >= 0 && m.spec.Columns[c.spec].Name == "article_no" && c.named[k] > 0
-	})
-	if both && len(of["description"]) == 0 && len(ps) > 1 && ps[0].Row != ps[1].Row {
-		of["article_no"], of["description"] = ps[:1:1], ps[1:]
-	}
+var (
+	codeForm     = regexp.MustCompile(`^[\p{Lu}\d][\p{Lu}\d./\-]+$`)
+	codeThenText = regexp.MustCompile(`^(?:([A-Z0-9][A-Z0-9_./\-]*\d[A-Z0-9_./\-]*)\s+[-–]\s+|\[([\p{L}\d][\p{L}\d_./\-]{1,24})\]\s*)(.+)$`)
+	keyedCode    = locale.NewPattern(`(?i)^\(?(?:{goods-}\.?[- ]?(?:{-numbers}|#)|{item codes})\.?\s?[:.#]?\s*([\p{L}\d][\p{L}\d./\-]*\d[\p{L}\d./\-]*)\)?$`)
+)
+
+// longWord is from how many letters on a word fills a narrow column, and is too long for the code of an article.
+const longWord = 12
+
+// isCode says whether a word looks like the number of an article, which may have no digits: "FREIGHT".
+func isCode(s string) bool {
+	return codeForm.MatchString(s) && (value.HasDigit(s) || utf8.RuneCountInString(s) <= longWord)
 }
 
 // splitArticle parts a number from the description where both were read as one
 // piece: "1080-2 Shoulder bag, grey".
-func (m *rowMaker) splitArticle(of map[string][]layout.Piece) {
+func splitArticle(of map[string][]layout.Piece) {
 	for i, p := range of["article_no"] {
 		t := p.Row.Tokens[p.At.From]
 		beside := slices.ContainsFunc(of["description"], func(d layout.Piece) bool { return d.Row == p.Row })
-		if p.At.To-p.At.From < 3 || !value.HasDigit(t.Text) && (beside || !letterCode.MatchString(t.Text)) || keyThenValue.MatchString(p.Text) || locale.Has("trade numbers", p.Text) {
+		if p.At.To-p.At.From < 3 || !value.HasDigit(t.Text) && (beside || !isCode(t.Text)) || keyThenValue.MatchString(p.Text) || locale.Has("trade numbers", p.Text) {
 			continue
 		}
 		first, rest := cutAt(p, 1)
@@ -46,11 +46,9 @@ func (m *rowMaker) splitArticle(of map[string][]layout.Piece) {
 
 // cutAt parts a piece behind its first n words.
 func cutAt(p layout.Piece, n int) (first, rest layout.Piece) {
-	return piece(p.Row, p.At.From, p.At.From+n), piece(p.Row, p.At.From+n, p.At.To)
+	at := min(p.At.From+n, p.At.To)
+	return piece(p.Row, p.At.From, at), piece(p.Row, at, p.At.To)
 }
-
-// letterCode is an article number without digits: "FREIGHT".
-var letterCode = regexp.MustCompile(`^\p{Lu}[\p{Lu}./\-]{1,11}$`)
 
 // article chooses the article number among what stands in its column: with the
 // seller's key before it, else without a key. Numbers of the trade (GTIN) and
@@ -59,37 +57,35 @@ func (m *rowMaker) article(ps []layout.Piece) {
 	var best layout.Piece
 	val, most := "", 0
 	for i := 0; i < len(ps); i++ {
-		p, text, rank := ps[i], strings.TrimSpace(ps[i].Text), 3
-		if k := keyThenValue.FindStringSubmatch(text); k != nil {
+		p, rank := ps[i], 2
+		key, text, ok := keyed(p.Text)
+		if ok {
 			rank = 1
-			if locale.Has("own codes", k[1]) {
-				rank = 4
+			if locale.Has("own codes", key) {
+				rank = 3
 			}
-			text = strings.TrimSpace(k[2])
-			if text == "" && i+1 < len(ps) && keyThenValue.FindString(ps[i+1].Text) == "" {
+			if text == "" && i+1 < len(ps) && !keyThenValue.MatchString(ps[i+1].Text) {
 				i++
 				p, text = ps[i], ps[i].Text
 			}
 		}
 		if locale.Has("trade numbers", ps[i].Text) || i+1 < len(ps) && locale.Has("trade numbers", ps[i+1].Text) && strings.HasPrefix(ps[i+1].Text, "(") {
-			rank = 0
-		}
-		if !value.HasDigit(text) && (!letterCode.MatchString(text) || p.Row != m.it.lines[m.it.anchor].row) || strings.IndexFunc(text, value.IsAlnum) != 0 || isPosition(text) && len(text) < 2 {
 			continue
 		}
-		if rank > most {
+		number := value.HasDigit(text) && len(text) > 1 || isCode(text) && p.Row == m.it.line().row
+		if rank > most && number && strings.IndexFunc(text, value.IsAlnum) == 0 {
 			best, val, most = p, text, rank
 		}
 	}
 	if v, ok := value.CanonicalIdentifier(val); ok && most > 0 {
-		m.put("article_no", v, best, cellSure, "table")
+		m.put("article_no", v, best, check.CellSure)
 	}
 }
 
 // description joins the lines of the description: those that follow each other
 // without a gap. A note with a key of its own, set off a little, is no part of it.
 func (m *rowMaker) description(ps []layout.Piece) {
-	ps = slices.Clone(ps)
+	ps = slices.DeleteFunc(slices.Clone(ps), func(p layout.Piece) bool { return !value.HasAlnum(p.Text) })
 	slices.SortStableFunc(ps, func(a, b layout.Piece) int {
 		ba, bb := a.Row.BoxOf(a.At), b.Row.BoxOf(b.At)
 		if a.Row == b.Row || a.Row.Page != b.Row.Page {
@@ -99,10 +95,7 @@ func (m *rowMaker) description(ps []layout.Piece) {
 	})
 	var kept []layout.Piece
 	for _, p := range ps {
-		if !value.HasAlnum(p.Text) {
-			continue
-		}
-		if amount := m.it.lines[m.it.anchor].row; len(kept) > 0 && !m.r.continues(kept, p, amount) {
+		if amount := m.it.line().row; len(kept) > 0 && !m.r.continues(kept, p, amount) {
 			if p.Row != amount || keyThenValue.MatchString(p.Text) {
 				break
 			}
@@ -114,23 +107,38 @@ func (m *rowMaker) description(ps []layout.Piece) {
 		return
 	}
 	kept = m.codeLine(kept)
-	whole := layout.Piece{Text: joinCell(kept)}
-	if c := codeThenText.FindStringSubmatch(whole.Text); c != nil && !check.HasField(m.out, "article_no") && columnIndex(m.spec, "article_no") >= 0 {
-		m.put("article_no", c[1]+c[2], kept[0], cellSure, "table")
-		whole.Text = c[3]
+	text := joinCell(kept)
+	if c := codeThenText.FindStringSubmatch(text); c != nil && m.put("article_no", c[1]+c[2], kept[0], check.CellSure).Value != "" {
+		text = c[3]
 	}
-	whole.Text = m.withoutBasis(whole.Text)
-	n := len(m.out)
-	m.put("description", value.Tidy(whole.Text), whole, cellSure, "table")
-	if len(m.out) > n {
-		box := doc.Box{}
-		for _, p := range kept {
-			if p.Row.Page == kept[0].Row.Page {
-				box = box.Union(p.Row.BoxOf(p.At))
-			}
+	text = m.withoutBasis(text)
+	f := m.put("description", value.Tidy(text), layout.Piece{Row: kept[0].Row, At: kept[0].At, Text: text}, check.CellSure)
+	for _, p := range kept {
+		if f.Box != nil && p.Row.Page == kept[0].Row.Page {
+			*f.Box = f.Box.Union(p.Row.BoxOf(p.At))
 		}
-		m.out[n].Box, m.out[n].Page = &box, m.r.page.PageNumber(kept[0].Row.Page)
 	}
+}
+
+// codeLine takes the article's number from a line of its own in the description: above the text, or
+// anywhere behind a word for it.
+func (m *rowMaker) codeLine(kept []layout.Piece) []layout.Piece {
+	if check.HasField(m.out, "article_no") || len(kept) < 2 {
+		return kept
+	}
+	for i, p := range kept {
+		code := ""
+		if k := keyedCode.FindStringSubmatch(p.Text); k != nil {
+			code = k[1]
+		} else if i == 0 && isCode(p.Text) && value.HasDigit(p.Text[1:]) && len(p.Text) > 2 && kept[1].Row != p.Row {
+			code = p.Text
+		}
+		if v, ok := value.CanonicalIdentifier(code); ok && code != "" {
+			m.put("article_no", v, p, check.CellSure)
+			return slices.Delete(kept, i, i+1)
+		}
+	}
+	return kept
 }
 
 // endsWord says whether a text may be the end of a word that was too long for its line: a few small letters that are no word.
@@ -143,38 +151,32 @@ func endsWord(s string) bool {
 // atEdge says whether the line i of a text ends as far right as any of its lines,
 // in a long word: there it had no room left.
 func atEdge(ps []layout.Piece, i int) bool {
-	b := ps[i].Row.BoxOf(ps[i].At)
-	for _, p := range ps {
-		if p.Row.BoxOf(p.At)[2] > b[2] {
-			return false
-		}
-	}
-	last := ps[i].Row.Tokens[ps[i].At.To-1]
-	return len([]rune(last.Text)) >= 12
+	p := ps[i]
+	return utf8.RuneCountInString(p.Row.Tokens[p.At.To-1].Text) >= longWord &&
+		!slices.ContainsFunc(ps, func(o layout.Piece) bool { return o.Row.BoxOf(o.At)[2] > p.Row.BoxOf(p.At)[2] })
 }
-
-var basisEnd = regexp.MustCompile(`^(.+\S)\s*\(\s?([\d.,]+)\s?([\p{L}²³]{1,12})\.?\s?\)$`)
 
 // withoutBasis cuts off the quantity that the price is for, where it stands in
 // brackets behind the description in the unit of the quantity: "Nails (3 kg)".
 func (m *rowMaker) withoutBasis(s string) string {
-	b := basisEnd.FindStringSubmatch(s)
-	q, p, t := check.Cell(m.out, "quantity"), check.Cell(m.out, "unit_price"), check.Cell(m.out, "line_total")
-	if b == nil || q == nil || len(m.units) == 0 || value.UnitCode(b[3]) != value.UnitCode(m.units) {
+	at, unit := strings.LastIndex(s, "("), unitBehind(m.units.Text)
+	if at <= 0 || unit == "" || !strings.HasSuffix(s, ")") {
 		return s
 	}
-	n, ok := m.r.figure(b[2])
-	if !ok || n.Sign() <= 0 {
+	basis := strings.Trim(s[at:], "(). ")
+	q, p, t := figuresOf(m.out)
+	n := m.r.figure(basis)
+	if q == nil || n == nil || n.Sign() <= 0 || value.UnitCode(unitBehind(basis)) != value.UnitCode(unit) || unitBehind(basis) == "" {
 		return s
 	}
-	if n.Cmp(big.NewRat(1, 1)) != 0 {
-		each := exact(p)
-		if each == nil || t == nil || !isProduct(exact(q), each.Quo(each, n), exact(t)) {
+	if decimalOf(n) != "1" {
+		if p == nil || t == nil || !isProduct(q, over(p, n), t) {
 			return s
 		}
-		t.Checks = append(t.Checks, "product")
+		total := check.Cell(m.out, "line_total")
+		total.Checks = append(total.Checks, check.Product)
 	}
-	return b[1]
+	return strings.TrimSpace(s[:at])
 }
 
 // continues says whether a piece of text is the next line of what stands above it
@@ -190,21 +192,12 @@ func (r *Reader) continues(above []layout.Piece, p layout.Piece, amount *layout.
 	if bottom <= amount.Box[1]+height/3 && amount.Page == p.Row.Page && amount.Index < p.Row.Index {
 		bottom = max(bottom, amount.Box[3])
 	}
-	gap := p.Row.BoxOf(p.At)[1] - bottom
-	if cell := withColon(p.Row, p.Row.Tokens[p.At.From].Cell); keyThenValue.MatchString(cell) && !keyThenValue.MatchString(above[0].Text) {
-		return false
+	k := p.Row.Tokens[p.At.From].Cell
+	cell := p.Row.TextOf(p.Row.Cells[k])
+	if k+1 < len(p.Row.Cells) && strings.HasPrefix(p.Row.TextOf(p.Row.Cells[k+1]), ":") {
+		cell += ":" // "Gross price" and ": 12.00" stand apart where keys are set in a column
 	}
-	return gap < height*6/5
-}
-
-// withColon gives the text of a cell, with the next one when that begins with the colon
-// behind a key: "Gross price" and ": 12.00" stand apart where keys are set in a column.
-func withColon(rw *layout.Row, cell int) string {
-	c := rw.Cells[cell]
-	if cell+1 < len(rw.Cells) && strings.HasPrefix(rw.TextOf(rw.Cells[cell+1]), ":") {
-		c.To = rw.Cells[cell+1].To
-	}
-	return rw.TextOf(c)
+	return p.Row.BoxOf(p.At)[1]-bottom < height*6/5 && (!keyThenValue.MatchString(cell) || keyThenValue.MatchString(above[0].Text))
 }
 
 // joinCell joins lines of text; a word that was parted at the end of a line is

@@ -1,80 +1,122 @@
 package sums
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// sumsUp is a net sum, its taxes and the total that they come to, one under the other.
-type sumsUp struct {
-	net, total page.Candidate
-	taxes      []page.Candidate
-}
+const (
+	mostTaxes     = 4  // by rate, under a net sum
+	columnEdge    = 3  // heights of letters by which the ends of the amounts of a column differ at most
+	maxColumnRows = 40 // of a table that is added up
+)
 
 // settleColumn takes for the total of an invoice what a net sum and the taxes right under it come to, whatever their captions: the sum
 // of the items before a discount is called a total, too. It changes nothing where the page sums up several times, or has a larger total.
-func (r *Reader) settleColumn(t doc.Type, ranked [][]page.Scored, proven map[int]bool) {
-	net, tax, gross, ok := check.TaxCheck(t)
-	if !ok || r.page.FieldHinted("payable") < 0 {
+func (r *Reader) settleColumn() {
+	if r.checks.Tax < 0 || r.page.FieldHinted("payable") < 0 {
 		return
 	}
-	var found []sumsUp
+	var found [][]page.Candidate
 	for _, rw := range r.page.Layout.Rows {
-		if s, ok := r.sumsUpFrom(rw); ok {
-			found = append(found, s)
+		if column := r.taxedFrom(rw); column != nil {
+			found = append(found, column)
 		}
 	}
-	if len(found) != 1 || len(ranked[gross]) > 0 && ranked[gross][0].Minor() > found[0].total.Minor() {
+	if len(found) != 1 || r.gross.minor() > found[0][0].Minor() {
 		return
 	}
-	s := found[0]
-	r.put(gross, s.total.Minor(), []page.Candidate{s.total}, ranked)
-	r.put(net, s.net.Minor(), []page.Candidate{s.net}, ranked)
-	r.put(tax, taxes.Sum(s.taxes), s.taxes, ranked)
-	proven[net], proven[tax], proven[gross] = true, true, true
+	r.put(r.gross, found[0][0])
+	r.put(r.net, found[0][1])
+	r.put(r.tax, found[0][2:]...)
+	r.net.proven, r.tax.proven, r.gross.proven = true, true, true
 }
 
-// sumsUpFrom reads such a column from the row of its net sum on.
-func (r *Reader) sumsUpFrom(first *layout.Row) (sumsUp, bool) {
-	net, ok := r.lastOn(first)
-	s, sum := sumsUp{net: net}, net.Minor()
-	if !ok {
-		return s, false
+// taxedFrom gives the total that stands under a net sum on a row and its taxes, then that sum and these taxes.
+func (r *Reader) taxedFrom(first *layout.Row) []page.Candidate {
+	net, ok := r.lastOn(first.Index)
+	if !ok || net.Minor() <= 0 {
+		return nil
 	}
-	below := r.page.Layout.Below(first, mostTaxes+1)
-	for k := 0; k+1 < len(below); k++ {
-		tax, ok := r.lastOn(below[k])
-		if !ok || !r.inColumn(net, tax) || 100*tax.Minor() > taxes.MaxRate*net.Minor() || !taxes.TaxWord.MatchString(below[k].Text) || taxes.Exempt.MatchString(below[k].Text) {
-			break
+	column := []page.Candidate{net}
+	for _, rw := range r.page.Layout.Below(first, mostTaxes+1) {
+		c, _ := r.lastOn(rw.Index)
+		switch {
+		case c.Minor() <= 0 || !r.inColumn(net, c):
+			return nil
+		case len(column) > 1 && c.Minor() == taxes.Sum(column):
+			return append([]page.Candidate{c}, column...)
+		case !taxes.Possible(c.Minor(), net.Minor()) || !r.taxes.Near(rw.Index, 0) || taxes.Exempt.MatchString(rw.Text):
+			return nil
 		}
-		s.taxes, sum = append(s.taxes, tax), sum+tax.Minor()
-		if s.total, ok = r.lastOn(below[k+1]); ok && s.total.Minor() == sum && r.inColumn(net, s.total) {
-			return s, true
-		}
+		column = append(column, c)
 	}
-	return s, false
+	return nil
 }
 
-const (
-	mostTaxes  = 4 // by rate, under a net sum
-	columnEdge = 3 // heights of letters by which the ends of its amounts differ at most
-)
-
-// lastOn gives the last amount on a row, where it is more than nothing.
-func (r *Reader) lastOn(rw *layout.Row) (page.Candidate, bool) {
-	var last page.Candidate
-	for _, c := range r.page.OnRow(rw.Index, doc.Money) {
+// lastOn gives the last amount on a row.
+func (r *Reader) lastOn(row int) (last page.Candidate, ok bool) {
+	for _, c := range r.page.OnRow(row, doc.Money) {
 		if c.At.To > last.At.To {
-			last = c
+			last, ok = c, true
 		}
 	}
-	return last, last.Value != "" && last.Minor() > 0
+	return last, ok
 }
 
 func (r *Reader) inColumn(a, b page.Candidate) bool {
-	return value.Abs(int64(a.Box[2]-b.Box[2])) <= int64(columnEdge*r.page.Layout.Heights[a.Page])
+	return value.Abs(a.Box[2]-b.Box[2]) <= columnEdge*r.page.Layout.Heights[a.Page]
+}
+
+// under gives the amounts with cents below c in its column, nearest first.
+func (r *Reader) under(c page.Candidate) (out []page.Candidate) {
+	for _, rw := range r.page.Layout.Below(r.page.Layout.Rows[c.Row], len(r.page.Layout.Rows)) {
+		out = append(out, taxes.WithCents(r.page.ByRow[rw.Index])...)
+	}
+	return slices.DeleteFunc(out, func(o page.Candidate) bool { return !r.inColumn(c, o) })
+}
+
+// totalsInColumns answers net, tax and gross where they are the last row of a table that has a column
+// for each: the rows above come to them. The first of these rows adds up just as well, and is no total.
+func (r *Reader) totalsInColumns() {
+	chosen := r.gross.best().Row
+	for row := len(r.page.ByRow) - 1; row >= chosen && len(r.gross.list) > 0; row-- {
+		last := taxes.WithCents(r.page.ByRow[row])
+		slices.SortStableFunc(last, func(a, b page.Candidate) int { return cmp.Compare(a.Minor(), b.Minor()) })
+		if len(last) != 3 || last[0].Minor() <= 0 || taxes.Sum(last[:2]) != last[2].Minor() {
+			continue
+		}
+		if first := r.addedUp(last, row); first < 0 || chosen < first { // that total is of something else
+			continue
+		}
+		for i, f := range []*field{r.tax, r.net, r.gross} {
+			r.putParts(f, last[i])
+			f.proven = true
+		}
+		return
+	}
+}
+
+// addedUp gives the first of the rows above one that come to its tax, net and gross amounts; -1 when none do. Over the tax
+// rates may stand alone.
+func (r *Reader) addedUp(last []page.Candidate, row int) int {
+	var sums [3]int64
+	for i := row - 1; i >= max(0, row-maxColumnRows) && r.page.Layout.Rows[i].Page == last[0].Page; i-- {
+		above := r.page.OnRow(i, doc.Money)
+		for k, c := range last {
+			if at := slices.IndexFunc(above, func(a page.Candidate) bool { return value.Abs(a.Box[2]-c.Box[2]) <= c.Box.H() }); at >= 0 {
+				sums[k] += above[at].Minor()
+			}
+		}
+		if (sums[0] == 0 || sums[0] == last[0].Minor()) && sums[1] == last[1].Minor() && sums[2] == last[2].Minor() {
+			return i
+		}
+	}
+	return -1
 }

@@ -1,10 +1,12 @@
 package sums
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -32,16 +34,11 @@ func (r *Reader) PreferRounded(list []page.Scored) {
 	if len(list) < 2 || list[0].Type != doc.Money {
 		return
 	}
-	exact, ok := value.Minor(list[0].Value)
-	if !ok {
-		return
-	}
 	for k := 1; k < len(list); k++ {
-		if r.roundedFrom(list[k], exact) && list[k].Score >= roundedShare*list[0].Score {
-			rounded := list[k]
-			copy(list[1:k+1], list[:k])
-			list[0] = rounded
-			list[0].Score = max(rounded.Score, list[1].Score)
+		if r.roundedFrom(list[k], list[0].Minor()) && list[k].Score >= roundedShare*list[0].Score {
+			f := field{list: list}
+			f.lift(k, list[0].Score)
+			copy(list, f.list)
 			return
 		}
 	}
@@ -49,9 +46,8 @@ func (r *Reader) PreferRounded(list []page.Scored) {
 
 // roundedFrom says whether c is the rounded form of an exact amount.
 func (r *Reader) roundedFrom(c page.Scored, exact int64) bool {
-	n, ok := value.Minor(c.Value)
-	facts := r.Facts()
-	return ok && facts.Twin[n] == 1 && facts.Twin[exact] == -1 && value.Abs(n-exact) <= page.MaxTwin
+	twin := r.Facts().Twin
+	return twin[c.Minor()] == 1 && twin[exact] == -1 && value.Abs(c.Minor()-exact) <= page.MaxTwin
 }
 
 // Facts gives what the amounts of the page say about each other.
@@ -61,26 +57,19 @@ func (r *Reader) Facts() *Facts {
 	}
 	f := &Facts{Size: map[int64]int{}, Sum: map[int64]int{}, Part: map[int64]int{}, Twin: map[int64]int{}, Role: map[int64]int{}, Column: map[[2]int]bool{}}
 	r.facts = f
-	var ns []int64
-	for _, c := range r.page.Candidates {
-		if n, ok := value.Minor(c.Value); ok && c.Type == doc.Money && c.Decimals == 2 && n > 0 {
-			ns = append(ns, n)
+	amounts, has := taxes.WithCents(r.page.Candidates), map[int64]bool{}
+	for _, c := range amounts {
+		if c.Minor() > 0 {
+			has[c.Minor()] = true
 		}
 	}
-	slices.Sort(ns)
-	ns = slices.Compact(ns)
+	ns := slices.Sorted(maps.Keys(has))
 	slices.Reverse(ns)
-	has := map[int64]bool{}
 	for i, n := range ns {
 		f.Size[n] = i
-		has[n] = true
-	}
-	for _, n := range ns {
-		for d := int64(1); d <= page.MaxTwin; d++ {
-			for _, o := range []int64{n - d, n + d} {
-				if has[o] && n%5 == 0 && o%5 != 0 {
-					f.Twin[n], f.Twin[o] = 1, -1
-				}
+		for o := n - page.MaxTwin; o <= n+page.MaxTwin; o++ {
+			if has[o] && n%5 == 0 && o%5 != 0 {
+				f.Twin[n], f.Twin[o] = 1, -1
 			}
 		}
 	}
@@ -94,45 +83,26 @@ func (r *Reader) Facts() *Facts {
 			}
 		}
 	}
-	if net, tax := r.taxedBy(r.taxes.Find()); tax != 0 {
+	if net, tax := taxes.Totals(r.taxes.Find()); tax != 0 {
 		f.Role[net+tax], f.Role[net], f.Role[tax] = 3, 1, 2
 	}
-	r.columnSums(f)
+	r.columnSums(f, amounts)
 	return f
 }
 
 // columnSums marks amounts that are the sum of the amounts right above them in
 // their column.
-func (r *Reader) columnSums(f *Facts) {
-	h := 20
-	if len(r.page.Layout.Heights) > 0 {
-		h = r.page.Layout.Heights[0]
-	}
-	var column []page.Candidate
-	for _, c := range r.page.Candidates {
-		if c.Type == doc.Money && c.Decimals == 2 {
-			column = append(column, c)
-		}
-	}
-	for i, c := range column {
-		want, ok := value.Minor(c.Value)
-		if !ok || want <= 0 {
-			continue
-		}
-		var sum int64
-		seen := 0
-		for k := i - 1; k >= 0 && seen < 40 && i-k < 120; k-- {
-			a := column[k]
-			if a.Page != c.Page || a.Row == c.Row || value.Abs(int64(a.Box[2]-c.Box[2])) > int64(h) {
+func (r *Reader) columnSums(f *Facts, amounts []page.Candidate) {
+	for i, c := range amounts {
+		want, sum, seen := c.Minor(), int64(0), 0
+		for k := i - 1; k >= 0 && want > 0 && sum <= want && seen < maxColumnRows && i-k < 3*maxColumnRows; k-- {
+			a := amounts[k]
+			if a.Page != c.Page || a.Row == c.Row || value.Abs(a.Box[2]-c.Box[2]) > r.page.Layout.Heights[0] {
 				continue
 			}
 			sum += a.Minor()
 			if seen++; seen > 1 && sum == want {
 				f.Column[[2]int{c.Row, c.At.From}] = true
-				break
-			}
-			if sum > want {
-				break
 			}
 		}
 	}

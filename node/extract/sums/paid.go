@@ -2,10 +2,8 @@ package sums
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
@@ -29,60 +27,39 @@ const (
 var (
 	// payingWay is a way to pay, such as a kind of card.
 	payingWay = locale.NewPattern(`(?i)(?:^|[^\pL])(?:{payment methods})(?:$|[^\pL])`)
-	// paidLater is a way by which money moves after the invoice was written.
-	paidLater = locale.NewPattern(`(?i){transfers}|{accounts debited}`)
 	// paidStamp is all that a stamp says, or a short line: "PAID", "Fattura pagata".
 	paidStamp = locale.NewPattern(`(?i)^\W*(?:\pL+\W+){0,2}{paid stamps}\W*$`)
-	paidWord  = locale.NewPattern(`(?i){paid stamps}`)
-	collected = locale.NewPattern(`(?i){money taken}`)
-	wasPaid   = locale.NewPattern(`(?i){settled}`)
-	condition = locale.NewPattern(`(?i){conditions}`)
+	// wayAlone is a cell that names a way to pay and nothing else, but for its caption and the number of a card.
+	wayAlone = locale.NewPattern(`(?i)^(?:[^:]*:)?\W*(?:{payment methods})[\W\dx]*$`)
 )
 
-// paidAtOnce gives the line by which all that was to be paid was paid, as hotels print it among what they charge: "Visa XXXX1162  330.20".
-func (r *Reader) paidAtOnce(total page.Candidate, sum int64) []page.Candidate {
-	for _, c := range r.page.Candidates {
-		if c.Type == doc.Money && c.Decimals == 2 && c.Row != total.Row && value.Abs(c.Minor()) == sum && payingWay.MatchString(r.page.Layout.Rows[c.Row].Text) {
-			c.Value = strings.TrimPrefix(c.Value, "-")
-			return []page.Candidate{c}
-		}
-	}
-	return nil
+// paidLater says whether a text names a way by which money moves after the invoice was written.
+func paidLater(text string) bool {
+	return locale.Has("transfers", text) || locale.Has("accounts debited", text)
 }
 
 // derivePaid notes what an invoice says of its payment. Where it was paid, as those of web shops are, and no amount but the total
 // says how much is due, it answers that nothing is.
-func (r *Reader) derivePaid(t doc.Type, ranked [][]page.Scored) {
-	gross, paid, due, ok := check.PaidCheck(t)
-	if !ok || len(ranked[gross]) == 0 || r.Payment != Unpaid {
+func (r *Reader) derivePaid() {
+	if len(r.total.list) == 0 || r.Payment != Unpaid {
 		return
 	}
-	all := ranked[gross][0]
+	all, issued, payable := r.total.best(), r.hinted("first"), r.hinted("payable")
+	asks := issued.answered() && payable.answered() && payable.best().Value > issued.best().Value
 	var says *layout.Row
-	asks := r.daysToPay(ranked)
 	for _, rw := range r.page.Layout.Rows {
 		if p := r.paymentOn(rw, all.Candidate, asks); p > r.Payment {
 			r.Payment, says = p, rw
 		}
 	}
-	if all.Score < ProvenScore || isAnswered(ranked[due]) && !standTogether(ranked[due][0], all) || isAnswered(ranked[paid]) && ranked[paid][0].Value != all.Value && r.Payment == Stamped {
+	if !r.total.sure() || r.due.answered() && !together(r.due.best().Candidate, all.Candidate) || r.paid.answered() && r.paid.best().Value != all.Value && r.Payment == Stamped {
 		r.Payment = min(r.Payment, Hinted)
 	}
-	if r.Payment < Inferred {
-		return
+	if r.Payment >= Inferred {
+		all.Method = page.Derived
+		r.paid.list = []page.Scored{all}
+		r.due.push(r.nothing(says, 0, len(says.Text)))
 	}
-	nothing := r.page.LineValue(doc.Money, says, layout.Span{To: len(says.Tokens)}, says.Text, ProvenScore)
-	all.Method, nothing.Method = page.Derived, page.Derived
-	nothing.Value, nothing.Decimals = "0.00", 2
-	ranked[paid], ranked[due] = []page.Scored{all}, append([]page.Scored{nothing}, ranked[due]...)
-}
-
-func isAnswered(list []page.Scored) bool { return len(list) > 0 && list[0].Score >= page.MinScore }
-
-// daysToPay says whether an invoice is due on a later day than its own.
-func (r *Reader) daysToPay(ranked [][]page.Scored) bool {
-	first, due := r.page.FieldHinted("first"), r.page.FieldHinted("payable")
-	return first >= 0 && due >= 0 && isAnswered(ranked[first]) && isAnswered(ranked[due]) && ranked[due][0].Value > ranked[first][0].Value
 }
 
 // paymentOn gives what a row says of the payment of a total. Whatever its words are, a single card or the like that is named under the
@@ -100,31 +77,25 @@ func (r *Reader) paymentOn(rw *layout.Row, total page.Candidate, asks bool) Paym
 		}
 	}
 	stamp := slices.IndexFunc(rw.Cells, func(c layout.Span) bool { return paidStamp.MatchString(rw.TextOf(c)) })
-	iffy := condition.MatchString(text)
+	iffy, settled, paidWord := locale.Has("conditions", text), locale.Has("settled", text), locale.Has("paid stamps", text)
 	if stamp >= 0 && !iffy && r.standsFree(rw, rw.Cells[stamp]) {
 		return Stamped
 	}
 	ways := len(payingWay.FindAllStringIndex(text, -1))
-	byCard := ways > 0 && !paidLater.MatchString(text)
-	said := wasPaid.MatchString(text) || byCard && (again || paidWord.MatchString(text) || collected.MatchString(text))
+	byCard := ways > 0 && !paidLater(text)
+	said := settled || byCard && (again || paidWord || locale.Has("money taken", text))
 	switch {
 	case said && !iffy && !part && (!asks || again):
 		return Inferred
-	case said && (!iffy || again), wasPaid.MatchString(text), stamp >= 0:
+	case said && (!iffy || again), settled, stamp >= 0:
 		return Hinted
 	case asks || iffy || rw.Index <= total.Row && r.page.AmountsOn(rw) > 0:
 		return Unpaid
-	case rw.Index > total.Row && (byCard && ways == 1 || paidWord.MatchString(text)), byCard && r.namesWay(rw):
+	case rw.Index > total.Row && (byCard && ways == 1 || paidWord),
+		byCard && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return wayAlone.MatchString(rw.TextOf(c)) }):
 		return Hinted
 	}
 	return Unpaid
-}
-
-// wayAlone is a cell that names a way to pay and nothing else, but for its caption and the number of a card.
-var wayAlone = locale.NewPattern(`(?i)^(?:[^:]*:)?\W*(?:{payment methods})[\W\dx]*$`)
-
-func (r *Reader) namesWay(rw *layout.Row) bool {
-	return slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return wayAlone.MatchString(rw.TextOf(c)) })
 }
 
 // standsFree says whether a cell stands as a stamp does: on the first page, and beside no number or caption.

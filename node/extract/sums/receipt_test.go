@@ -54,11 +54,12 @@ func TestTaxTableLeavesRoundedTotal(t *testing.T) {
 	for _, first := range []page.Candidate{rounded, exact} {
 		ranked := make([][]page.Scored, 3)
 		ranked[0] = []page.Scored{{Candidate: first, Score: 0.3, Method: page.ByScorer}, {Candidate: exact, Score: 0.2, Method: page.ByScorer}}
-		r.settleTaxes(r.page.Type, ranked, map[int]bool{})
-		if got := ranked[0][0].Value; got != first.Value {
+		r.begin(r.page.Type, ranked)
+		r.settleTaxes()
+		if got := r.gross.best().Value; got != first.Value {
 			t.Errorf("total %s, want %s as it was chosen", got, first.Value)
 		}
-		if got := ranked[1]; len(got) == 0 || got[0].Value != "21.60" {
+		if got := r.net.list; len(got) == 0 || got[0].Value != "21.60" {
 			t.Errorf("net %v, want 21.60 from the table: else this test shows nothing", got)
 		}
 	}
@@ -81,8 +82,10 @@ func TestTwoItemsAreNoTax(t *testing.T) {
 		return out
 	}
 	ranked := [][]page.Scored{of(0.9, "64.50"), of(0.05, "52.00"), of(0.6, "5.86", "12.50")}
-	if proven := r.settleSums(r.page.Type, ranked); ranked[2][0].Value != "5.86" || !proven[2] {
-		t.Errorf("tax %s, proven %t", ranked[2][0].Value, proven[2])
+	r.begin(r.page.Type, ranked)
+	r.settleSums()
+	if r.tax.best().Value != "5.86" || !r.tax.proven {
+		t.Errorf("tax %s, proven %t", r.tax.best().Value, r.tax.proven)
 	}
 }
 
@@ -107,8 +110,9 @@ func TestMemoryDoesNotOverruleSums(t *testing.T) {
 			{{Candidate: at["496.00"], Score: 0.98, Method: page.ByScorer}},
 			{{Candidate: at["75.04"], Score: 0.98, Method: page.ByScorer}},
 		}
-		r.settleSums(r.page.Type, ranked)
-		if got := ranked[0][0].Value; got != tt.want {
+		r.begin(r.page.Type, ranked)
+		r.settleSums()
+		if got := r.gross.best().Value; got != tt.want {
 			t.Errorf("without memory %v and %v: total %s, want %s", tt.first, tt.second, got, tt.want)
 		}
 	}

@@ -2,16 +2,18 @@
 // takes those with which the checks of the type hold, such as net plus tax is gross.
 //
 // What is printed nowhere but follows from the others is derived: net amounts, taxes, discounts
-// and charges, what was paid before. Settle takes these steps one after the other: each gets the
-// ranked candidates of all fields and the set of fields that are proven, and changes both.
+// and charges, what was paid before. Settle takes these steps one after the other: each may change
+// the order of a field's candidates, and note that the field is proven.
 package sums
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/items"
+	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -24,6 +26,13 @@ type Reader struct {
 	taxes *taxes.Reader
 	items *items.Reader
 	facts *Facts // see Facts
+
+	// What Settle works on: see check.Sums. A field that the type does not have is one without candidates.
+	checks                       check.Sums
+	fields                       []field
+	net, tax, gross              *field
+	total, paid, due             *field
+	base, taken, added, adjusted *field
 
 	Payment Payment // as Settle found it
 }
@@ -42,197 +51,151 @@ type Proof struct {
 // Settle puts those amounts first among the candidates of each field that prove each other, and adds
 // what follows from them.
 func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Proof {
-	r.Payment = Unpaid
-	r.dropOffers(t, ranked)
-	raiseTotal(t, ranked)
-	proven := r.settleSums(t, ranked)
-	r.totalsInColumns(t, ranked, proven)
-	r.dropItems(ranked, proven)
-	r.settleTaxes(t, ranked, proven)
-	r.deriveTaxes(t, ranked, proven)
-	r.deriveUntaxed(t, ranked, proven)
-	r.deriveRest(t, ranked)
-	r.derivePrepaid(t, ranked, proven)
-	r.deriveCredit(t, ranked, proven)
-	r.derivePaid(t, ranked)
-	if _, paid, _, ok := check.PaidCheck(t); ok {
-		dropTaken(t, paid, ranked, proven) // net and tax may have been proven since
+	r.begin(t, ranked)
+	r.dropOffers()
+	r.raiseTotal()
+	r.settleSums()
+	r.totalsInColumns()
+	r.dropItems()
+	r.settleTaxes()
+	r.deriveTaxes()
+	r.deriveUntaxed()
+	r.deriveRest()
+	r.derivePrepaid()
+	r.deriveCredit()
+	r.derivePaid()
+	r.dropTaken(r.paid) // net and tax may have been proven since
+	open, changes := r.deriveAdjustments()
+	r.equate(open)
+	proven := map[int]bool{}
+	for i, f := range r.fields {
+		ranked[i], proven[i] = f.list, f.proven
 	}
-	open, changes := r.deriveAdjustments(t, ranked, proven)
-	dropUnproven(t, ranked, proven)
-	r.equate(t, ranked, open)
 	return Proof{proven, changes}
 }
 
-// settleSums reorders candidates where a sum of the type holds among them, and
-// says which fields a sum has proven. A sum is believed when its amounts are
-// different pieces of the page and at least two of its terms are not zero.
-func (r *Reader) settleSums(t doc.Type, ranked [][]page.Scored) map[int]bool {
-	proven := r.includedTax(t, ranked)
-	r.settleColumn(t, ranked, proven)
-	for _, rule := range t.Checks {
-		terms, ok := check.ParseSum(t, rule)
-		if !ok {
-			continue
-		}
-		if check.PaidBefore(terms) {
-			dropTaken(t, terms[1].Field, ranked, proven)
-		}
-		best, found := bestSum(terms, ranked, proven)
-		if !found {
-			continue
-		}
-		for i, k := range best {
-			if k < 0 {
-				continue
-			}
-			f := terms[i].Field
-			proven[f] = true
-			c := ranked[f][k%signTurned]
-			if n, ok := value.Minor(c.Value); ok && r.roundedFrom(ranked[f][0], n) {
-				continue // the sum is exact, and what is paid was rounded
-			}
-			c.Score = max(c.Score, ranked[f][0].Score) // as likely at least as what it takes the place of
-			if k >= signTurned {
-				c.Value = value.Negate(c.Value)
-			}
-			k %= signTurned
-			rest := append(ranked[f][:k:k], ranked[f][k+1:]...)
-			ranked[f] = append([]page.Scored{c}, rest...)
-		}
+func (r *Reader) begin(t doc.Type, ranked [][]page.Scored) {
+	s := check.SumsOf(t)
+	r.checks, r.fields, r.Payment = s, make([]field, len(ranked)), Unpaid
+	for i := range ranked {
+		r.fields[i].list = ranked[i]
 	}
-	return proven
+	r.net, r.tax, r.gross = r.field(s.Net), r.field(s.Tax), r.field(s.Gross)
+	r.total, r.paid, r.due = r.field(s.Total), r.field(s.Paid), r.field(s.Due)
+	r.base, r.taken, r.added, r.adjusted = r.field(s.Base), r.field(s.Taken), r.field(s.Added), r.field(s.Adjusted)
 }
+
+// field gives field i; one without candidates for -1.
+func (r *Reader) field(i int) *field {
+	if i < 0 {
+		return &field{}
+	}
+	return &r.fields[i]
+}
+
+func (r *Reader) hinted(hint string) *field { return r.field(r.page.FieldHinted(hint)) }
 
 const (
-	sumDepth        = 5    // candidates of each field that are tried
-	signTurned      = 1000 // added to a choice whose sign is turned
-	doubtfulScore   = 0.85 // score below which what learned chose is in doubt
-	asGoodShare     = 0.7  // of the best score: what a candidate must have that is nearly as good
-	minTriedScore   = 0.15 // a little under what is an answer by itself: a sum may bear such a candidate out
-	minRulesShare   = 0.6  // of the best score: what a candidate of the rules must have
-	minLearnedShare = 0.02 // of that score: what another candidate than learned chose must have
+	// ProvenScore is the score from which on an amount may prove others.
+	ProvenScore = 0.5
+
+	summedScore  = 0.7 // of an amount that a sum puts first: enough to prove others, and less than a clear caption gives
+	refutedScore = 0.3 // of one that a sum speaks against: still an answer, and too little to prove others
+	sumDepth     = 5   // candidates of each field that are tried
 )
 
-// bestSum finds the choice of one candidate a term whose sum is zero and whose
-// scores are highest; -1 stands for a term that is absent.
-func bestSum(terms []check.Term, ranked [][]page.Scored, proven map[int]bool) (best []int, found bool) {
-	choice := make([]int, len(terms))
-	top := -1.0
-	var try func(i int, sum int64, score float64)
-	try = func(i int, sum int64, score float64) {
-		if i == len(terms) {
-			if value.Abs(sum) == 0 && score > top && plausible(terms, ranked, choice) {
-				top, best, found = score, append([]int(nil), choice...), true
-			}
-			return
-		}
-		f := terms[i].Field
-		depth, from := openTo(ranked[f], proven[f])
-		for k := 0; k < len(ranked[f]) && k < depth; k++ {
-			n, ok := value.Minor(ranked[f][k].Value)
-			if !ok || max(ranked[f][k].Score, ranked[f][k].Unaided) < from {
-				continue
-			}
-			choice[i] = k
-			try(i+1, sum+terms[i].Sign*n, score+ranked[f][k].Score)
-			if terms[i].Sign < 0 && i < len(terms)-1 && n != 0 { // what is taken off is often printed with its minus
-				choice[i] = k + signTurned
-				try(i+1, sum-terms[i].Sign*n, score+ranked[f][k].Score)
-			}
-		}
-		if terms[i].Optional {
-			choice[i] = -1
-			try(i+1, sum, score)
-		}
-	}
-	try(0, 0, 0)
-	return best, found
+// field is a field while its amounts are settled.
+type field struct {
+	list   []page.Scored // its candidates, best first
+	proven bool
 }
 
-// openTo says how many candidates of a field a sum may choose among, and from which score on.
-func openTo(list []page.Scored, proven bool) (depth int, from float64) {
-	depth, from = sumDepth, 0
-	if len(list) > 0 {
-		from = max(minTriedScore, minRulesShare*list[0].Score)
-		if list[0].Method == page.ByScorer {
-			from = minLearnedShare * list[0].Score
-		}
+// best gives the first candidate; one without a value or a score where there is none.
+func (f *field) best() page.Scored {
+	if len(f.list) == 0 {
+		return page.Scored{}
 	}
-	if proven {
-		depth = 1
-	}
-	return depth, from
+	return f.list[0]
 }
 
-// plausible wants at least two different amounts that are not zero, that no piece of
-// the page counts twice, that a tax is a part of its basis as rates are, and that what
-// learned is not contradicted without need.
-func plausible(terms []check.Term, ranked [][]page.Scored, choice []int) bool {
-	if check.Taxed(terms) {
-		net, _ := value.Minor(ranked[terms[0].Field][choice[0]].Value)
-		tax, _ := value.Minor(ranked[terms[1].Field][choice[1]].Value)
-		if 100*value.Abs(tax) > taxes.MaxRate*value.Abs(net) {
-			return false
-		}
-	}
-	type place struct{ row, from int }
-	seen := map[place]bool{}
-	values := map[string]bool{}
-	n := 0
-	for i, k := range choice {
-		if k < 0 {
-			continue
-		}
-		c := ranked[terms[i].Field][k%signTurned]
-		p := place{c.Row, c.At.From}
-		if seen[p] {
-			return false
-		}
-		seen[p] = true
-		if c.Value != "0.00" {
-			n++
-			values[c.Value] = true
-		}
-	}
-	return n >= 3 && len(values) >= 2 && balanceSaid(terms, ranked, choice) && outvoted(terms, ranked, choice)
+func (f *field) minor() int64         { return f.best().Minor() }
+func (f *field) answered() bool       { return f.best().Score >= page.MinScore }
+func (f *field) sure() bool           { return f.best().Score >= ProvenScore }
+func (f *field) tried() []page.Scored { return f.list[:min(len(f.list), sumDepth)] }
+func (f *field) push(c page.Scored)   { f.list = append([]page.Scored{c}, f.list...) }
+
+func (f *field) drop(wrong func(page.Scored) bool) {
+	f.list = slices.DeleteFunc(slices.Clone(f.list), wrong)
 }
 
-// balanceSaid wants of an earlier balance, which adds to what is due, that a caption names it or that it stands between the
-// total and what is due. Prices in the table above add up to some number as well.
-func balanceSaid(terms []check.Term, ranked [][]page.Scored, choice []int) bool {
-	if !check.PaidBefore(terms) || choice[1] < signTurned {
+// lift puts candidate k first, with a score of at least so much.
+func (f *field) lift(k int, score float64) {
+	f.list = slices.Concat(f.list[k:k+1], f.list[:k], f.list[k+1:])
+	f.list[0].Score = max(f.list[0].Score, score)
+}
+
+// negate turns the sign of the first candidate.
+func (f *field) negate() { f.list[0].Value = value.Negate(f.list[0].Value) }
+
+// promote puts the amount n first among the candidates of a field, if it stands on the document.
+func (r *Reader) promote(f *field, n int64) bool {
+	if k := slices.IndexFunc(f.list, func(c page.Scored) bool { return c.Value == value.FromMinor(n) }); k >= 0 {
+		f.lift(k, summedScore)
 		return true
 	}
-	total, balance, due := ranked[terms[0].Field][choice[0]], ranked[terms[1].Field][choice[1]%signTurned], ranked[terms[2].Field][choice[2]]
-	return strings.HasPrefix(balance.Value, "-") || balance.Relation != page.NoLabel || total.Row < balance.Row && balance.Row < due.Row
+	c := r.page.LastAmount(n)
+	if c != nil {
+		r.putParts(f, *c)
+	}
+	return c != nil
 }
 
-// outvoted says whether a choice contradicts what learned chose nowhere, or in one field
-// only, and there with reason: what learned chose is in doubt, or the other is nearly as
-// good. Of many choices some fit by chance: what is sure stays, beside sure parts too, since
-// a service charge or a discount may stand between. So does what was rounded for cash.
-func outvoted(terms []check.Term, ranked [][]page.Scored, choice []int) bool {
-	moved := -1 // the term that is contradicted
-	for i, k := range choice {
-		if k < 0 || k%signTurned == 0 || ranked[terms[i].Field][0].Method != page.ByScorer {
-			continue
+// put puts the sum of some parts first among the candidates of a field: as it is printed, if it is.
+func (r *Reader) put(f *field, parts ...page.Candidate) {
+	if !r.promote(f, taxes.Sum(parts)) {
+		r.putParts(f, parts...)
+	}
+}
+
+// putParts puts the sum of some parts first among the candidates of a field, in their place.
+func (r *Reader) putParts(f *field, parts ...page.Candidate) {
+	c, method := parts[0], "sum"
+	for _, p := range parts[1:] {
+		c.Raw, c.Conf, method = c.Raw+" + "+p.Raw, min(c.Conf, p.Conf), page.Derived
+		if p.Page == c.Page {
+			c.Box = c.Box.Union(p.Box)
 		}
-		if moved >= 0 {
-			return false
-		}
-		moved = i
 	}
-	if moved < 0 {
-		return true
-	}
-	list := ranked[terms[moved].Field]
-	from, to := list[0], list[choice[moved]%signTurned]
-	was, _ := value.Minor(from.Value)
-	is, _ := value.Minor(to.Value)
-	sure := from.Score
-	if from.Unaided > 0 { // what stands on the page overrules memory
-		sure = min(sure, from.Unaided)
-	}
-	return value.Abs(was-is) > page.MaxTwin && (sure < doubtfulScore || max(to.Score, to.Unaided) >= asGoodShare*sure)
+	c.Value = value.FromMinor(taxes.Sum(parts))
+	f.push(page.Scored{Candidate: c, Features: r.page.FeaturesOf(c), Score: summedScore, Method: method})
+}
+
+// nothing gives the amount of nothing that follows from some words.
+func (r *Reader) nothing(rw *layout.Row, from, to int) page.Scored {
+	c := r.page.LineValue(doc.Money, rw, rw.SpanAt(from, to), rw.Text[from:to], ProvenScore)
+	c.Value, c.Method, c.Decimals = "0.00", page.Derived, 2
+	return c
+}
+
+// inferred gives an amount as the answer of another field, which follows from it.
+func inferred(c page.Scored) page.Scored {
+	c.Score, c.Method = ProvenScore, page.Derived
+	return c
+}
+
+// unsigned gives an amount without the minus that is printed for what is taken off, or not.
+func unsigned(c page.Candidate) page.Candidate {
+	c.Value = strings.TrimPrefix(c.Value, "-")
+	return c
+}
+
+// together says whether two amounts are one piece of the page.
+func together(a, b page.Candidate) bool { return a.Row == b.Row && a.At == b.At }
+
+// text gives the row of an amount.
+func (r *Reader) text(c page.Candidate) string { return r.page.Layout.Rows[c.Row].Text }
+
+// label gives what stands before an amount on its row.
+func (r *Reader) label(c page.Candidate) string {
+	return r.page.Layout.Rows[c.Row].TextOf(layout.Span{To: c.At.From})
 }

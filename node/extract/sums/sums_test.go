@@ -53,10 +53,11 @@ func TestSettleSumsOfLearned(t *testing.T) {
 			learnedAmounts(4, []string{"2098.69"}, []float64{0.9}), "2098.69", false,
 		},
 	} {
-		ranked := [][]page.Scored{c.net, c.tax, c.gross}
-		proven := readerOf(doc.Reading{}, typ).settleSums(typ, ranked)
-		if got := ranked[2][0].Value; got != c.want || proven[2] != c.proven {
-			t.Errorf("%s: got %s, proven %v; want %s, %v", c.name, got, proven[2], c.want, c.proven)
+		r := readerOf(doc.Reading{}, typ)
+		r.begin(typ, [][]page.Scored{c.net, c.tax, c.gross})
+		r.settleSums()
+		if got := r.gross.best().Value; got != c.want || r.gross.proven != c.proven {
+			t.Errorf("%s: got %s, proven %v; want %s, %v", c.name, got, r.gross.proven, c.want, c.proven)
 		}
 	}
 }

@@ -8,26 +8,16 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Categories of a tax, as e-invoices write them (UNTDID 5305).
-var (
-	categoryCode = regexp.MustCompile(`^\(?(S|Z|E|AE|K|G|O|L|M)\)?$`)
-	inBrackets   = regexp.MustCompile(`\((S|Z|E|AE|K|G|O|L|M)\)`)
+// categoryCode is the category of a tax, as e-invoices write it (UNTDID 5305).
+var categoryCode = regexp.MustCompile(`\((S|Z|E|AE|K|G|O|L|M)\)`)
 
-	// reasons say by their words why no tax is due, the narrow ones first.
-	reasons = []struct {
-		words *locale.Pattern
-		code  string
-	}{
-		{locale.NewPattern(`(?i){reverse charge}`), "AE"},
-		{locale.NewPattern(`(?i){intra community}|vatex-eu-ic`), "K"},
-		{locale.NewPattern(`(?i){exports}`), "G"},
-		{locale.NewPattern(`(?i){outside tax}`), "O"},
-		{locale.NewPattern(`(?i){tax free}|vatex-eu-\d`), "E"},
-	}
-)
+// reasonCode is how e-invoices say why no tax is due.
+var reasonCode = regexp.MustCompile(`(?i)vatex-eu-(?:ic|\d)`)
+
+// reasonsWithin is how many rows from a tax of nothing its reason stands at most.
+const reasonsWithin = 3
 
 // category says which category of tax a line of the tax table has: the code
 // printed on it, else what the words around it say. A rate above nothing is the
@@ -35,39 +25,51 @@ var (
 func (r *Reader) category(t Row) page.Candidate {
 	rw := r.page.Layout.Rows[t.Rate.Row]
 	for i, tok := range rw.Tokens {
-		bracket := inBrackets.FindStringSubmatch(tok.Text)
-		alone := rw.Cells[tok.Cell].To-rw.Cells[tok.Cell].From == 1 && categoryCode.MatchString(tok.Text)
-		switch {
-		case bracket != nil:
-			return page.CandidateAt(rw, doc.Identifier, rw.Starts[i], rw.Starts[i]+len(tok.Text), bracket[1])
-		case alone:
-			return page.CandidateAt(rw, doc.Identifier, rw.Starts[i], rw.Starts[i]+len(tok.Text), strings.Trim(tok.Text, "()"))
+		text := tok.Text
+		if cell := rw.Cells[tok.Cell]; cell.To-cell.From == 1 { // by itself it needs no brackets
+			text = "(" + strings.Trim(text, "()") + ")"
+		}
+		if m := categoryCode.FindStringSubmatch(text); m != nil {
+			return page.CandidateAt(rw, doc.Identifier, rw.Starts[i], rw.Starts[i]+len(tok.Text), m[1])
 		}
 	}
 	derived := t.Rate
 	derived.Type, derived.Value = doc.Identifier, "S"
-	if value.Hundredths(t.Rate.Value) > 0 {
+	if t.rate() > 0 {
 		return derived
 	}
-	for _, n := range r.linesAround(rw, 3) {
-		if m := inBrackets.FindStringSubmatchIndex(n.Text); m != nil && TaxWord.MatchString(n.Text) {
+	for _, n := range r.linesAround(rw) {
+		if m := categoryCode.FindStringSubmatchIndex(n.Text); m != nil && Named(n.Text) {
 			return page.CandidateAt(n, doc.Identifier, m[0], m[1], n.Text[m[2]:m[3]])
 		}
-		for _, w := range reasons {
-			if m := w.words.FindStringIndex(n.Text); m != nil {
-				return page.CandidateAt(n, doc.Identifier, m[0], m[1], w.code)
-			}
+		if m := append(Exempt.FindStringIndex(n.Text), reasonCode.FindStringIndex(n.Text)...); m != nil {
+			return page.CandidateAt(n, doc.Identifier, m[0], m[1], exemption(n.Text))
 		}
 	}
 	derived.Value = "Z"
 	return derived
 }
 
-// linesAround gives rw and the rows within n of it on its page, nearest first,
+// exemption gives the category of a text that says why no tax is due. The narrow reasons come first.
+func exemption(text string) string {
+	switch {
+	case locale.Has("reverse charge", text):
+		return "AE"
+	case locale.Has("intra community", text), strings.Contains(strings.ToLower(text), "vatex-eu-ic"):
+		return "K"
+	case locale.Has("exports", text):
+		return "G"
+	case locale.Has("outside tax", text):
+		return "O"
+	}
+	return "E"
+}
+
+// linesAround gives rw and the rows near it on its page, nearest first,
 // as far as they are no lines of another tax.
-func (r *Reader) linesAround(rw *layout.Row, n int) []*layout.Row {
+func (r *Reader) linesAround(rw *layout.Row) []*layout.Row {
 	out := []*layout.Row{rw}
-	for d := 1; d <= n; d++ {
+	for d := 1; d <= reasonsWithin; d++ {
 		for _, i := range []int{rw.Index + d, rw.Index - d} {
 			if i >= 0 && i < len(r.page.Layout.Rows) && r.page.Layout.Rows[i].Page == rw.Page && len(r.page.OnRow(i, doc.Money)) < 2 {
 				out = append(out, r.page.Layout.Rows[i])

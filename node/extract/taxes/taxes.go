@@ -3,6 +3,7 @@
 package taxes
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -17,7 +18,8 @@ import (
 type Reader struct {
 	page *page.Page
 
-	taxes []Row // see Find
+	lines []Line // see Lines
+	taxes []Row  // see Find
 	known bool
 }
 
@@ -37,19 +39,50 @@ type Row struct {
 // halfTax is the name of a tax that comes with another of the same rate, on the same amount.
 var halfTax = locale.NewPattern(`(?i){half taxes}`)
 
-// Net gives the amount that is taxed, in hundredths; 0 where another line has it too.
-func (t Row) Net() int64 {
-	if t.second {
-		return 0
+func (t Row) rate() int64 { return value.Hundredths(t.Rate.Value) }
+
+// Totals adds up what some rows tax, and their taxes, in hundredths.
+func Totals(rows []Row) (net, tax int64) {
+	for _, t := range rows {
+		if tax += t.Amount.Minor(); !t.second {
+			net += t.Basis.Minor()
+		}
 	}
-	return t.Basis.Minor()
+	return net, tax
 }
 
-// MaxRate is the highest tax rate believed, in percent.
-const MaxRate = 30
+// Amounts gives the amounts of tax of some rows.
+func Amounts(rows []Row) (out []page.Candidate) {
+	for _, t := range rows {
+		out = append(out, t.Amount)
+	}
+	return out
+}
 
-// TaxWord is a word for a tax on sales.
-var TaxWord = locale.NewPattern(`(?i){taxes}`)
+// Rates are kept in hundredths of a percent.
+const (
+	// Whole is all of an amount.
+	Whole = 100 * 100
+	// MaxRate is the highest tax rate believed.
+	MaxRate = 30 * 100
+)
+
+// Possible says whether a tax is small enough for its basis.
+func Possible(tax, basis int64) bool { return Whole*value.Abs(tax) <= MaxRate*value.Abs(basis) }
+
+// Within says whether a total has a tax in it at a rate, but for rounding.
+func Within(total, tax, rate int64) bool {
+	return value.Abs(total*rate-tax*(Whole+rate)) <= Whole+rate
+}
+
+// RateIn reads a text that may be the rate of a tax, with its sign or without.
+func RateIn(text string, h value.Hints) (string, bool) {
+	v, ok := value.CanonicalPercent(strings.Trim(text, "()[]"), h)
+	return v, ok && value.Hundredths(v) >= 0 && value.Hundredths(v) <= MaxRate
+}
+
+// Reach is how many rows from a word for a tax its amounts stand at most.
+const Reach = 8
 
 // Find finds the lines of tax tables in any layout: rows where a rate, a
 // basis and an amount agree, and rows with a rate and an amount whose basis
@@ -60,62 +93,54 @@ func (r *Reader) Find() []Row {
 	}
 	r.known = true
 	var near []Row
-	last := -1 << 30 // the last row that spoke of taxes
 	for _, rw := range r.page.Layout.Rows {
-		if TaxWord.MatchString(rw.Text) {
-			last = rw.Index
-		}
 		amounts := r.page.OnRow(rw.Index, doc.Money)
 		if len(amounts) == 0 || Adjusts(rw.Text) || Served(rw.Text) {
 			continue
 		}
-		for _, t := range r.taxesUnder(rw) {
-			r.addTax(t)
+		r.add(r.taxesUnder(rw)...)
+		next := r.page.Layout.Below(rw, 1)
+		spoken := r.Near(rw.Index, Reach) || len(next) > 0 && r.Near(next[0].Index, 0)
+		rates := r.page.OnRow(rw.Index, doc.Percent)
+		found := sideBySide(rates, amounts, spoken)
+		if found == nil && spoken { // a percentage may stand beside the table
+			found = sideBySide(r.BareRates(rw), amounts, spoken)
 		}
-		spoken := r.taxSpoken(rw, last)
-		rates := r.RatesOn(rw, spoken)
-		t, ok := taxOnRow(rates, amounts)
-		if !ok && spoken { // a percentage may stand beside the table
-			t, ok = taxOnRow(r.bareRates(rw), amounts)
+		if found == nil && spoken && len(rates) == 0 { // a small amount passes for a rate too
+			rates = r.ratesOver(rw, amounts)
+			found = sideBySide(rates, amounts, spoken)
 		}
-		if !ok && spoken && len(r.page.OnRow(rw.Index, doc.Percent)) == 0 { // a small amount passes for a rate too
-			if over := r.ratesOver(rw, amounts); len(over) > 0 {
-				rates = over
-				t, ok = taxOnRow(rates, amounts)
-			}
-		}
-		if !ok {
-			if t, ok = r.taxNearby(rw, rates, amounts); ok {
-				t.spoken = spoken
-				near = append(near, t)
-			}
+		r.add(found...)
+		if len(r.taxes) > 0 || len(rates) != 1 || value.Hundredths(rates[0].Value) == 0 || !strings.Contains(rates[0].Raw, "%") {
 			continue
 		}
-		for ok { // several rates may stand side by side
-			t.spoken = spoken
-			r.addTax(t)
-			rates = slices.DeleteFunc(slices.Clone(rates), func(c page.Candidate) bool { return c.At == t.Rate.At || !strings.Contains(c.Raw, "%") })
-			amounts = slices.DeleteFunc(slices.Clone(amounts), func(c page.Candidate) bool { return c.At == t.Basis.At || c.At == t.Amount.At })
-			t, ok = taxOnRow(rates, amounts)
+		for basis := range slices.Chunk(r.page.AmountsAround(rw, Reach), 1) { // the first that agrees
+			if t, ok := agreeing(rates, basis, amounts); ok {
+				t.spoken = spoken
+				near = append(near, t)
+				break
+			}
 		}
 	}
 	if len(r.taxes) == 0 {
-		for _, t := range near {
-			r.addTax(t)
-		}
+		r.add(near...)
 	}
 	r.taxes = r.provenTaxes(r.taxes)
 	return r.taxes
 }
 
-// taxSpoken says whether a row stands in a table of taxes: the head or a row not
-// far above it on its page, or the row under it, speaks of taxes.
-func (r *Reader) taxSpoken(rw *layout.Row, last int) bool {
-	if last >= 0 && rw.Index-last <= 8 && r.page.Layout.Rows[last].Page == rw.Page {
-		return true
+// sideBySide gives the taxes that a row has with their bases: several rates may stand on it.
+func sideBySide(rates, amounts []page.Candidate, spoken bool) (out []Row) {
+	for {
+		t, ok := agreeing(rates, amounts, amounts)
+		if !ok {
+			return out
+		}
+		t.spoken = spoken
+		out = append(out, t)
+		rates = slices.DeleteFunc(slices.Clone(rates), func(c page.Candidate) bool { return c.At == t.Rate.At || !strings.Contains(c.Raw, "%") })
+		amounts = slices.DeleteFunc(slices.Clone(amounts), func(c page.Candidate) bool { return c.At == t.Basis.At || c.At == t.Amount.At })
 	}
-	next := rw.Index + 1
-	return next < len(r.page.Layout.Rows) && r.page.Layout.Rows[next].Page == rw.Page && TaxWord.MatchString(r.page.Layout.Rows[next].Text)
 }
 
 // mostTaxRows bounds the lines among which those are sought that make a sum.
@@ -131,188 +156,128 @@ func (r *Reader) provenTaxes(rows []Row) []Row {
 	}
 	totals := r.page.LabelledAmounts()
 	best, most := slices.DeleteFunc(slices.Clone(rows), func(t Row) bool { return !t.spoken }), -1
-	for set := 1; set < 1<<len(rows); set++ {
-		var sum int64
-		v := 0
-		rates := map[string]bool{}
-		for i, t := range rows {
-			if set&(1<<i) == 0 {
-				continue
+	for _, set := range Subsets(rows) {
+		worth := 2 * len(set)
+		for i, t := range set {
+			if t.Amount.Minor() != 0 && !t.second && slices.ContainsFunc(set[:i], func(o Row) bool { return o.Rate.Value == t.Rate.Value }) {
+				worth -= 3 // a table of taxes has a rate once, line items as often as they like
 			}
-			if rates[t.Rate.Value] && t.Amount.Value != "0.00" && !t.second {
-				v -= 3 // a table of taxes has a rate once, line items as often as they like
-			}
-			rates[t.Rate.Value] = true
-			sum, v = sum+t.Net()+t.Amount.Minor(), v+2
-			if TaxWord.MatchString(r.page.Layout.Rows[t.Rate.Row].Text) {
-				v++
+			if r.Near(t.Rate.Row, 0) {
+				worth++
 			}
 		}
-		if v > most && totals[sum] {
-			best, most = nil, v
-			for i, t := range rows {
-				if set&(1<<i) != 0 {
-					best = append(best, t)
-				}
-			}
+		if net, tax := Totals(set); worth > most && totals[net+tax] {
+			best, most = set, worth
 		}
 	}
 	return best
 }
 
-func (r *Reader) addTax(t Row) {
-	t.half = strings.ToUpper(halfTax.FindString(r.page.Layout.Rows[t.Rate.Row].Text))
-	otherHalf := func(o Row) bool {
-		return o.half != "" && t.half != "" && o.half != t.half && o.Basis.Value == t.Basis.Value
+// Subsets gives each choice of one or more of a few rows. That of all of them is the last.
+func Subsets(rows []Row) [][]Row {
+	sets := [][]Row{nil}
+	for _, t := range rows {
+		for _, set := range sets {
+			sets = append(sets, append(slices.Clip(set), t))
+		}
 	}
-	t.second = slices.ContainsFunc(r.taxes, otherHalf)
-	same := func(o Row) bool {
-		return !otherHalf(o) && o.Rate.Value == t.Rate.Value && (o.Basis.Value == t.Basis.Value || o.Amount.Value == t.Amount.Value && t.Amount.Value != "0.00")
-	}
-	if !slices.ContainsFunc(r.taxes, same) {
-		r.taxes = append(r.taxes, t)
+	return sets[1:]
+}
+
+// add takes the taxes that are not known yet.
+func (r *Reader) add(rows ...Row) {
+	for _, t := range rows {
+		t.half = strings.ToUpper(halfTax.FindString(r.page.Layout.Rows[t.Rate.Row].Text))
+		otherHalf := func(o Row) bool {
+			return o.half != "" && t.half != "" && o.half != t.half && o.Basis.Value == t.Basis.Value
+		}
+		t.second = slices.ContainsFunc(r.taxes, otherHalf)
+		if !slices.ContainsFunc(r.taxes, func(o Row) bool {
+			return !otherHalf(o) && o.Rate.Value == t.Rate.Value && (o.Basis.Value == t.Basis.Value || o.Amount.Value == t.Amount.Value && t.Amount.Value != "0.00")
+		}) {
+			r.taxes = append(r.taxes, t)
+		}
 	}
 }
 
-// RatesOn gives the percentages of a row, and where it stands among taxes also
-// bare small numbers that may be one.
-func (r *Reader) RatesOn(rw *layout.Row, amongTaxes bool) []page.Candidate {
-	out := r.page.OnRow(rw.Index, doc.Percent)
-	if len(out) > 0 || !amongTaxes {
-		return out
-	}
-	return r.bareRates(rw)
-}
-
-func (r *Reader) bareRates(rw *layout.Row) (out []page.Candidate) {
+// BareRates gives the small numbers of a row that may be rates, with a sign or without.
+func (r *Reader) BareRates(rw *layout.Row) (out []page.Candidate) {
 	for i, t := range rw.Tokens {
-		if v, ok := value.CanonicalPercent(strings.Trim(t.Text, "()[]"), r.page.Hints); ok && len(v) <= 5 && value.Hundredths(v) >= 0 && value.Hundredths(v) <= MaxRate*100 {
+		if v, ok := RateIn(t.Text, r.page.Hints); ok && len(v) <= len("19.25") {
 			out = append(out, page.CandidateAt(rw, doc.Percent, rw.Starts[i], rw.Starts[i]+len(t.Text), v))
 		}
 	}
 	return out
 }
 
-// Within says whether a total has a tax in it at a rate in hundredths of a percent, but for rounding.
-func Within(total, tax, rate int64) bool {
-	return value.Abs(total*rate-tax*(10000+rate)) <= 10000+rate
-}
-
-// agrees says whether amount is rate percent of basis, but for rounding.
-func agrees(rate, basis, amount int64) bool {
-	return value.Abs(basis*rate-amount*10000) <= 10000+5000
-}
-
-// taxOnRow finds the rate, basis and amount on a row that agree best.
-func taxOnRow(rates, amounts []page.Candidate) (Row, bool) {
-	var best Row
-	least := int64(-1)
+// agreeing finds the basis and the amount that agree best with the first rate with which any do.
+func agreeing(rates, bases, amounts []page.Candidate) (best Row, ok bool) {
+	same := func(a, b page.Candidate) bool { return a.Row == b.Row && a.At == b.At }
+	bases, amounts = WithCents(bases), WithCents(amounts)
 	for _, p := range rates {
-		rate := value.Hundredths(p.Value)
-		if rate < 0 || rate > MaxRate*100 {
-			continue
-		}
-		for _, b := range amounts {
+		rate, least := value.Hundredths(p.Value), int64(math.MaxInt64)
+		for _, b := range bases {
 			for _, a := range amounts {
-				if b.At == a.At || b.At == p.At || a.At == p.At || b.Decimals != 2 || a.Decimals != 2 {
-					continue
-				}
-				if off, ok := taxFits(rate, b, a); ok && (least < 0 || off < least) {
-					best, least = Row{Rate: p, Basis: b, Amount: a}, off
+				if off, fits := taxFits(rate, b.Minor(), a.Minor()); fits && off < least && !same(a, b) && !same(a, p) && !same(b, p) {
+					best, least, ok = Row{Rate: p, Basis: b, Amount: a}, off, true
 				}
 			}
 		}
-		if least >= 0 {
-			return best, true
+		if ok {
+			break
 		}
 	}
-	return Row{}, false
+	return best, ok
 }
 
-// taxFits says whether amount may be rate percent of basis, and how far it is off.
-func taxFits(rate int64, b, a page.Candidate) (off int64, ok bool) {
-	basis, _ := value.Minor(b.Value)
-	amount, _ := value.Minor(a.Value)
+// leastBasis is the least amount, in hundredths, of which a tax is believed: of less, any cent is one at some rate.
+const leastBasis = 50
+
+// taxFits says whether an amount may be the tax of a basis, within a cent and a half, and how far it is off.
+func taxFits(rate, basis, amount int64) (off int64, ok bool) {
 	if basis < 0 && amount <= 0 { // a credit note
 		basis, amount = -basis, -amount
 	}
-	if basis <= 0 || amount < 0 || (rate > 0) != (amount > 0) || rate > 0 && basis < 50 {
+	if rate < 0 || rate > MaxRate || basis <= 0 || amount < 0 || (rate > 0) != (amount > 0) || rate > 0 && basis < leastBasis {
 		return 0, false
 	}
-	return value.Abs(basis*rate - amount*10000), agrees(rate, basis, amount)
+	off = value.Abs(basis*rate - amount*Whole)
+	return off, 2*off <= 3*Whole
 }
 
-// taxNearby takes a row with one amount, and looks for its basis a few rows off.
-func (r *Reader) taxNearby(rw *layout.Row, rates, amounts []page.Candidate) (Row, bool) {
-	if len(amounts) == 0 || len(rates) != 1 || value.Hundredths(rates[0].Value) == 0 || !strings.Contains(rates[0].Raw, "%") {
-		return Row{}, false
-	}
-	nearby := r.page.AmountsAround(rw, 8)
-	for _, a := range amounts {
-		amount, _ := value.Minor(a.Value)
-		sign := int64(1)
-		if amount < 0 { // a credit note
-			sign, amount = -1, -amount
-		}
-		if a.Decimals != 2 || amount == 0 || a.At == rates[0].At {
-			continue
-		}
-		for _, b := range nearby {
-			basis, _ := value.Minor(b.Value)
-			basis *= sign
-			if b.Decimals != 2 || basis <= amount {
-				continue
-			}
-			if agrees(value.Hundredths(rates[0].Value), basis, amount) {
-				return Row{Rate: rates[0], Basis: b, Amount: a}, true
+// taxesUnder gives the taxes whose rates, and what these are taken of, stand over them: "VAT 9% of 200.00"
+// over 18.00.
+func (r *Reader) taxesUnder(rw *layout.Row) (out []Row) {
+	for _, p := range r.page.OnRow(rw.Index, doc.Percent) {
+		cell := rw.CellOf(p.At.From)
+		box := rw.BoxOf(cell)
+		bases := slices.DeleteFunc(r.page.OnRow(rw.Index, doc.Money), func(b page.Candidate) bool { return b.At.From < p.At.To || b.At.To > cell.To })
+		for _, under := range r.page.Layout.Below(rw, 2) {
+			amounts := slices.DeleteFunc(r.page.OnRow(under.Index, doc.Money), func(a page.Candidate) bool { return !layout.InColumn(a.Box, box) })
+			if t, ok := agreeing([]page.Candidate{p}, bases, amounts); ok && Named(rw.TextOf(cell)) {
+				t.spoken = true
+				out = append(out, t)
 			}
 		}
-	}
-	return Row{}, false
-}
-
-// Amounts gives the amounts of tax of some rows.
-func Amounts(rows []Row) []page.Candidate {
-	var out []page.Candidate
-	for _, x := range rows {
-		out = append(out, x.Amount)
 	}
 	return out
 }
 
-// Table answers a table of taxes by rate.
-func (r *Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
-	rows := r.taxesOfTotals(r.Find())
-	if len(rows) == 0 {
-		return doc.Field{}, false
-	}
-	f := doc.Field{Name: spec.Name, Type: doc.Table, Source: layout.SourceOf(r.page.Layout.Pages[rows[0].Amount.Page]), Method: "sum", Confidence: sureRow}
-	var box doc.Box
-	for _, x := range rows {
-		var cells []doc.Field
-		for _, c := range []struct {
-			name string
-			c    page.Candidate
-		}{{"rate", x.Rate}, {"basis", x.Basis}, {"amount", x.Amount}, {"category", r.category(x)}} {
-			if col, ok := (doc.Type{Fields: spec.Columns}).Field(c.name); ok && c.c.Value != "" {
-				method, sure := "sum", sureRow
-				if c.name == "category" && c.c.Raw == x.Rate.Raw { // not printed: it follows from the rate
-					method, sure = "derived", sureCategory
-				}
-				cells = append(cells, r.page.NewCell(col, c.c, sure, method))
+// ratesOver gives the rates that stand in the heads of the columns of amounts: "VAT 25 %" over 1,840.00.
+// A head may be set to the left of its column and the amount to the right.
+func (r *Reader) ratesOver(rw *layout.Row, amounts []page.Candidate) []page.Candidate {
+	for i := rw.Index - 1; i >= 0 && i >= rw.Index-6 && r.page.Layout.Rows[i].Page == rw.Page; i-- {
+		for _, p := range r.page.OnRow(i, doc.Percent) {
+			heads := r.page.Layout.Rows[i]
+			right := p.Box[2]
+			if next := heads.Tokens[p.At.From].Cell + 1; next < len(heads.Cells) {
+				right = heads.BoxOf(heads.Cells[next])[0]
+			}
+			over := func(a page.Candidate) bool { return a.Box[0] < right && p.Box[0] < a.Box[2] }
+			if r.Near(i, 0) && slices.ContainsFunc(amounts, over) {
+				return []page.Candidate{p}
 			}
 		}
-		f.Rows = append(f.Rows, cells)
-		if x.Amount.Page == rows[0].Amount.Page {
-			box = box.Union(x.Rate.Box).Union(x.Basis.Box).Union(x.Amount.Box)
-		}
 	}
-	f.Page, f.Box = r.page.PageNumber(rows[0].Amount.Page), &box
-	return f, true
+	return nil
 }
-
-// Confidences in the table of taxes.
-const (
-	sureRow      = 0.8 // rate, basis and amount bear each other out
-	sureCategory = 0.6 // of one that only follows from the rate
-)

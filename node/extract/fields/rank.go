@@ -1,0 +1,223 @@
+package fields
+
+import (
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// otherDay stands before a date that is not that of the document: of a card, a stay, an offer, a person.
+var otherDay = locale.NewPattern(`(?i){other days}[^\d]*$`)
+
+// rankDays takes from the days of a document those that stand only where others are told: when a card expires, when a
+// guest arrived. The days of single items and of other invoices go where another one is left.
+func (r *reader) rankDays(i int, list []page.Scored) []page.Scored {
+	days := r.itemDays()
+	list = slices.DeleteFunc(list, r.onlyWhere(doc.Date, r.speaksOfOther))
+	list = butNotAll(list, r.onlyWhere(doc.Date, func(c page.Candidate) bool { return days[c.Row] || r.speaksOfOther(c) || r.refersBack(c) }))
+	return r.preferPlaced(i, butNotAll(list, r.longAgo(i)))
+}
+
+// butNotAll leaves out some candidates, where others are left.
+func butNotAll(list []page.Scored, wrong func(page.Scored) bool) []page.Scored {
+	if rest := slices.DeleteFunc(slices.Clone(list), wrong); len(rest) > 0 {
+		return rest
+	}
+	return list
+}
+
+// inFront puts candidate k first, with the score of the one that was.
+func inFront(list []page.Scored, k int) []page.Scored {
+	out := slices.Concat(list[k:k+1], list[:k], list[k+1:])
+	out[0].Score = list[0].Score
+	return out
+}
+
+const (
+	nearlyAsGood = 0.75 // share of the best score that a day needs by which its place may decide
+	wholeYear    = 4    // digits of the year of such a day: "DISC 10.00" is hardly one in December
+)
+
+// preferPlaced puts the day that its place speaks for before one that stands among words which say something else.
+func (r *reader) preferPlaced(i int, list []page.Scored) []page.Scored {
+	if len(list) < 2 || list[0].Recalled {
+		return list
+	}
+	all, best := r.daysStanding(i), 0
+	for k, c := range list {
+		if all[list[0].Value] == otherwise && c.Decimals == wholeYear && all[c.Value] > all[list[best].Value] && byRules(c) >= nearlyAsGood*byRules(list[0]) {
+			best = k
+		}
+	}
+	return inFront(list, best)
+}
+
+// byRules is the score of a candidate before anything learned has scored it.
+func byRules(c page.Scored) float64 {
+	if c.Method == page.ByScorer {
+		return c.Rule
+	}
+	return c.Score
+}
+
+// age is by how many years a day lies before another one whose place says that it may be the document's: somebody was born then, or a
+// firm founded.
+const age = 14
+
+// longAgo tells such days. Only years that are printed whole say so: "12/48" may be a size.
+func (r *reader) longAgo(i int) func(page.Scored) bool {
+	year := func(c page.Candidate) int {
+		t, err := time.Parse(time.DateOnly, c.Value)
+		if err != nil || c.Decimals != wholeYear {
+			return 0
+		}
+		return t.Year()
+	}
+	last := 0
+	for _, c := range r.page.Candidates {
+		if c.Type == doc.Date && year(c) > last && r.standingOf(i, c) > otherwise {
+			last = year(c)
+		}
+	}
+	return func(c page.Scored) bool { return year(c.Candidate) > 0 && last-year(c.Candidate) >= age }
+}
+
+// onlyWhere tells the values of which each place is one of others.
+func (r *reader) onlyWhere(ft doc.FieldType, other func(page.Candidate) bool) func(page.Scored) bool {
+	own := map[string]bool{}
+	for _, c := range r.page.Candidates {
+		if c.Type == ft {
+			own[c.Value] = own[c.Value] || !other(c)
+		}
+	}
+	return func(c page.Scored) bool {
+		is, seen := own[c.Value]
+		return seen && !is
+	}
+}
+
+// itemDays gives the rows that begin with a day and end in an amount, as the nights of a hotel bill; nil
+// where a single one may be the line of the document's own day.
+func (r *reader) itemDays() map[int]bool {
+	out, last := map[int]bool{}, 0
+	for _, c := range r.page.Candidates {
+		if c.Type == doc.Date && c.At.From == 0 && r.page.AmountsOn(r.page.Layout.Rows[c.Row]) > 0 {
+			out[c.Row], last = true, c.Row
+		}
+	}
+	if len(out) > 1 || len(out) == 1 && r.datedAbove(last) {
+		return out
+	}
+	return nil
+}
+
+// datedAbove says whether a caption that is more than the word for a day has one beside it over a row: then that is the document's, and the
+// row one of a table, though its only one.
+func (r *reader) datedAbove(row int) bool {
+	return slices.ContainsFunc(r.page.Matches, func(m page.LabelMatch) bool {
+		return m.Row.Index < row && m.Sim == 1 && len(m.Form) > anyDay && isDay(r.page.Fields[m.Field]) &&
+			slices.ContainsFunc(r.page.OnRow(m.Row.Index, doc.Date), func(c page.Candidate) bool { return c.At.From >= m.At.To })
+	})
+}
+
+// speaksOfOther says whether the words beside a day or an amount tell of something else than the document: what somebody may win or save, too.
+func (r *reader) speaksOfOther(c page.Candidate) bool {
+	rw := r.page.Layout.Rows[c.Row]
+	return locale.Has("prizes", rw.Text) || c.Type == doc.Date && otherDay.MatchString(rw.Text[:rw.Starts[c.At.From]])
+}
+
+// refersBack says whether a value stands on a line of an invoice that is about another one: it has a number at a caption of invoices,
+// and stands under the total.
+func (r *reader) refersBack(at page.Candidate) bool {
+	rw, total := r.page.Layout.Rows[at.Row], r.page.FieldHinted("largest")
+	if !r.isInvoice() || total < 0 || len(r.choices.Of(total)) == 0 {
+		return false
+	}
+	sum := r.choices.Of(total)[0].Value
+	return slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool {
+		return isNumber(r.page.Fields[m.Field]) && hasDigits(rw.TextOf(layout.Span{From: m.At.To, To: len(rw.Tokens)}))
+	}) && r.anyAmount(func(c page.Candidate) bool { return c.Value == sum }) && !r.anyAmount(func(c page.Candidate) bool { return c.Value == sum && c.Row >= at.Row })
+}
+
+// rankNumbers takes from the numbers of an invoice those for the tax, and those of other invoices where one is left. The first
+// gets the code that ends its cell, unless that is a caption.
+func (r *reader) rankNumbers(spec doc.FieldSpec, list []page.Scored) []page.Scored {
+	if r.page.FieldHinted("seller vat") >= 0 {
+		list = slices.DeleteFunc(list, func(c page.Scored) bool { return isVAT(c.Value) })
+		list = butNotAll(list, func(c page.Scored) bool { return r.refersBack(c.Candidate) })
+	}
+	if !likelyEnough(spec, list) {
+		list = append(r.overTitle(), list...)
+	}
+	if spec.Pattern != "" || len(list) == 0 || list[0].At.To == 0 {
+		return list
+	}
+	c, rw := &list[0], r.page.Layout.Rows[list[0].Row]
+	if rest := restOfCell(rw, c.At); suffix.MatchString(rest) && !slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool { return m.At.From == c.At.To }) {
+		c.At.To = rw.CellOf(c.At.To - 1).To
+		c.Raw, c.Value, c.Box = c.Raw+" "+rest, c.Value+" "+rest, rw.BoxOf(c.At)
+	}
+	return list
+}
+
+// overTitleScore is low enough that a person looks.
+const overTitleScore = 0.5
+
+// overTitle gives the number that heads a document: large, by itself, and right over what the document is, as the print of Polish
+// e-invoices has it.
+func (r *reader) overTitle() []page.Scored {
+	rows := r.page.Layout.Rows
+	for k := 0; k+1 < len(rows) && rows[k].Page == 0; k++ {
+		for _, c := range rows[k].Cells {
+			box, text := rows[k].BoxOf(c), rows[k].TextOf(c)
+			if c.To-c.From == 1 && hasDigits(text) && box.H() > r.page.Layout.Heights[0] && slices.ContainsFunc(rows[k+1].Cells, func(under layout.Span) bool {
+				b, title := rows[k+1].BoxOf(under), rows[k+1].TextOf(under)
+				return layout.InColumn(b, box) && b[1]-box[3] < box.H() && !value.HasDigit(title) && invoiceTitle(title)
+			}) {
+				return []page.Scored{r.page.LineValue(doc.Identifier, rows[k], c, text, overTitleScore)}
+			}
+		}
+	}
+	return nil
+}
+
+// issuedBeforeDue takes for the day of a document another one than that on which it is to be paid, where an earlier day
+// is printed as well and the later one only once.
+func (r *reader) issuedBeforeDue(ranked [][]page.Scored) {
+	first, due := r.page.FieldHinted("first"), r.page.FieldHinted("payable")
+	if first < 0 || due < 0 || len(ranked[first]) < 2 || len(ranked[due]) == 0 {
+		return
+	}
+	d, last := ranked[due][0], ranked[first][0]
+	if d.Relation == page.NoLabel || d.Value != last.Value || r.page.Repeats[string(doc.Date)+d.Value] > 1 {
+		return
+	}
+	k := slices.IndexFunc(ranked[first], func(c page.Scored) bool {
+		return c.Value < d.Value && c.Page == last.Page && c.Row >= last.Row-1 && c.Row <= last.Row+1
+	})
+	if k >= 0 {
+		ranked[first] = inFront(ranked[first], k)
+	}
+}
+
+// apart is how many words stand at most between the two dates of a period: "3 May 2025 to and with 2 June 2025".
+const apart = 4
+
+// shareDates gives the second of two dates to the second of two fields that have one caption: "Billing period 1 May to 31 May".
+func (r *reader) shareDates(before, list []page.Scored) []page.Scored {
+	if len(list) == 0 || len(before) == 0 || list[0].Row != before[0].Row || list[0].At != before[0].At {
+		return list
+	}
+	for _, c := range r.page.OnRow(list[0].Row, doc.Date) {
+		if second := list[0]; c.At.From >= second.At.To && c.At.From-second.At.To <= apart {
+			second.Candidate = c
+			return append([]page.Scored{second}, list...)
+		}
+	}
+	return list
+}

@@ -1,0 +1,179 @@
+package items
+
+import (
+	"math"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// addUnnamed makes columns of what stands outside those of the head in half of the items: amounts at its right, and texts at its left
+// where it names none.
+func (r *Reader) addUnnamed(h *head, rows []*layout.Row) {
+	rows = rows[:min(len(rows), maxBandRows)]
+	first, last, height := h.columns[0], h.columns[len(h.columns)-1], r.page.Layout.Heights[h.page]
+	var left, right doc.Box
+	items, texts, amounts := 0, 0, 0
+	for _, rw := range rows {
+		if !hasFigures(rw) || r.page.AmountsOn(rw) == 0 {
+			continue
+		}
+		items++
+		if t := rw.Tokens[len(rw.Tokens)-1]; isFigure(t.Text) && t.Box[0] > last.x1+height {
+			right, amounts = right.Union(t.Box), amounts+1
+		}
+		if b := rw.BoxOf(rw.Cells[0]); b[2] < first.x0 && value.HasLetters(rw.TextOf(rw.Cells[0]), 3) {
+			left, texts = left.Union(b), texts+1
+		}
+	}
+	if amounts > 0 && 2*amounts >= items && !h.headsLeft(rows, hasFigures, height/2) {
+		h.columns = append(h.columns, column{x0: right[0], x1: right[2]})
+	}
+	if texts > 0 && 2*texts >= items && check.Column(h.spec, "description") >= 0 && !h.names("description") {
+		h.columns = slices.Insert(h.columns, 0, column{x0: left[0], x1: left[2], named: map[string]float64{"description": 1}})
+	}
+}
+
+// headsLeft says whether heads are set to the left of wide columns and figures to their right, so
+// that a figure may stand nearer to the next head than to its own: in half of the rows that count
+// each cell lies between its head's left edge and that of the next one.
+func (h *head) headsLeft(rows []*layout.Row, counts func(*layout.Row) bool, slack int) bool {
+	full := count(rows, func(rw *layout.Row) bool {
+		between := counts(rw) && len(rw.Cells) == len(h.columns)
+		for k := 0; between && k < len(h.columns); k++ {
+			b := rw.BoxOf(rw.Cells[k])
+			between = b[0] >= h.columns[k].x0-slack && (k+1 == len(h.columns) || b[2] <= h.columns[k+1].x0+slack)
+		}
+		return between
+	})
+	return full > 0 && 2*full >= count(rows, counts)
+}
+
+// maxBandRows bounds the rows from which the edges of columns are learned.
+const maxBandRows = 400
+
+// sureRow is how many times as much the row of an item counts as one that may be none: these only decide where the others leave a choice.
+const sureRow = 50
+
+// body cuts the rows into the columns' cells. Those for which sure holds say where
+// the columns are.
+func (r *Reader) body(h *head, rows []*layout.Row, sure func(*layout.Row) bool) []tableLine {
+	shown := rows[:min(len(rows), maxBandRows)]
+	left := h.headsLeft(shown, sure, r.page.Layout.Heights[h.page]/2)
+	h.columns[0].lo, h.columns[len(h.columns)-1].hi = math.MinInt, math.MaxInt
+	for k := 1; k < len(h.columns); k++ {
+		x := h.columns[k].x0
+		if !left {
+			x = h.edge(k, shown, sure)
+		}
+		h.columns[k-1].hi, h.columns[k].lo = x, x
+	}
+	out := make([]tableLine, len(rows))
+	for i, rw := range rows {
+		out[i] = tableLine{row: rw, cells: make([][]layout.Piece, len(h.columns))}
+		for _, c := range rw.Cells {
+			r.cutCell(h, c, out[i])
+		}
+	}
+	return out
+}
+
+// edge finds where column k begins: where between the middles of its head and that before it the fewest words of the body stand,
+// and where what stands under one of these heads alone is on that head's side.
+func (h *head) edge(k int, rows []*layout.Row, sure func(*layout.Row) bool) int {
+	a, b := h.columns[k-1], h.columns[k]
+	from := (a.x0 + a.x1) / 2
+	to := max((b.x0+b.x1)/2, from+1)
+	cost := make([]int, to-from) // of an edge at each x
+	for _, rw := range rows {
+		weight := 1
+		if sure(rw) {
+			weight = sureRow
+		}
+		against := func(x0, x1 int) {
+			for x := max(x0, from); x < min(x1, to); x++ {
+				cost[x-from] += weight
+			}
+		}
+		side := func(box doc.Box) {
+			if h.alone(box, k) {
+				against(box[0]+1, to)
+			} else if h.alone(box, k-1) {
+				against(from, box[2])
+			}
+		}
+		for _, t := range rw.Tokens {
+			if against(t.Box[0], t.Box[2]); t.Box[2] > a.x0 && t.Box[0] < b.x1 && isFigure(t.Text) {
+				side(t.Box)
+			}
+		}
+		for _, c := range rw.Cells {
+			side(rw.BoxOf(c))
+		}
+	}
+	return from + cheapest(cost, a.x1-from, b.x0-from)
+}
+
+// alone says whether a box stands under the head of column k, and under no other.
+func (h *head) alone(b doc.Box, k int) bool {
+	under := func(c column) bool { return b[0] < c.x1 && b[2] > c.x0 }
+	return under(h.columns[k]) && count(h.columns, under) == 1
+}
+
+// cheapest gives the middle of the widest stretch of least cost; one that reaches into the gap from a to b counts more.
+func cheapest(cost []int, a, b int) (at int) {
+	least, most := slices.Min(cost), 0
+	for i := 0; i < len(cost); i++ {
+		from := i
+		for i < len(cost) && cost[i] == least {
+			i++
+		}
+		n := i - from
+		if i > a && from < b {
+			n *= 3
+		}
+		if n > most {
+			at, most = (from+i)/2, n
+		}
+	}
+	return at
+}
+
+// cutCell gives the words of a cell to the columns they stand in. Words that run
+// from a column of text into the next one stay together, up to the next figure.
+func (r *Reader) cutCell(h *head, c layout.Span, line tableLine) {
+	rw := line.row
+	figure := func(k int) bool { return isFigure(rw.Tokens[k].Text) }
+	unit := func(k, column int) bool {
+		return h.columns[column].named["unit"] > 0 && value.IsUnit(rw.Tokens[k].Squash)
+	}
+	band := func(k int) int {
+		return slices.IndexFunc(h.columns, func(col column) bool { return (rw.Tokens[k].Box[0]+rw.Tokens[k].Box[2])/2 < col.hi })
+	}
+	running := c.To-c.From > 2 && !figure(c.To-1) && !figure(c.To-2) // no row of figures that were read as one piece
+	// A row that is one line of text may have a number in it, and run on under the next columns.
+	onlyText := len(rw.Cells) == 1 && value.HasLetters(rw.Tokens[0].Text, 3) && !hasFigures(rw) && r.page.AmountsOn(rw) == 0
+	from, in, text := c.From, band(c.From), false
+	for k := c.From + 1; k < c.To && !onlyText; k++ {
+		t, n := rw.Tokens[k], band(k)
+		text = text || !figure(k-1)
+		if n > in && text && !unit(k-1, in) && !(k+1 == c.To && unit(k, n)) {
+			word := value.HasLetters(t.Text, 1) && !(page.Unitish.MatchString(t.Text) && figure(k-1)) && t.Box[0]-rw.Tokens[k-1].Box[2] < t.Box.H()
+			if (running || word) && !(figure(k) && t.Box[0] >= h.columns[n].lo && t.Box[2] <= h.columns[n].hi) {
+				n = in
+			}
+		}
+		if named := h.columns[in].named; k == c.From+1 && in+1 < len(h.columns) && named["pos"] > 0 && len(named) == 1 && isPosition(rw.Tokens[c.From].Text) && value.HasLetters(t.Text, 2) {
+			n = max(n, in+1) // a text set close behind its position, under a head in the middle
+		}
+		if n > in {
+			line.cells[in] = append(line.cells[in], piece(rw, from, k))
+			from, in, text = k, n, false
+		}
+	}
+	line.cells[in] = append(line.cells[in], piece(rw, from, c.To))
+}
