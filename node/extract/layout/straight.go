@@ -17,10 +17,10 @@ import (
 // Bounds of what is turned.
 const (
 	leastSkew  = 0.035 // slope, two degrees: rows follow less by themselves
-	mostSkew   = 0.7
-	skewLines  = 4 // lines that have to agree
-	skewSpread = 0.05
-	skewOver   = 2 // word heights from the first to the last word of a line that is asked
+	mostSkew   = 0.7   // thirty-five degrees: the box around a word tells its size no more
+	skewLines  = 4     // lines that have to agree
+	skewSpread = 0.05  // by which the slopes of the middle half of them may differ, beside half of what they say
+	skewOver   = 2     // word heights from the first to the last word of a line that is asked
 )
 
 // Turn says how the pages of a reading were turned.
@@ -93,10 +93,11 @@ func skew(words []doc.Word) float64 {
 		}
 		return lines[len(lines)-1].fall
 	}
-	if at(0.75)-at(0.25) > skewSpread+math.Abs(at(0.5))/2 {
+	low, median, high := at(0.25), at(0.5), at(0.75) // the quartiles
+	if high-low > skewSpread+math.Abs(median)/2 {
 		return 0
 	}
-	return at(0.5)
+	return median
 }
 
 // level gives the box of a word as it is on the page turned back. The box around a crooked word is higher than its letters.

@@ -18,7 +18,8 @@ func (r *Page) Accounts(i int) []Scored {
 	return slices.DeleteFunc(r.Rank(i), func(c Scored) bool { return !r.PaidTo(c.Candidate) })
 }
 
-// PaidTo says whether nothing beside or over an account says that it is debited or holds the money of others, and no account of the site's own is it.
+// PaidTo says whether nothing beside or over an account says that it is debited or holds the money of others, and no
+// account of the site's own is it.
 func (r *Page) PaidTo(c Candidate) bool {
 	rw := r.Layout.Rows[c.Row]
 	cell := rw.CellOf(c.At.From)
@@ -73,9 +74,10 @@ func wholeIBAN(begun Candidate, rw *layout.Row, cell layout.Span) []Candidate {
 	return nil
 }
 
+// Bounds of an account that is broken.
 const (
-	brokenWithin = 2 // rows under its beginning in which an account may go on: another column has its own
-	mostGroups   = 8 // of its characters on one line
+	brokenWithin = 2 // rows under its beginning in which it may go on: another column has its own
+	mostGroups   = 8 // words of it on one line
 )
 
 // BankCodes adds to the candidates for a BIC what has the form of one of the account's country, within

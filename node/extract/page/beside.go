@@ -115,6 +115,7 @@ func (r *Page) dayBefore(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 	return Candidate{}, false
 }
 
+// vatShape is what may be meant as a VAT number, of whichever country.
 var vatShape = regexp.MustCompile(`^[A-Z]{2,3}[A-Z0-9]*\d[A-Z0-9]{5,14}$`)
 
 // broken makes a candidate of what stands behind the label of an IBAN or a VAT

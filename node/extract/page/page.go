@@ -59,8 +59,9 @@ func New(reading doc.Reading, t doc.Type, strength map[string]map[string]float64
 		reading = ticks.Among(reading)
 	}
 	l := layout.Of(joinCents(reading))
-	o := originOf(l)
-	return (&Page{Layout: l, Type: t, Wide: wide, origin: o, strength: strength}).Written(o.hints())
+	r := &Page{Layout: l, Type: t, Fields: t.Fields, Wide: wide, origin: originOf(l), strength: strength, patterns: patternsOf(t), labels: IndexLabels(LabelsOf(t.Fields))}
+	r.findLabels()
+	return r.Written(r.origin.hints())
 }
 
 // At is the page as a document that came to a site.
@@ -72,13 +73,10 @@ func (r *Page) At(s *site.Site) *Page {
 
 // Written is the page as somebody writes dates and amounts who is known.
 func (r *Page) Written(h value.Hints) *Page {
-	w := &Page{
-		Layout: r.Layout, Hints: h, Type: r.Type, Fields: r.Type.Fields, Site: r.Site, Wide: r.Wide, origin: r.origin, strength: r.strength,
-		patterns: patternsOf(r.Type), labels: IndexLabels(LabelsOf(r.Type.Fields)),
-	}
+	w := *r
+	w.Hints, w.Largest, w.RoundedBy = h, 0, nil
 	w.findCandidates()
-	w.findLabels()
-	return w
+	return &w
 }
 
 // findCandidates finds the typed candidates, and what they say about each other.

@@ -40,6 +40,7 @@ func (r *Page) variants(m LabelMatch, spec doc.FieldSpec, c Candidate, f Feature
 	return out
 }
 
+// revision is what may be one behind a number.
 var revision = regexp.MustCompile(`/[A-Z]{0,3}\d{0,3}$`)
 
 // firstOfTwo cuts off the second thing where a caption says that two are printed: "Contract / Revision"
