@@ -8,7 +8,7 @@ import (
 	"sync"
 )
 
-// Pattern is a regular expression. Its methods are those of regexp.Regexp.
+// Pattern is a regular expression.
 type Pattern struct {
 	regexp func() *regexp.Regexp
 	sieve  func() *sieve
@@ -58,27 +58,46 @@ func (p *Pattern) in(s string) *regexp.Regexp {
 	return p.regexp()
 }
 
-func (p *Pattern) FindString(s string) string             { return p.in(s).FindString(s) }
-func (p *Pattern) FindStringIndex(s string) []int         { return p.in(s).FindStringIndex(s) }
-func (p *Pattern) FindStringSubmatch(s string) []string   { return p.in(s).FindStringSubmatch(s) }
-func (p *Pattern) FindStringSubmatchIndex(s string) []int { return p.in(s).FindStringSubmatchIndex(s) }
-func (p *Pattern) FindAllString(s string, n int) []string { return p.in(s).FindAllString(s, n) }
-func (p *Pattern) ReplaceAllString(s, with string) string { return p.in(s).ReplaceAllString(s, with) }
-func (p *Pattern) Split(s string, n int) []string         { return p.in(s).Split(s, n) }
-func (p *Pattern) SubexpIndex(name string) int            { return p.regexp().SubexpIndex(name) }
+// FindString is that of package regexp.
+func (p *Pattern) FindString(s string) string { return p.in(s).FindString(s) }
 
+// FindStringIndex is that of package regexp.
+func (p *Pattern) FindStringIndex(s string) []int { return p.in(s).FindStringIndex(s) }
+
+// FindStringSubmatch is that of package regexp.
+func (p *Pattern) FindStringSubmatch(s string) []string { return p.in(s).FindStringSubmatch(s) }
+
+// FindStringSubmatchIndex is that of package regexp.
+func (p *Pattern) FindStringSubmatchIndex(s string) []int { return p.in(s).FindStringSubmatchIndex(s) }
+
+// FindAllString is that of package regexp.
+func (p *Pattern) FindAllString(s string, n int) []string { return p.in(s).FindAllString(s, n) }
+
+// ReplaceAllString is that of package regexp.
+func (p *Pattern) ReplaceAllString(s, with string) string { return p.in(s).ReplaceAllString(s, with) }
+
+// Split is that of package regexp.
+func (p *Pattern) Split(s string, n int) []string { return p.in(s).Split(s, n) }
+
+// SubexpIndex is that of package regexp.
+func (p *Pattern) SubexpIndex(name string) int { return p.regexp().SubexpIndex(name) }
+
+// FindAllStringIndex is that of package regexp.
 func (p *Pattern) FindAllStringIndex(s string, n int) [][]int {
 	return p.in(s).FindAllStringIndex(s, n)
 }
 
+// FindAllStringSubmatch is that of package regexp.
 func (p *Pattern) FindAllStringSubmatch(s string, n int) [][]string {
 	return p.in(s).FindAllStringSubmatch(s, n)
 }
 
+// FindAllStringSubmatchIndex is that of package regexp.
 func (p *Pattern) FindAllStringSubmatchIndex(s string, n int) [][]int {
 	return p.in(s).FindAllStringSubmatchIndex(s, n)
 }
 
+// ReplaceAllStringFunc is that of package regexp.
 func (p *Pattern) ReplaceAllStringFunc(s string, with func(string) string) string {
 	return p.in(s).ReplaceAllStringFunc(s, with)
 }

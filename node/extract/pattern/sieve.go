@@ -76,7 +76,7 @@ func (s *sieve) finds(text string) (found, sure bool) {
 	defer s.mu.Unlock()
 	at := start
 	for _, r := range text {
-		next := unknown
+		var next id
 		if r < edge {
 			next = s.ascii[at][r]
 		} else {
