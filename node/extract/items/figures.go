@@ -117,6 +117,9 @@ func (m *rowMaker) figures(of map[string][]layout.Piece) {
 	chosen, sure := m.product(qs, ps, ts), check.CellProven
 	if chosen == nil {
 		chosen, sure = []number{first(qs), first(ps), first(ts)}, check.CellSure
+		if misreadOne(chosen[0], chosen[1], chosen[2]) {
+			chosen[0].v = big.NewRat(1, 1)
+		}
 	}
 	for i, name := range []string{"quantity", "unit_price"} {
 		if n := chosen[i]; n.v != nil {
@@ -128,6 +131,11 @@ func (m *rowMaker) figures(of map[string][]layout.Piece) {
 			c.Checks = append(c.Checks, check.Product)
 		}
 	}
+}
+
+// misreadOne says whether a quantity is a 7 that OCR was unsure of, where the price is the amount: it takes a 1 for one.
+func misreadOne(q, p, t number) bool {
+	return q.v != nil && p.v != nil && t.v != nil && q.p.Text == "7" && q.p.Row.ConfOf(q.p.At) < value.CertainWord && p.v.Cmp(t.v) == 0
 }
 
 func first(ns []number) number {

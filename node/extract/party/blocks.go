@@ -3,6 +3,7 @@ package party
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
@@ -113,6 +114,12 @@ func (p piece) between() bool {
 	return careOf.MatchString(p.Text) || has(label, "contact persons") || locale.Is("tax numbers", label) || locale.Is("company numbers", label)
 }
 
+// describes says whether a line only tells the trade of a name, in smaller letters: "Cleaning Services".
+func (p piece) describes(name piece) bool {
+	letter := func(p piece) int { return p.box().W() * p.box().H() / max(utf8.RuneCountInString(p.Text), 1) } // the room that one takes
+	return !hasForm(p.Text) && endsName(p.Text) && 4*letter(p) < 3*letter(name)
+}
+
 // names says whether a line over an address may name somebody. A word of streets or titles does not speak against that here.
 func names(s string) bool {
 	_, isAddress := parseOneLine(s)
@@ -138,7 +145,7 @@ func nameIn(above []piece) piece {
 	goes := func(a, b string) bool {
 		return goesOn(a, b) || beginsWithLink(b) || value.AllUpper(a+b) && beginsWithLink(strings.ToLower(b))
 	}
-	for k := at - 1; k > 0 && (!above[k].between() && goes(name.Text, above[k].Text) || locale.Is("salutations", name.Text)); k-- {
+	for k := at - 1; k > 0 && (!above[k].between() && !above[k].describes(name) && goes(name.Text, above[k].Text) || locale.Is("salutations", name.Text)); k-- {
 		name.Text += " " + above[k].Text
 	}
 	for k := at + 1; k < len(above) && names(above[k].Text) && goes(above[k].Text, name.Text); k++ {
