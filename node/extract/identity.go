@@ -1,7 +1,6 @@
 package extract
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/structured/mrz"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -57,7 +57,7 @@ func besideZone(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field,
 }
 
 // licenceField begins a line of a European driving licence, whose fields are numbered the same in all countries.
-var licenceField = regexp.MustCompile(`^\W{0,2}([123])\s?[.,]\s?(\S.*)$`)
+var licenceField = pattern.New(`^\W{0,2}([123])\s?[.,]\s?(\S.*)$`)
 
 // numbered adds what a driving licence says on a line and its zone does not: names in full, and the day of birth.
 func numbered(fs []doc.Field, rw *layout.Row, in doc.Reading) []doc.Field {

@@ -1,13 +1,13 @@
 package choices
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
@@ -20,7 +20,7 @@ var kindCodes = []string{"384", "381", "326", "325", "380"}
 // kindOf gives which kind a match of heading is of.
 func kindOf(m []int) int { return slices.IndexFunc(m[2:], func(at int) bool { return at >= 0 }) / 2 }
 
-var kindPrinted = regexp.MustCompile(`\((\d{3})\)`)
+var kindPrinted = pattern.New(`\((\d{3})\)`)
 
 const (
 	kindRows   = 30 // how far down a heading is looked for

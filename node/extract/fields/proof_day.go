@@ -1,7 +1,6 @@
 package fields
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -10,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -44,7 +44,7 @@ func (r *reader) daysStanding(i int) map[string]standing {
 }
 
 // dayLike is a day that cannot be, or of which a part was lost: it is one all the same, and no other takes its place.
-var dayLike = regexp.MustCompile(`\b\d{1,2}([./-])\d{1,2}[./-](?:\d{4}|\d{2,3})\b`)
+var dayLike = pattern.New(`\b\d{1,2}([./-])\d{1,2}[./-](?:\d{4}|\d{2,3})\b`)
 
 func (r *reader) standingOf(i int, c page.Candidate) standing {
 	if c.Range > 0 || r.refersBack(c) {
@@ -121,7 +121,7 @@ func (r *reader) whole(rw *layout.Row, at layout.Span, m page.LabelMatch) bool {
 }
 
 // initials beside the word for a day name another paper, short as they are: "PO date", "Data DDT".
-var initials = regexp.MustCompile(`^\W*(?:[A-Z]\.?){2,3}\W*$`)
+var initials = pattern.New(`^\W*(?:[A-Z]\.?){2,3}\W*$`)
 
 // preposition is how many letters a word has that leads to the day of anything: "Rechnung 4711 vom", "order of".
 const preposition = 3
@@ -160,7 +160,7 @@ func (r *reader) headsDay(above *layout.Piece, rw *layout.Row, k int) bool {
 }
 
 // secondOfTwo is a number before a day where both have one caption over them: "Invoice no. / date" over "4711 / 14.03.2026".
-var secondOfTwo = regexp.MustCompile(`^\S*\d\S*\s*/\s*$`)
+var secondOfTwo = pattern.New(`^\S*\d\S*\s*/\s*$`)
 
 // Bounds of what heads a day from above.
 const (
@@ -212,7 +212,7 @@ func (r *reader) dayProven(t doc.Type, fs []doc.Field, f doc.Field) (proven, dou
 }
 
 // numberEnds is of what stands before the day of a slip: "Bon 4711".
-var numberEnds = regexp.MustCompile(`\d{2,}\W*$`)
+var numberEnds = pattern.New(`\d{2,}\W*$`)
 
 // plainDay says whether a text can be nothing but a day: its month is named, or its parts have the same mark between them.
 // "1 -2.99" is a quantity and a price.

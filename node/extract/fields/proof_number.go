@@ -1,13 +1,13 @@
 package fields
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -79,10 +79,10 @@ func (r *reader) otherwiseCaptioned(i int, c page.Scored) bool {
 // Print does not tell 0 from O, and 1 from I, where letters and digits mix: nor does who reads it.
 
 // runs are parts of a number in which such a letter may be a digit, or a digit a letter.
-var runs = []*regexp.Regexp{
-	regexp.MustCompile(`(?i)[a-z]\d+[a-z]|\d[a-z]+\d`),            // 0B8, A1B
-	regexp.MustCompile(`(?i)[a-z][oil]\d|\d[oi]$|\d[oi][^a-z\d]`), // RO12, 12O
-	regexp.MustCompile(`(?i)[a-z]{5,}`),                           // OCBPPIHO, unless it is a word
+var runs = []*pattern.Pattern{
+	pattern.New(`(?i)[a-z]\d+[a-z]|\d[a-z]+\d`),            // 0B8, A1B
+	pattern.New(`(?i)[a-z][oil]\d|\d[oi]$|\d[oi][^a-z\d]`), // RO12, 12O
+	pattern.New(`(?i)[a-z]{5,}`),                           // OCBPPIHO, unless it is a word
 }
 
 // maybeMisread says whether a number that was recognised may be spelled otherwise, and is not printed twice.
@@ -90,7 +90,7 @@ func (r *reader) maybeMisread(f doc.Field) bool {
 	doubtful := func(run string) bool {
 		return strings.ContainsAny(run, "0oO1iIlL") && !value.Spelled(value.Squash(run))
 	}
-	return f.Source == doc.FromOCR && slices.ContainsFunc(runs, func(re *regexp.Regexp) bool { return slices.ContainsFunc(re.FindAllString(f.Value, -1), doubtful) }) &&
+	return f.Source == doc.FromOCR && slices.ContainsFunc(runs, func(re *pattern.Pattern) bool { return slices.ContainsFunc(re.FindAllString(f.Value, -1), doubtful) }) &&
 		r.timesPrinted(f.Value) < 2
 }
 
@@ -120,7 +120,7 @@ func endsAt(rw *layout.Row, at layout.Span) bool {
 }
 
 // suffix is the code of a branch or series behind a number, with nothing more in its cell: "0418 A", "12/2026 / KR".
-var suffix = regexp.MustCompile(`^(?:[/-] ?)?[A-Z]{1,3}\d?$`)
+var suffix = pattern.New(`^(?:[/-] ?)?[A-Z]{1,3}\d?$`)
 
 func restOfCell(rw *layout.Row, at layout.Span) string {
 	return rw.TextOf(layout.Span{From: at.To, To: rw.CellOf(at.To - 1).To})

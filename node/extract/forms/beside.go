@@ -1,12 +1,12 @@
 package forms
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -61,7 +61,7 @@ func (r Reader) onlyCaptions(row *layout.Row, from, to int) bool {
 }
 
 // boxNumber stands before the captions of numbered boxes: "2 Federal income tax withheld", "b Employer's number".
-var boxNumber = regexp.MustCompile(`^(?:\d{1,2}[a-z]?|[a-z](?:/[a-z])?)[.)]?$`)
+var boxNumber = pattern.New(`^(?:\d{1,2}[a-z]?|[a-z](?:/[a-z])?)[.)]?$`)
 
 // pastBrackets steps over what explains a caption: "Odometer (miles)".
 func pastBrackets(row *layout.Row, from int) int {

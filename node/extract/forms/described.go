@@ -1,7 +1,6 @@
 package forms
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -9,6 +8,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -20,7 +20,7 @@ type described struct {
 	box    string   // the number of the box that it names
 }
 
-var quotes = regexp.MustCompile(`\(([^()]+)\)|"([^"]+)"|“([^”]+)”|„([^“”]+)[“”]|«([^»]+)»`)
+var quotes = pattern.New(`\(([^()]+)\)|"([^"]+)"|“([^”]+)”|„([^“”]+)[“”]|«([^»]+)»`)
 
 // boxSaid is how people name a box of a form: "box 2", "Feld 16a".
 var boxSaid = locale.NewPattern(`(?i){boxes}\s+(\d{1,2}[a-z]?|[a-z])\b`)

@@ -1,7 +1,6 @@
 package items
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -9,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -32,14 +32,14 @@ func (l tableLine) has(c int, is func(layout.Piece) bool) bool {
 }
 
 var (
-	sectionHead = regexp.MustCompile(`^[-–—=*\s]{2,}.*[-–—=*\s]{2,}$`) // "--- Drinks ---"
+	sectionHead = pattern.New(`^[-–—=*\s]{2,}.*[-–—=*\s]{2,}$`) // "--- Drinks ---"
 	// noteHead names the paper with which the items under it were delivered.
 	noteHead = locale.NewPattern(`(?i)^\W*(?:{ours}\.?\s)?{delivery notes}[^\t]*\d`)
 	// taxStart begins a line of taxes.
 	taxStart = locale.NewPattern(`(?i)^\W*{before taxes-}?\W*(?:` + taxes.RateForm + `)?\W*(?:{kinds of taxes} ?)?{taxes}{behind taxes}?\.?(?:[\s:(\d]|$)`)
 	// taxWork begins a line of work on taxes, which is an item like others.
 	taxWork    = locale.NewPattern(`(?i)^\W*(?:{kinds of taxes} ?)?{taxes-}[- ]?{-tax work}`)
-	figureForm = regexp.MustCompile(`^[\p{Sc}(+=±–−-]*\d[\d.,'’]*[)%\p{Sc}–−-]*$`)
+	figureForm = pattern.New(`^[\p{Sc}(+=±–−-]*\d[\d.,'’]*[)%\p{Sc}–−-]*$`)
 )
 
 // piece gives the words of a row from one to another.

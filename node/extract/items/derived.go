@@ -2,7 +2,6 @@ package items
 
 import (
 	"math/big"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -34,7 +34,7 @@ func with(spec doc.FieldSpec, row []doc.Field, name, v string, from doc.Field) [
 		Confidence: check.CellDerived, Method: page.Derived, Page: from.Page, Source: from.Source, Box: from.Box}))
 }
 
-var dayBefore = regexp.MustCompile(`^(?:\d{1,2}[./]\d{1,2}[./]?(?:\d{2,4})?|\d{4}-\d{2}-\d{2})\s+`)
+var dayBefore = pattern.New(`^(?:\d{1,2}[./]\d{1,2}[./]?(?:\d{2,4})?|\d{4}-\d{2}-\d{2})\s+`)
 
 // clean takes off the descriptions what stood in a narrow column before all of them: the day of each
 // entry, or its number.

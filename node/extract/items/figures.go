@@ -2,7 +2,6 @@ package items
 
 import (
 	"math/big"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -10,18 +9,19 @@ import (
 	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 var (
-	quantityUnit = regexp.MustCompile(`^([-–−]?\s?[\d.,' ]*\d)\s*(?:x\b)?\s*([\p{L}²³.]{1,14}(?:\(\p{L}{1,3}\))?|[cdk]?m[23])?$`)
+	quantityUnit = pattern.New(`^([-–−]?\s?[\d.,' ]*\d)\s*(?:x\b)?\s*([\p{L}²³.]{1,14}(?:\(\p{L}{1,3}\))?|[cdk]?m[23])?$`)
 	// apiece stands before the price of one: "3 Std. à 46,00 €".
 	apiece = locale.NewPattern(`^\s*(?:@|{apiece})\s+`)
 	// rateBehind follows a quantity or a price where the column of rates or discounts is close: "10 pcs 19 %", "18,90 5%".
-	rateBehind = regexp.MustCompile(`(?:^|\s)[-–−]?` + taxes.RateForm)
+	rateBehind = pattern.New(`(?:^|\s)[-–−]?` + taxes.RateForm)
 	// packSize is how much a can or a sack holds; the l of litres is easily read as a digit.
-	packSize = regexp.MustCompile(`^(?:x\s?)?(\d+(?:[.,]\d+)?)\s?([\p{L}²³]{1,4}\d?|1)$`)
+	packSize = pattern.New(`^(?:x\s?)?(\d+(?:[.,]\d+)?)\s?([\p{L}²³]{1,4}\d?|1)$`)
 	offKey   = locale.NewPattern(`(?i){-discounts-}|{short discounts}`)
 )
 

@@ -1,7 +1,6 @@
 package items
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -9,12 +8,13 @@ import (
 	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 var (
-	position     = regexp.MustCompile(`^#?\d{1,4}([.)]|([.\-]\d{1,3}){1,3})?$`)
-	keyThenValue = regexp.MustCompile(`^([\p{L}#][\p{L}\d ._/\-]{0,30}?)\s?[:：;]\s*(.*)$`)
+	position     = pattern.New(`^#?\d{1,4}([.)]|([.\-]\d{1,3}){1,3})?$`)
+	keyThenValue = pattern.New(`^([\p{L}#][\p{L}\d ._/\-]{0,30}?)\s?[:：;]\s*(.*)$`)
 )
 
 func isPosition(s string) bool { return position.MatchString(strings.TrimSpace(s)) }

@@ -2,7 +2,6 @@ package items
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -11,12 +10,13 @@ import (
 	"github.com/recto-edge/recto/node/extract/check"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 var (
-	codeForm     = regexp.MustCompile(`^[\p{Lu}\d][\p{Lu}\d./\-]+$`)
-	codeThenText = regexp.MustCompile(`^(?:([A-Z0-9][A-Z0-9_./\-]*\d[A-Z0-9_./\-]*)\s+[-–]\s+|\[([\p{L}\d][\p{L}\d_./\-]{1,24})\]\s*)(.+)$`)
+	codeForm     = pattern.New(`^[\p{Lu}\d][\p{Lu}\d./\-]+$`)
+	codeThenText = pattern.New(`^(?:([A-Z0-9][A-Z0-9_./\-]*\d[A-Z0-9_./\-]*)\s+[-–]\s+|\[([\p{L}\d][\p{L}\d_./\-]{1,24})\]\s*)(.+)$`)
 	keyedCode    = locale.NewPattern(`(?i)^\(?(?:{goods-}\.?[- ]?(?:{-numbers}|#)|{item codes})\.?\s?[:.#]?\s*([\p{L}\d][\p{L}\d./\-]*\d[\p{L}\d./\-]*)\)?$`)
 )
 

@@ -2,19 +2,20 @@ package locale
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"sync"
 	"unicode"
+
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // marks are what tells a country on a page; nil for nothing.
 type marks struct {
 	country         *Entry
-	shows, suggests *regexp.Regexp // words
-	address         *regexp.Regexp // its IBANs, with or without blanks, and a region with a postcode behind it: "TX 78701"
+	shows, suggests *pattern.Pattern // words
+	address         *pattern.Pattern // its IBANs, with or without blanks, and a region with a postcode behind it: "TX 78701"
 }
 
 var known = sync.OnceValue(func() (out []marks) {
@@ -32,21 +33,21 @@ var known = sync.OnceValue(func() (out []marks) {
 			forms = append(forms, `(?:`+strings.Join(e.Place.Regions, `|`)+`)\b,?\s+(?:`+e.Place.Postcode+`)`)
 		}
 		if forms != nil {
-			m.address = regexp.MustCompile(`\b(?:` + strings.Join(forms, `|`) + `)\b`)
+			m.address = pattern.New(`\b(?:` + strings.Join(forms, `|`) + `)\b`)
 		}
 		out = append(out, m)
 	}
 	return out
 })
 
-func wordsForm(words []string) *regexp.Regexp {
+func wordsForm(words []string) *pattern.Pattern {
 	if len(words) == 0 {
 		return nil
 	}
-	return regexp.MustCompile(`(?i)` + OneOf(words))
+	return pattern.New(`(?i)` + OneOf(words))
 }
 
-func has(form *regexp.Regexp, line string) bool { return form != nil && form.MatchString(line) }
+func has(form *pattern.Pattern, line string) bool { return form != nil && form.MatchString(line) }
 
 // AccountPlaces gives what stands at each place of a country's IBANs: n a digit, a a letter, c either; "" where that is not known.
 func AccountPlaces(country string) string {
@@ -64,8 +65,8 @@ func AccountPlaces(country string) string {
 
 // How one reaches somebody tells the country: a telephone number with its prefix, a web or mail address.
 var (
-	phoneAbroad = regexp.MustCompile(`\+\s?(\d{1,3})[\d\s()./-]{5,}`)
-	siteAddress = regexp.MustCompile(`(?:(?:@|[wW]{3}\s?\.\s?|//)[\w.-]*?[\w-]{2}\s?|^\s*[a-z\d-]{5,})\.\s?(com?\.[a-z]{2}|[a-zA-Z]{2})(?:[\s/,;|)]|$)`)
+	phoneAbroad = pattern.New(`\+\s?(\d{1,3})[\d\s()./-]{5,}`)
+	siteAddress = pattern.New(`(?:(?:@|[wW]{3}\s?\.\s?|//)[\w.-]*?[\w-]{2}\s?|^\s*[a-z\d-]{5,})\.\s?(com?\.[a-z]{2}|[a-zA-Z]{2})(?:[\s/,;|)]|$)`)
 )
 
 // reach holds the countries by their telephone prefix and by the end of their web addresses.

@@ -1,13 +1,13 @@
 package page
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -53,7 +53,7 @@ func moneyOn(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 var misreadMark = locale.NewPattern(`^(?:((?:{money signs}|\p{Sc})\s?\d{1,6})[-:]|(\d{1,6})-)(\d{2})$`)
 
 // aside is an amount in brackets behind which a sentence goes on: they are no minus.
-var aside = regexp.MustCompile(`^\([^()-]+\) \p{Ll}{2}`)
+var aside = pattern.New(`^\([^()-]+\) \p{Ll}{2}`)
 
 // taxedInBrackets takes the minus from what a tax is of, which some print in brackets beside it: "VAT 20 % (100.00)  20.00".
 func taxedInBrackets(amounts, rates []Candidate) []Candidate {

@@ -1,13 +1,13 @@
 package page
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/extract/weight"
@@ -28,7 +28,7 @@ func (r *Page) PaidTo(c Candidate) bool {
 }
 
 // polishAccount is how accounts are printed in Poland: as IBANs without the country.
-var polishAccount = regexp.MustCompile(`\b\d{2}(?: ?\d{4}){6}\b`)
+var polishAccount = pattern.New(`\b\d{2}(?: ?\d{4}){6}\b`)
 
 func polishIBANs(r *layout.Row) []Candidate {
 	var out []Candidate

@@ -1,12 +1,12 @@
 package page
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/extract/weight"
 )
@@ -116,7 +116,7 @@ func (r *Page) dayBefore(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 }
 
 // vatShape is what may be meant as a VAT number, of whichever country.
-var vatShape = regexp.MustCompile(`^[A-Z]{2,3}[A-Z0-9]*\d[A-Z0-9]{5,14}$`)
+var vatShape = pattern.New(`^[A-Z]{2,3}[A-Z0-9]*\d[A-Z0-9]{5,14}$`)
 
 // broken makes a candidate of what stands behind the label of an IBAN or a VAT
 // number though it does not have the form of one: the check will say so, and a
@@ -164,10 +164,10 @@ func (r *Page) withEnd(spec doc.FieldSpec, cs []Candidate) []Candidate {
 }
 
 // BareNumber is a telephone number without a word for it.
-var BareNumber = regexp.MustCompile(`^(\+|00?[1-9]|\()[\d ()/.\-]{8,18}$`)
+var BareNumber = pattern.New(`^(\+|00?[1-9]|\()[\d ()/.\-]{8,18}$`)
 
 // ColumnGap is how many word heights wide the blank between two columns of print is at least.
 const ColumnGap = 5
 
 // Unitish is what may be a unit: "kg", "m²", "€/h".
-var Unitish = regexp.MustCompile(`^[\p{L}²³./%\p{Sc}]{1,12}$`)
+var Unitish = pattern.New(`^[\p{L}²³./%\p{Sc}]{1,12}$`)

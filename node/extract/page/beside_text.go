@@ -1,13 +1,13 @@
 package page
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -108,7 +108,7 @@ func (r *Page) textBelow(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 }
 
 // formCaption is a caption of a form whose fields are counted: "4. Date written".
-var formCaption = regexp.MustCompile(`^\d{1,2}\.\s\p{Lu}[^\d]*$`)
+var formCaption = pattern.New(`^\d{1,2}\.\s\p{Lu}[^\d]*$`)
 
 // textCandidate makes a candidate of the tokens in s, cut to the form of spec.
 func (r *Page) textCandidate(row *layout.Row, s layout.Span, spec doc.FieldSpec) (Candidate, bool) {

@@ -1,12 +1,12 @@
 package page
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -20,8 +20,8 @@ const (
 )
 
 var (
-	wholePart = regexp.MustCompile(`^[-–−]?(?:\p{Sc})?\d{1,3}(?:[.,'’]?\d{3})*$`)
-	moneyPart = regexp.MustCompile(`^(?:\p{Sc}|[A-Z]{3}|[Ee]uro?)$`)
+	wholePart = pattern.New(`^[-–−]?(?:\p{Sc})?\d{1,3}(?:[.,'’]?\d{3})*$`)
+	moneyPart = pattern.New(`^(?:\p{Sc}|[A-Z]{3}|[Ee]uro?)$`)
 )
 
 // joinCents puts amounts together whose cents stand apart, where the page writes several so.

@@ -1,20 +1,20 @@
 package page
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
 var (
 	// decimals is a mark, as the first group, before cents or, as the second, before thousandths.
-	decimals  = regexp.MustCompile(`\d([.,])(?:\d\d(?:\D|$)|(\d{3})(?:[^\d.,]|$))`)
-	dollar    = regexp.MustCompile(`\$\s?\d`)
-	clockAMPM = regexp.MustCompile(`(?i)\d{1,2}:\d{2}(?::\d{2})?\s?[ap]m\b`)
+	decimals  = pattern.New(`\d([.,])(?:\d\d(?:\D|$)|(\d{3})(?:[^\d.,]|$))`)
+	dollar    = pattern.New(`\$\s?\d`)
+	clockAMPM = pattern.New(`(?i)\d{1,2}:\d{2}(?::\d{2})?\s?[ap]m\b`)
 )
 
 // marks counts the points and commas that stand before cents, and before thousandths.

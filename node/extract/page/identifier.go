@@ -1,13 +1,13 @@
 package page
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -36,12 +36,12 @@ var (
 	// pageCount is what stands beside the title of a paper often: "Pag. 1".
 	pageCount = locale.NewPattern(`(?i)^{pages}\D{0,3}\d`)
 	// kindCode is the code of a kind of document in brackets: "Rechnung (575)".
-	kindCode   = regexp.MustCompile(`^\(\d{2,3}\)$`)
-	dayOrMonth = regexp.MustCompile(`^\d{1,2}[./]\d{2,4}$`)
+	kindCode   = pattern.New(`^\(\d{2,3}\)$`)
+	dayOrMonth = pattern.New(`^\d{1,2}[./]\d{2,4}$`)
 	// spacedNumber has a blank in it: one behind that of the office which gave it, "81 214/3387", or that of a vehicle, "BD63 TRW".
-	spacedNumber = regexp.MustCompile(`^\d{2,3} \d{3,4}/\d{4,5}(?: |$)|^[A-Z]{1,2}\d{1,3} [A-Z]{3}$`)
+	spacedNumber = pattern.New(`^\d{2,3} \d{3,4}/\d{4,5}(?: |$)|^[A-Z]{1,2}\d{1,3} [A-Z]{3}$`)
 	// personalReference is one without digits, by who wrote: "mk/ab", "DT/Moreau".
-	personalReference = regexp.MustCompile(`^\pL{1,4}/\pL{1,12}$|^\p{Lu}{2,3}-\pL{2,12}$`)
+	personalReference = pattern.New(`^\pL{1,4}/\pL{1,12}$|^\p{Lu}{2,3}-\pL{2,12}$`)
 )
 
 // numberMark says whether a word announces a number, as "No" does.

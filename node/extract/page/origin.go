@@ -2,7 +2,6 @@ package page
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -10,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -36,7 +36,7 @@ func (s sign) mayMean(currency string) bool {
 }
 
 // exchange is the rate at which a sum was converted, for a card of another country: "1 EUR = 1.0850 USD".
-var exchange = regexp.MustCompile(`\b1(?:[.,]0+)?\s?([A-Z]{3})\s?=\s?\d[\d.,]*\s?([A-Z]{3})\b`)
+var exchange = pattern.New(`\b1(?:[.,]0+)?\s?([A-Z]{3})\s?=\s?\d[\d.,]*\s?([A-Z]{3})\b`)
 
 func originOf(l *layout.Text) origin {
 	o := make(origin, len(l.Rows))
@@ -83,7 +83,7 @@ func (r *Page) withoutConverted(all []Candidate) []Candidate {
 }
 
 // unitRM is a unit, as of rolls and reams, in a column of its own or behind a stroke, and no ringgit.
-var unitRM = regexp.MustCompile(`\d\tRM\t|/RM\b`)
+var unitRM = pattern.New(`\d\tRM\t|/RM\b`)
 
 // currency gives the one that a document names most, and whether that is beyond doubt.
 func (o origin) currency() (string, value.Proof) {

@@ -11,13 +11,13 @@ package page
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/ticks"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -49,7 +49,7 @@ type Page struct {
 	last      map[doc.FieldType]int
 	account   account
 	origin    origin
-	patterns  map[string]*regexp.Regexp     // see patternsOf
+	patterns  map[string]*pattern.Pattern   // see patternsOf
 	strength  map[string]map[string]float64 // of captions by field and form, as corrections say; nil: by their order
 }
 
@@ -135,11 +135,11 @@ func (r *Page) isOption(m LabelMatch) bool {
 }
 
 // patternsOf gives the forms that the fields of a type demand, by how they are written there.
-func patternsOf(t doc.Type) map[string]*regexp.Regexp {
-	out := map[string]*regexp.Regexp{}
+func patternsOf(t doc.Type) map[string]*pattern.Pattern {
+	out := map[string]*pattern.Pattern{}
 	for _, f := range t.Fields {
 		if f.Pattern != "" && out[f.Pattern] == nil {
-			out[f.Pattern], _ = regexp.Compile(f.Pattern) // a valid type's patterns compile
+			out[f.Pattern], _ = pattern.Compile(f.Pattern) // a valid type's patterns compile
 		}
 	}
 	return out

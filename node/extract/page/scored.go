@@ -2,12 +2,12 @@ package page
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/extract/weight"
 )
@@ -182,7 +182,7 @@ func (r *Page) FeaturesOf(c Candidate) Features {
 const datedAbove = 0.6
 
 // clock is what may be a time of day.
-var clock = regexp.MustCompile(`\d\s?[:.]\s?\d{2}`)
+var clock = pattern.New(`\d\s?[:.]\s?\d{2}`)
 
 // Labelled gives the features of c as the value of the label at m.
 func (r *Page) Labelled(m LabelMatch, c Candidate, rel Relation, between int) Features {

@@ -1,13 +1,13 @@
 package page
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/extract/weight"
 )
@@ -41,7 +41,7 @@ func (r *Page) variants(m LabelMatch, spec doc.FieldSpec, c Candidate, f Feature
 }
 
 // revision is what may be one behind a number.
-var revision = regexp.MustCompile(`/[A-Z]{0,3}\d{0,3}$`)
+var revision = pattern.New(`/[A-Z]{0,3}\d{0,3}$`)
 
 // firstOfTwo cuts off the second thing where a caption says that two are printed: "Contract / Revision"
 // over "4711 / 3", "Advertiser / Product" beside "Ash Motors / Trucks".
@@ -61,7 +61,7 @@ func firstOfTwo(m LabelMatch, spec doc.FieldSpec, value string) string {
 const maxWrap = 2
 
 var (
-	codeBehind = regexp.MustCompile(`\s*[\[(][^\])]*\d[^\])]*[\])]?$`)
+	codeBehind = pattern.New(`\s*[\[(][^\])]*\d[^\])]*[\])]?$`)
 	unfinished = locale.NewPattern(`(?i)([,&/+\-–]|{joining words})$`)
 )
 

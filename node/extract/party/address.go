@@ -1,13 +1,13 @@
 package party
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/extract/weight"
 )
@@ -71,7 +71,7 @@ func endsInCode(s string) bool {
 }
 
 // branch is the number of a branch and where it is: "1245-Desa Sri".
-var branch = regexp.MustCompile(`^\d{3,4}\s?[-–]\s?\p{L}{3}[\p{L} ]*$`)
+var branch = pattern.New(`^\d{3,4}\s?[-–]\s?\p{L}{3}[\p{L} ]*$`)
 
 // isTail says whether a line under the postcode still belongs to the address: a state, a
 // branch, or the rest of a line that ended in a comma, which is short or ends in a state.

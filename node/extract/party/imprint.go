@@ -1,7 +1,6 @@
 package party
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -10,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/extract/weight"
 )
@@ -22,7 +22,7 @@ var (
 	operator      = locale.NewPattern(`(?i){operators}\s*:?\s*(\S.*)`)
 	accountHolder = locale.NewPattern(`(?i){account holders}\s*:?\s+([^\s][^\t]*)`)
 	// A German register is kept by a court, an "AG" that is no company: "AG Kiel HRB 4711", "HRB 4711 AG Kiel".
-	court = regexp.MustCompile(`\bAG .{3,30}? ?HR ?[AB]|HR ?[AB] ?[\d ]+(?:, ?)?AG\b`)
+	court = pattern.New(`\bAG .{3,30}? ?HR ?[AB]|HR ?[AB] ?[\d ]+(?:, ?)?AG\b`)
 )
 
 const (

@@ -1,10 +1,10 @@
 package party
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -24,12 +24,12 @@ var (
 		`|(?:^|[\pL,]\W*)\bkg\b\W+\pL|\pL\s+{streets at an end}\.?\s*(?:[,#\d]|$)|#\d{2}-\d{2,4}\b`)
 	// startsNo begins with what may be the number of a house or plot.
 	startsNo    = locale.NewPattern(`(?i)^\W*(?:no\.?\s*[:.]?\s*[a-z]{0,2}-?\d|{plots}|g[- ]?\d|\d{1,5}[a-z]?\s*[,&\-/]|\d{1,5}[a-z]?\s+[a-z]|[a-z]{1,2}-?\d{1,4}\b)`)
-	houseNumber = regexp.MustCompile(`^\s*` + house + `\s*$`)
+	houseNumber = pattern.New(`^\s*` + house + `\s*$`)
 	houseAlone  = locale.NewPattern(`(?i)^\W*(?:no|{plots-})\W*[a-z]{0,2}-?` + oneHouse + `(?:\s*[&,/-]\s*` + oneHouse + `)*\W*$`)
 	// housed is words with the number of a house behind or before them.
-	housed = regexp.MustCompile(`\pL{2}(?:.*\pL)?\.?,?\s` + oneHouse + nextHouse + `*\s*$|^\s*\d?` + house + `,?\s+\pL{2}`)
+	housed = pattern.New(`\pL{2}(?:.*\pL)?\.?,?\s` + oneHouse + nextHouse + `*\s*$|^\s*\d?` + house + `,?\s+\pL{2}`)
 	// postcode finds one anywhere in a line, however that was misread; parsePlace reads a line that is nothing but a place.
-	postcode = regexp.MustCompile(`(?i)(\b\d{5}(-\d{4})?\b|\bsingapore\W{0,2}\d{6}\b|\b[a-z]{1,2}\d{1,2}[a-z]?\s?\d[a-z]{2}\b|\b[a-z]\d[a-z]\s?\d[a-z]\d\b|\b[a-z]\d[\dw]\s[a-z][\da-z]{3}\b` +
+	postcode = pattern.New(`(?i)(\b\d{5}(-\d{4})?\b|\bsingapore\W{0,2}\d{6}\b|\b[a-z]{1,2}\d{1,2}[a-z]?\s?\d[a-z]{2}\b|\b[a-z]\d[a-z]\s?\d[a-z]\d\b|\b[a-z]\d[\dw]\s[a-z][\da-z]{3}\b` +
 		`|(^|[\s-])[1-9]\d{3}\s+[a-zäöüéèA-Z]{3,}|\b\d{4}\s?[a-z]{2}\s|\b\d{3}\s\d{2}\s+[a-z]|\b\d{2}-\d{3}\s+\pL{3})`)
 	// numbered is the number of a piece of land, a shop or an order, which may look like a postcode.
 	numbered = locale.NewPattern(`(?i)(?:{plots}|{numbered things}|\bno\b)[\s.:#]*\d[\d-]*`)

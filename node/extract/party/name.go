@@ -1,13 +1,13 @@
 package party
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/ticks"
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -20,9 +20,9 @@ const (
 )
 
 var (
-	bracketText = regexp.MustCompile(`\([^()]*\)`)
+	bracketText = pattern.New(`\([^()]*\)`)
 	// bracketNo is a registration number in brackets at the end of a name.
-	bracketNo = regexp.MustCompile(`\s*[\[({][^\[({]*\d{3,}[^\[({]*$`)
+	bracketNo = pattern.New(`\s*[\[({][^\[({]*\d{3,}[^\[({]*$`)
 	// regNumber is one behind a legal form, where a short one is nothing else either.
 	regNumber = locale.NewPattern(`(?i:[\s\[({]*(?:{-register marks-}[\s.:]*)*[\s\[({]*[a-z]{0,3}\d[\d\s.]{3,}[-–]?\s?[a-z]{0,2}[\s\])}]*$)|\s[(\[]?[A-Z]{0,3}\d{4,}|\s\d[\d-]*$`)
 	// behindName begins what else stands behind a name: its owner, its capital, a long number.

@@ -2,7 +2,6 @@ package party
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -118,7 +118,7 @@ var (
 	// office is where a company says to be registered, within a sentence.
 	office = locale.NewPattern(`(?i){registered offices}\s*(?:: ?|– |- )*([^:]*?)(?:\.(?:\s|$)|$)`)
 	// firstSentence is that of several which ends in a postcode, or the town behind one.
-	firstSentence = regexp.MustCompile(`^(.{12,130}?(?:\d[A-Z]{2}|\d{4,5} \p{Lu}[\p{L}\- ]+))\. +\p{Lu}`)
+	firstSentence = pattern.New(`^(.{12,130}?(?:\d[A-Z]{2}|\d{4,5} \p{Lu}[\p{L}\- ]+))\. +\p{Lu}`)
 )
 
 // longestLine is how many bytes an address on one line has at most.

@@ -1,12 +1,12 @@
 package party
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -20,15 +20,15 @@ func (p place) isBritish() bool { return p.country == "GB" || p.country == "IE" 
 
 // placeForm is a way to write the last line of an address.
 type placeForm struct {
-	line   *regexp.Regexp // with groups named land, code, town and region, as far as it has them
-	behind bool           // the postcode stands behind the town
+	line   *pattern.Pattern // with groups named land, code, town and region, as far as it has them
+	behind bool             // the postcode stands behind the town
 	by     []placeCountry
 }
 
 // placeCountry is a country with the form of its postcodes.
 type placeCountry struct {
 	*locale.Entry
-	code *regexp.Regexp
+	code *pattern.Pattern
 }
 
 const townForm = `[\p{L}][\p{L}\s.'’()/\-]{1,40}?`
@@ -58,14 +58,14 @@ func formOf(expr string, kind func(code string) bool, lines ...string) placeForm
 		if !slices.ContainsFunc(e.Place.Lines, func(l string) bool { return slices.Contains(lines, l) }) || !kind(e.Place.Postcode) {
 			continue
 		}
-		f.by = append(f.by, placeCountry{e, regexp.MustCompile(`^(?:` + e.Place.Postcode + `)$`)})
+		f.by = append(f.by, placeCountry{e, pattern.New(`^(?:` + e.Place.Postcode + `)$`)})
 		codes, regions, known = append(codes, e.Place.Postcode), append(regions, e.Place.Regions...), append(known, e.Suggests...)
 		names = append(append(names, e.Code, e.Name), e.Names...)
 	}
 	slices.SortFunc(codes, func(a, b string) int { return len(b) - len(a) }) // 1234 AB before 1234
 	expr = strings.NewReplacer(`{code}`, `(?P<code>`+strings.Join(slices.Compact(codes), `|`)+`)`, `{region}`, `(?P<region>(?i:`+strings.Join(regions, `|`)+`))`,
 		`{country}`, `(?i:`+strings.Join(names, `|`)+`)`, `{known}`, `(?i:`+strings.Join(known, `|`)+`)`).Replace(expr)
-	f.line = regexp.MustCompile(expr)
+	f.line = pattern.New(expr)
 	return f
 }
 
@@ -85,14 +85,14 @@ func (f placeForm) country(code, region string) string {
 }
 
 // province is what Italian and Spanish addresses have behind the town.
-var province = sync.OnceValue(func() *regexp.Regexp {
+var province = sync.OnceValue(func() *pattern.Pattern {
 	var regions []string
 	for _, e := range locale.All() {
 		if slices.Contains(e.Place.Lines, "postcode town region") {
 			regions = append(regions, e.Place.Regions...)
 		}
 	}
-	return regexp.MustCompile(`\s*\((?:[A-Z]{2}|(?i:` + strings.Join(regions, `|`) + `))\)$|(\p{Ll})\s[A-Z]{2}$|(\p{Lu}{3})\s(?:` + strings.Join(regions, `|`) + `)$`)
+	return pattern.New(`\s*\((?:[A-Z]{2}|(?i:` + strings.Join(regions, `|`) + `))\)$|(\p{Ll})\s[A-Z]{2}$|(\p{Lu}{3})\s(?:` + strings.Join(regions, `|`) + `)$`)
 })
 
 // isCodeAlone says whether a line is a postcode of Britain or Ireland, which may stand by itself under the town. Without its blank an
@@ -165,7 +165,7 @@ func countryOf(letters string) (string, bool) {
 	return value.CanonicalCountry(letters)
 }
 
-var partSeparator = regexp.MustCompile(`\s*[·•●∙|◦■*]\s*|\s+[-–—:/]\s+|\s*,\s+|\s*;\s*`)
+var partSeparator = pattern.New(`\s*[·•●∙|◦■*]\s*|\s+[-–—:/]\s+|\s*,\s+|\s*;\s*`)
 
 // oneLine is an address on one line.
 type oneLine struct {

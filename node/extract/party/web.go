@@ -1,10 +1,10 @@
 package party
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -12,9 +12,9 @@ import (
 
 var (
 	// linked is what follows the beginning of a web address, or the @ of a mail address.
-	linked = regexp.MustCompile(`(?i)(?:@|\bwww\.|https?://(?:www\.)?)([\p{L}\d\-]+(?:\.[\p{L}\d\-]+)*)`)
+	linked = pattern.New(`(?i)(?:@|\bwww\.|https?://(?:www\.)?)([\p{L}\d\-]+(?:\.[\p{L}\d\-]+)*)`)
 	// bareSite is a web address that nothing announces.
-	bareSite = regexp.MustCompile(`(?:^|\s)([a-z\d\-]{5,}\.[a-z]{2,3}(?:\.[a-z]{2})?)(?:[\s.,;)]|$)`)
+	bareSite = pattern.New(`(?:^|\s)([a-z\d\-]{5,}\.[a-z]{2,3}(?:\.[a-z]{2})?)(?:[\s.,;)]|$)`)
 )
 
 // How many letters a name may have behind those of its web address.

@@ -1,13 +1,13 @@
 package prose
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -64,7 +64,7 @@ func (p *runningText) behind(a announced) int {
 var twoNames = locale.NewPattern(`(?i)^{double names}`)
 
 // otherTerm ends the description of another name, or begins an enumerated one.
-var otherTerm = regexp.MustCompile(`["”“»]\)|^\(\d+\)$`)
+var otherTerm = pattern.New(`["”“»]\)|^\(\d+\)$`)
 
 // describing is the word before a name that only describes another: "a Delaware corporation", "1100 Drive", "Miami, Florida",
 // "doing business as".

@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 	"github.com/recto-edge/recto/node/extract/weight"
 )
@@ -175,7 +176,7 @@ func (r *Reader) Announcements(i int, spec doc.FieldSpec) []announced {
 			article := locale.Any("articles") + " "
 			form = `(?i)(\([^()]{0,120}[“"'‘„«]\s?(?:` + article + `|l[’'])?` + term + `\s?,?["”'’“»](?:\)|[,\s])|\((?:` + article + `)?` + term + `\))`
 		}
-		for _, m := range regexp.MustCompile(form).FindAllStringSubmatchIndex(p.text, -1) {
+		for _, m := range pattern.New(form).FindAllStringSubmatchIndex(p.text, -1) {
 			a.start, a.end = m[2], m[3]
 			out = append(out, a)
 		}

@@ -2,13 +2,13 @@ package split
 
 import (
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/linear"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -37,11 +37,11 @@ type side struct {
 var (
 	pageOf    = locale.NewPattern(`(?i)(?:{pages-}|\b[ps]\.)\s*:?\s*(?:{-numbers-}\.?\s*)?(\d{1,3})(?:\s*(?:/|{-page of-})\s*(\d{1,3}))?\b`)
 	bareOf    = locale.NewPattern(`^\W*(\d{1,3})\s*(?:/|{-page of-})\s*(\d{1,3})\W*$`)
-	dateForms = regexp.MustCompile(`\b\d{1,2}[./-]\d{1,2}[./-]\d{2,4}\b|\b\d{4}-\d{2}-\d{2}\b|\b\d{1,2}\.?\s+\p{L}{3,9}\.?,?\s+\d{4}\b|\b\p{L}{3,9}\s+\d{1,2},?\s+\d{4}\b`)
+	dateForms = pattern.New(`\b\d{1,2}[./-]\d{1,2}[./-]\d{2,4}\b|\b\d{4}-\d{2}-\d{2}\b|\b\d{1,2}\.?\s+\p{L}{3,9}\.?,?\s+\d{4}\b|\b\p{L}{3,9}\s+\d{1,2},?\s+\d{4}\b`)
 )
 
 // valueForm is a number that names nothing: an amount, a date or a time.
-var valueForm = regexp.MustCompile(`^\D?\d[\d.,' ]*[.,]\d{1,2}\D{0,3}$|^\d{1,2}[./-]\d{1,2}[./-]\d{2,4}$|^\d{4}-\d{2}-\d{2}$|^\d{1,2}:\d{2}`)
+var valueForm = pattern.New(`^\D?\d[\d.,' ]*[.,]\d{1,2}\D{0,3}$|^\d{1,2}[./-]\d{1,2}[./-]\d{2,4}$|^\d{4}-\d{2}-\d{2}$|^\d{1,2}:\d{2}`)
 
 const (
 	headShare   = 0.2  // of a page's height, where its head ends

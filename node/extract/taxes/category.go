@@ -1,20 +1,20 @@
 package taxes
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // categoryCode is the category of a tax, as e-invoices write it (UNTDID 5305).
-var categoryCode = regexp.MustCompile(`\((S|Z|E|AE|K|G|O|L|M)\)`)
+var categoryCode = pattern.New(`\((S|Z|E|AE|K|G|O|L|M)\)`)
 
 // reasonCode is how e-invoices say why no tax is due.
-var reasonCode = regexp.MustCompile(`(?i)vatex-eu-(?:ic|\d)`)
+var reasonCode = pattern.New(`(?i)vatex-eu-(?:ic|\d)`)
 
 // reasonsWithin is how many rows from a tax of nothing its reason stands at most.
 const reasonsWithin = 3

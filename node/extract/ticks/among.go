@@ -2,12 +2,12 @@ package ticks
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -27,7 +27,7 @@ const (
 )
 
 // bracketed is a box that is typed: "(x)", "[ ]".
-var bracketed = regexp.MustCompile(`^[(\[]([` + marks + `_ ]?)[)\]]`)
+var bracketed = pattern.New(`^[(\[]([` + marks + `_ ]?)[)\]]`)
 
 // marks are what is typed into a box.
 const marks = "xX×✓✔✗✘"

@@ -1,12 +1,12 @@
 package value
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // AmountSpans gives the pieces of a row's text that may be amounts, in bytes. What is
@@ -63,13 +63,13 @@ func trimSpan(s string, start, end int) (int, int) {
 
 // spacedForm allows blanks where they may stand: beside a sign or a mark and
 // between groups of three digits.
-var spacedForm = regexp.MustCompile(`^\D*(\d{1,3}( \d{3})+([.,]\d{2})?|[\dOolIS.,'’]+\s?[.,]\s?\d{1,2}|[\dOolIS.,'’]+)\D*$`)
+var spacedForm = pattern.New(`^\D*(\d{1,3}( \d{3})+([.,]\d{2})?|[\dOolIS.,'’]+\s?[.,]\s?\d{1,2}|[\dOolIS.,'’]+)\D*$`)
 
 // SpacedAmount says whether blanks stand in an amount only where they may.
 func SpacedAmount(s string) bool { return spacedForm.MatchString(strings.ReplaceAll(s, "\t", " ")) }
 
 // CentsForm is a number with two decimals.
-var CentsForm = regexp.MustCompile(`\d[.,]\s?\d\d\b`)
+var CentsForm = pattern.New(`\d[.,]\s?\d\d\b`)
 
 // Hundredths reads a rate as an integer of hundredths of a percent; 0 when it is none.
 func Hundredths(v string) int64 {

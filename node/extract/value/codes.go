@@ -2,7 +2,6 @@ package value
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -10,12 +9,13 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // codeForms find what may be a value of a type: Canonical says whether it is one.
 var codeForms = map[doc.FieldType]finder{
-	doc.IBAN:  regexp.MustCompile(`[A-Z]{2}\s?[\dOIlS]{2}(?:\s?[A-Z0-9OIlS]{2,4}){3,8}(?:\s?[A-Z0-9]{1,3})?`),
-	doc.VATID: regexp.MustCompile(`\b(?:ATU|CHE|[A-Z]{2})[ .\-]?[A-Z0-9](?:[ .\-]?[A-Z0-9]){6,12}`), // not into the next cell
+	doc.IBAN:  pattern.New(`[A-Z]{2}\s?[\dOIlS]{2}(?:\s?[A-Z0-9OIlS]{2,4}){3,8}(?:\s?[A-Z0-9]{1,3})?`),
+	doc.VATID: pattern.New(`\b(?:ATU|CHE|[A-Z]{2})[ .\-]?[A-Z0-9](?:[ .\-]?[A-Z0-9]){6,12}`), // not into the next cell
 	doc.Email: EmailForm,
 	doc.Phone: phoneForm,
 }
@@ -62,7 +62,7 @@ func CanonicalIdentifier(s string) (string, bool) {
 }
 
 // ibanForm is what a text begins with that was meant as an IBAN.
-var ibanForm = regexp.MustCompile(`^[A-Z]{2}\d{2}[A-Z0-9]{8,30}`)
+var ibanForm = pattern.New(`^[A-Z]{2}\d{2}[A-Z0-9]{8,30}`)
 
 // leastIBAN is the length of the shortest IBANs, those of Norway.
 const leastIBAN = 15
@@ -136,7 +136,7 @@ func IBANHolds(t string) bool {
 }
 
 // EmailForm finds an address for e-mail.
-var EmailForm = regexp.MustCompile(`(?i)[a-z0-9][a-z0-9._%+\-]*@[a-z0-9](?:[a-z0-9\-]*[a-z0-9])?(?:\.[a-z0-9\-]+)*\.[a-z]{2,12}`)
+var EmailForm = pattern.New(`(?i)[a-z0-9][a-z0-9._%+\-]*@[a-z0-9](?:[a-z0-9\-]*[a-z0-9])?(?:\.[a-z0-9\-]+)*\.[a-z]{2,12}`)
 
 func canonicalEmail(s string) (string, bool) {
 	m := EmailForm.FindString(strings.ReplaceAll(norm.NFKC.String(s), " ", ""))
@@ -144,7 +144,7 @@ func canonicalEmail(s string) (string, bool) {
 }
 
 // phoneForm finds what may be a telephone number.
-var phoneForm = regexp.MustCompile(`(?:\+|00)?\s?\(?\d[\d\s()./\-–]{5,22}\d`)
+var phoneForm = pattern.New(`(?:\+|00)?\s?\(?\d[\d\s()./\-–]{5,22}\d`)
 
 // canonicalPhone keeps the digits of a telephone number and the plus before it.
 func canonicalPhone(s string) (string, bool) {

@@ -2,11 +2,11 @@ package value
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // What stands for currencies in print.
@@ -27,15 +27,15 @@ var (
 		}
 	})
 	// currencyNames find the names of a currency in full.
-	currencyNames = currencyTable(func(c locale.Currency, to map[string]*regexp.Regexp) {
+	currencyNames = currencyTable(func(c locale.Currency, to map[string]*pattern.Pattern) {
 		if len(c.Names) > 0 {
-			to[c.Code] = regexp.MustCompile(`(?i)` + locale.OneOf(c.Names))
+			to[c.Code] = pattern.New(`(?i)` + locale.OneOf(c.Names))
 		}
 	})
 	// gluedSigns find the letters that are the sign of a currency right before a digit.
-	gluedSigns = currencyTable(func(c locale.Currency, to map[string]*regexp.Regexp) {
+	gluedSigns = currencyTable(func(c locale.Currency, to map[string]*pattern.Pattern) {
 		if len(c.Glued) > 0 {
-			to[c.Code] = regexp.MustCompile(`(^|[\s(-])(?:` + strings.Join(c.Glued, "|") + `)(\d)`)
+			to[c.Code] = pattern.New(`(^|[\s(-])(?:` + strings.Join(c.Glued, "|") + `)(\d)`)
 		}
 	})
 )
@@ -49,9 +49,9 @@ func currencyTable[V any](add func(locale.Currency, map[string]V)) func() map[st
 }
 
 var (
-	leadLetters  = regexp.MustCompile(`^([\p{L}]{0,4}[\p{Sc}.]?)\s*([-–−+(]?\s*[\d.,].*)$`)
-	trailLetters = regexp.MustCompile(`^(.*?[\d)\-–−])\s*([\p{L}]{0,5}[\p{Sc}.]?)$`)
-	anyCode      = regexp.MustCompile(`[\p{L}]{2,5}\$?|\p{Sc}`)
+	leadLetters  = pattern.New(`^([\p{L}]{0,4}[\p{Sc}.]?)\s*([-–−+(]?\s*[\d.,].*)$`)
+	trailLetters = pattern.New(`^(.*?[\d)\-–−])\s*([\p{L}]{0,5}[\p{Sc}.]?)$`)
+	anyCode      = pattern.New(`[\p{L}]{2,5}\$?|\p{Sc}`)
 )
 
 // currencyOf gives the code that s stands for. A sign that several currencies share stands for that of the
@@ -142,8 +142,8 @@ func CurrencyNamed(s string) []Found {
 
 // An amount right behind or before a code, with its decimals as the first group, or a bracket before the code.
 var (
-	amountAfter  = regexp.MustCompile(`^[\s:]*\d[\d.,' ]*[.,](\d{2,3})(?:[^\d.,]|$)`)
-	amountBefore = regexp.MustCompile(`(?:[.,](\d{2,3})\s?|\()$`)
+	amountAfter  = pattern.New(`^[\s:]*\d[\d.,' ]*[.,](\d{2,3})(?:[^\d.,]|$)`)
+	amountBefore = pattern.New(`(?:[.,](\d{2,3})\s?|\()$`)
 )
 
 // aWord says whether the code of a currency is something else where it stands, between before and after, on a page that does

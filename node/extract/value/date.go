@@ -1,7 +1,6 @@
 package value
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // The parts of a date.
@@ -29,27 +29,27 @@ type dateForm struct {
 
 // dateForms are in the order in which they win over what lies across them.
 var dateForms = []dateForm{
-	{regexp.MustCompile(`((?:19|20|2O)` + dg + `{2})\s?[-/.年]\s?` + dayPart + `\s?[-/.月]\s?` + dayPart), "ymd", false},
+	{pattern.New(`((?:19|20|2O)` + dg + `{2})\s?[-/.年]\s?` + dayPart + `\s?[-/.月]\s?` + dayPart), "ymd", false},
 	strictDate(`/`), strictDate(`\.`), strictDate(`-`),
-	{regexp.MustCompile(dayPart + `\s?[-/.,'’]\s?` + dayPart + `\s?[-/.,'’]\s?((?:19|2[0Oo])` + dg + `{2}|['’]?` + dg + `{2})`), "dmy", true},
-	{regexp.MustCompile(`(\d{2})\s(\d{2})[-/](20\d{2}|\d{2})`), "dmy", true},   // a thin first mark that was not read
-	{regexp.MustCompile(`(\d{2})[-/.:]?(\d{2})[-/.:]?(20\d{2})`), "dmy", true}, // 27:032018: a mark that was not read
+	{pattern.New(dayPart + `\s?[-/.,'’]\s?` + dayPart + `\s?[-/.,'’]\s?((?:19|2[0Oo])` + dg + `{2}|['’]?` + dg + `{2})`), "dmy", true},
+	{pattern.New(`(\d{2})\s(\d{2})[-/](20\d{2}|\d{2})`), "dmy", true},   // a thin first mark that was not read
+	{pattern.New(`(\d{2})[-/.:]?(\d{2})[-/.:]?(20\d{2})`), "dmy", true}, // 27:032018: a mark that was not read
 	{locale.NewPattern(`(?i)(\d{1,2})(?:{-ordinals-}|\.)?(?:\s+{date links}\s)?[\s\-/.,]{0,3}([\p{L}01]{3,12})\.?(?:\s+{date links}\s)?[\s\-/.,']{0,3}` + clearYear), "dny", false},
 	{locale.NewPattern(`(?i)([\p{L}01]{3,10}?)\.?[\s\-/.]{0,2}(\d{1,2}){-ordinals-}?[\s,.\-/'’]{1,3}` + clearYear), "ndy", false},
-	{regexp.MustCompile(`(?i)((?:19|20)\d{2})[\s\-/.]{1,2}([\p{L}01]{3,10})\.?[\s\-/.]{1,2}(\d{1,2})`), "ynd", false},
+	{pattern.New(`(?i)((?:19|20)\d{2})[\s\-/.]{1,2}([\p{L}01]{3,10})\.?[\s\-/.]{1,2}(\d{1,2})`), "ynd", false},
 }
 
 // strictDate is day, month and year, or month, day and year, with twice the same
 // mark and no blank.
 func strictDate(mark string) dateForm {
-	return dateForm{regexp.MustCompile(dayPart + mark + dayPart + mark + yearPart), "dmy", false}
+	return dateForm{pattern.New(dayPart + mark + dayPart + mark + yearPart), "dmy", false}
 }
 
 // noYear follows two digits that are a day, a month or a price, and no year: "M5C 1 September 30, 2026", "9/24-11/02", "2 Mac 12.90".
-var noYear = regexp.MustCompile(`^,?\s?(?:19|20)\d{2}\b|^/\d|^[.,]\d\d(?:\D|$)`)
+var noYear = pattern.New(`^,?\s?(?:19|20)\d{2}\b|^/\d|^[.,]\d\d(?:\D|$)`)
 
 // TimeOfDay is hours and minutes, as tills print them beside the day and invoices do not.
-var TimeOfDay = regexp.MustCompile(`\b[0-2]?\d:[0-5]\d(?:\D|$)`)
+var TimeOfDay = pattern.New(`\b[0-2]?\d:[0-5]\d(?:\D|$)`)
 
 // DateSpan is a date found in a text.
 type DateSpan struct {

@@ -3,13 +3,13 @@ package value
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"sync"
 
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // Spans of time as contracts state them: "three (3) years", "18 months", "zwei Jahre". The
@@ -32,10 +32,10 @@ var times = table(func(e *locale.Entry, to map[string]string) {
 	}
 })
 
-var durationForm = sync.OnceValue(func() *regexp.Regexp {
+var durationForm = sync.OnceValue(func() *pattern.Pattern {
 	words := slices.Sorted(maps.Keys(times()))
 	slices.Reverse(words) // the longer ones first
-	return regexp.MustCompile(`(?i)(\d{1,3}|[\p{L}]+(?:-\p{L}+)?)\s*(?:[(\[]\s*(\d{1,3})\s*[)\]]\s*)?-?\s*(?:` + locale.Any("-whole times") + ` )?` +
+	return pattern.New(`(?i)(\d{1,3}|[\p{L}]+(?:-\p{L}+)?)\s*(?:[(\[]\s*(\d{1,3})\s*[)\]]\s*)?-?\s*(?:` + locale.Any("-whole times") + ` )?` +
 		`(` + strings.Join(words, "|") + `)(?:[^\p{L}\d]|$)`)
 })
 

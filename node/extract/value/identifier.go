@@ -1,10 +1,10 @@
 package value
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 var (
@@ -46,4 +46,4 @@ func LooksLikeIdentifier(v string) bool {
 }
 
 // withCents is an amount, as it stands beside "Total this invoice".
-var withCents = regexp.MustCompile(`^[-–−]?\p{Sc}?(?:(?:\d{1,3}(?:,\d{3})*|\d+)\.\d{2}|[1-9]\d{0,2}(?:\.\d{3})*,\d{2})$`)
+var withCents = pattern.New(`^[-–−]?\p{Sc}?(?:(?:\d{1,3}(?:,\d{3})*|\d+)\.\d{2}|[1-9]\d{0,2}(?:\.\d{3})*,\d{2})$`)

@@ -2,7 +2,6 @@ package value
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -10,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // LegalForm finds the legal form in the name of a company, in many languages.
@@ -56,13 +56,13 @@ func RepairAddress(s string, clear map[string]bool) string {
 }
 
 // spacedInitials are two letters in brackets that OCR set apart: "(K L)".
-var spacedInitials = regexp.MustCompile(`\(\s?(\p{Lu})\s(\p{Lu})\s?\)`)
+var spacedInitials = pattern.New(`\(\s?(\p{Lu})\s(\p{Lu})\s?\)`)
 
 // legalMarks puts right single letters of legal forms.
 var legalMarks = strings.NewReplacer("S.r.I.", "S.r.l.", "z 0.0.", "z o.o.", "z 0.o.", "z o.o.", "z o.0.", "z o.o.", "d.0.0.", "d.o.o.")
 
 // gluedForm is a legal form without the blank before it.
-var gluedForm = regexp.MustCompile(`(?i)(\p{L}{3})(sdn\.?\s?bhd)\b`)
+var gluedForm = pattern.New(`(?i)(\p{L}{3})(sdn\.?\s?bhd)\b`)
 
 // RepairName puts right the legal form of a name and digits inside its words;
 // the other words of a name may be anything.

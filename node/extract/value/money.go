@@ -5,12 +5,13 @@ import (
 	"fmt"
 	"math"
 	"math/big"
-	"regexp"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // Amount is a parsed sum of money.
@@ -59,7 +60,7 @@ func ParseMoney(s string, h Hints) (Amount, bool) {
 const minus = "-–−"
 
 // amountEnd is a dash in place of cents, as the first group, or a mark of a credit.
-var amountEnd = regexp.MustCompile(`(?i)([.,][-–—=]{1,2})$|[\d\s.,](?:CR|[-–−])$`)
+var amountEnd = pattern.New(`(?i)([.,][-–—=]{1,2})$|[\d\s.,](?:CR|[-–−])$`)
 
 // cents rounds a decimal string half away from zero to two digits; "" for what is no number.
 func cents(v string) string {

@@ -1,7 +1,6 @@
 package value
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -9,6 +8,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // Quantity is a number and its unit, as printed; "" where none stands beside it.
@@ -18,8 +18,8 @@ type Quantity struct {
 }
 
 var (
-	numberForm = regexp.MustCompile(`[-–−+]?(?:\d{1,3}(?:[ \x{a0}\x{202f}]\d{3}\b(?:[.,]\d+)?)+|\d(?:[\d.,'’]*\d)?)`)
-	unitForm   = regexp.MustCompile(`^[ \x{a0}\x{202f}]?((?:°|º) ?[CFK]\b|[\p{L}°%‰µ²³"/][\p{L}\d°%‰µ²³/.·^-]*)`)
+	numberForm = pattern.New(`[-–−+]?(?:\d{1,3}(?:[ \x{a0}\x{202f}]\d{3}\b(?:[.,]\d+)?)+|\d(?:[\d.,'’]*\d)?)`)
+	unitForm   = pattern.New(`^[ \x{a0}\x{202f}]?((?:°|º) ?[CFK]\b|[\p{L}°%‰µ²³"/][\p{L}\d°%‰µ²³/.·^-]*)`)
 	// unitSaid is a unit in a caption or a head: "Gewicht (kg)", "Höhe in cm".
 	unitSaid = locale.NewPattern(`[(\[]\s*(?:{measured in} )?((?:°|º) ?[CFK]|[\p{L}°%‰µ²³/][\p{L}\d°%‰µ²³/.·^-]*)\s*[)\]]|\s{measured in} ((?:°|º) ?[CFK]|[\p{L}%µ²³/]{1,6})\s*:?$`)
 )

@@ -1,18 +1,18 @@
 package value
 
 import (
-	"regexp"
 	"strings"
 	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // vatForms holds the form of each country's VAT numbers, by its code.
-var vatForms = table(func(e *locale.Entry, to map[string]*regexp.Regexp) {
+var vatForms = table(func(e *locale.Entry, to map[string]*pattern.Pattern) {
 	if e.VAT.Form != "" {
-		to[e.Code] = regexp.MustCompile(`^` + e.VATLetters() + `(?:` + e.VAT.Form + `)$`)
+		to[e.Code] = pattern.New(`^` + e.VATLetters() + `(?:` + e.VAT.Form + `)$`)
 	}
 })
 
@@ -81,14 +81,14 @@ func CheckVAT(v string) (holds, known bool) {
 // vatName is what a country calls its VAT numbers, and how one is printed behind that name: without the letters of the country.
 type vatName struct {
 	letters      string
-	name, number *regexp.Regexp
+	name, number *pattern.Pattern
 }
 
 var vatNames = sync.OnceValue(func() (out []vatName) {
 	between := `(?i)^\W{0,3}(?:` + locale.Any("-numbers") + `|č\.?)?\W{0,3}`
 	for _, e := range locale.All() {
 		if len(e.VAT.Names) > 0 {
-			out = append(out, vatName{e.VATLetters(), regexp.MustCompile(`(?i)` + locale.OneOf(e.VAT.Names)), regexp.MustCompile(between + `(` + e.VAT.Printed + `)\b`)})
+			out = append(out, vatName{e.VATLetters(), pattern.New(`(?i)` + locale.OneOf(e.VAT.Names)), pattern.New(between + `(` + e.VAT.Printed + `)\b`)})
 		}
 	}
 	return out

@@ -2,13 +2,13 @@ package einvoice
 
 import (
 	"math/big"
-	"regexp"
 	"strings"
 	"time"
 
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // builder collects the fields of one invoice.
@@ -112,8 +112,8 @@ func noBlanks(s string) string {
 // Programs that write amounts as they print them: 1.234,56 and 1,234.56. A comma before three digits
 // may be either mark.
 var (
-	commaDecimal = regexp.MustCompile(`^[-+]?(\d{1,3}(\.\d{3})+|\d+),(\d{1,2}|\d{4,})$`)
-	commaGroups  = regexp.MustCompile(`^[-+]?\d{1,3}(,\d{3})+\.\d+$`)
+	commaDecimal = pattern.New(`^[-+]?(\d{1,3}(\.\d{3})+|\d+),(\d{1,2}|\d{4,})$`)
+	commaGroups  = pattern.New(`^[-+]?\d{1,3}(,\d{3})+\.\d+$`)
 )
 
 // decimal reads an XML schema decimal of sane length, or one that was written as it is printed.

@@ -3,7 +3,6 @@ package einvoice
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -220,8 +220,8 @@ func firstTwo(s string) string {
 }
 
 var (
-	numeral   = regexp.MustCompile(`^[-+]?(\d{1,3}(?:[.,'’ ]\d{3})+|\d+)(?:[.,](\d{1,4}))?-?$`)
-	unitSigns = regexp.MustCompile(`(?i)(EUR|USD|GBP|CHF|SEK|DKK|NOK|PLN|CZK|[€$£%])`)
+	numeral   = pattern.New(`^[-+]?(\d{1,3}(?:[.,'’ ]\d{3})+|\d+)(?:[.,](\d{1,4}))?-?$`)
+	unitSigns = pattern.New(`(?i)(EUR|USD|GBP|CHF|SEK|DKK|NOK|PLN|CZK|[€$£%])`)
 )
 
 // amountOf reads a printed number in any of the usual ways of writing it and

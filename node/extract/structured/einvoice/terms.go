@@ -2,7 +2,6 @@ package einvoice
 
 import (
 	"cmp"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -10,6 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/markup"
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // term is one of the terms under which an invoice is paid.
@@ -20,7 +20,7 @@ type term struct {
 }
 
 // cashDiscount is how German invoices write one into the text of the terms.
-var cashDiscount = regexp.MustCompile(`(?i)#SKONTO#(?:TAGE=(\d{1,3})#)?`)
+var cashDiscount = pattern.New(`(?i)#SKONTO#(?:TAGE=(\d{1,3})#)?`)
 
 // dueDate adds the day by which all is to be paid: the first one without a discount. The last day of a
 // discount is none, and where nothing else is stated a person has to look.

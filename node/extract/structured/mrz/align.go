@@ -2,9 +2,10 @@ package mrz
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // maxGap is by how many characters a line may be too short or too long: OCR
@@ -19,7 +20,7 @@ type aligned struct {
 }
 
 // strayLetters are letters between fillers, which are mostly fillers misread.
-var strayLetters = regexp.MustCompile(`<[KCXELS]{1,3}<`)
+var strayLetters = pattern.New(`<[KCXELS]{1,3}<`)
 
 // align gives the most plausible ways, best first, of bringing text to the
 // width of a line of l, as judged by that line's check digits.

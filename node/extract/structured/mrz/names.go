@@ -1,8 +1,9 @@
 package mrz
 
 import (
-	"regexp"
 	"strings"
+
+	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
 // nameField is a surname or the given names and where they stand.
@@ -51,7 +52,7 @@ func (z *zone) initial() string {
 
 // misreadTail is a run at the end in which the letters that fillers are
 // taken for stand in place of most of them.
-var misreadTail = regexp.MustCompile(`<[<KCXELS]{4,}$|[KCX]{4,}$`)
+var misreadTail = pattern.New(`<[<KCXELS]{4,}$|[KCX]{4,}$`)
 
 // cleanNames makes fillers of what follows the names.
 func cleanNames(s string) string {
