@@ -109,7 +109,7 @@ func (r *reader) proves(f doc.Field) bool {
 	case isNumber(spec):
 		return f.Confidence >= sureNumber && !isVAT(f.Value) && r.inHead(f) && r.captioned(f) && !r.maybeMisread(f)
 	case spec.Hint == "seller name":
-		return r.party.Proven(spec, f.Value, f.Confidence)
+		return r.party.Proven(f.Value, f.Confidence)
 	}
 	return false
 }

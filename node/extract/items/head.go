@@ -195,7 +195,7 @@ func (c column) ofPayments() bool { return len(c.named) == 0 && locale.Begins("p
 func (c column) ofTax() bool {
 	words := strings.Fields(c.words)
 	for i, w := range words {
-		if taxes.Named(w) && (i == 0 || !page.WithOrWithout.MatchString(words[i-1])) {
+		if taxes.Named(w) && (i == 0 || !locale.Is("with or without", words[i-1])) {
 			return true
 		}
 	}

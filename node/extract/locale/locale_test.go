@@ -271,6 +271,7 @@ func TestWaysToAsk(t *testing.T) {
 		"Ltd, Ash": {true, true, false, false},
 		"Ash Ltd":  {true, false, false, false},
 		"Ashltd":   {},
+		"有限公司 Ltd": {true, true, true, false},
 	} {
 		const k = "legal forms"
 		if got := [4]bool{Has(k, text), Begins(k, text), Is(k, text), Exactly(k, text)}; got != want {

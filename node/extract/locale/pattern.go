@@ -45,7 +45,7 @@ type list struct {
 }
 
 var lists = sync.OnceValue(func() map[Kind]*list {
-	const marks = `[^\pL\d]*`
+	const marks = `[^\p{Latin}\p{Greek}\d]*` // and scripts of which no words are known: papers in two languages print "发票 Invoice"
 	out := map[Kind]*list{}
 	for k := range Kinds {
 		word := "{" + string(k) + "}"

@@ -294,9 +294,6 @@ func (m LabelMatch) qualifying() bool {
 	return m.At.From > m.cell().From && locale.Is("with or without", m.Row.Tokens[m.At.From-1].Text)
 }
 
-// WithOrWithout is said of a tax that a price has or has not.
-var WithOrWithout = locale.NewPattern(`(?i)^\W?{with or without}\W*$`)
-
 // Weight says how well a label names a column: earlier labels are stronger.
 func (m LabelMatch) Weight() float64 {
 	w := 1 - weight.HeadOrder*float64(m.Rank)/float64(max(m.Of, 1))

@@ -19,7 +19,7 @@ const (
 
 // Proven says whether a page proves who sends it: several kinds of places name them, or a caption says that they are the
 // seller where another says who the buyer is.
-func (r *Reader) Proven(_ doc.FieldSpec, name string, confidence float64) bool {
+func (r *Reader) Proven(name string, confidence float64) bool {
 	legal := hasForm(name)
 	if has(name, "factors") || looksStreet(name) || linked.MatchString(name) || r.hasMore(name) || r.addressedTwice(name) || !legal && !r.whole(name) {
 		return false
