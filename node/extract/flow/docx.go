@@ -82,7 +82,7 @@ func wordTable(n *markup.Node) (t Block) {
 	for _, r := range within(n, "tr", "sdt|sdtContent|ins") {
 		var row Row
 		for _, c := range within(r, "tc", "sdt|sdtContent") {
-			row = append(row, Cell{Blocks: wordBlocks(c), Span: min(c.First("tcPr/gridSpan").Int("val"), lastColumn)})
+			row = append(row, Cell{Blocks: wordBlocks(c), Span: c.First("tcPr/gridSpan").Int("val")})
 		}
 		t.Rows = append(t.Rows, row)
 	}

@@ -81,7 +81,7 @@ func (l *layout) table(t Block, from, to, y float64, depth int) float64 {
 	for _, row := range t.Rows {
 		bottom, x, col := y+textSize*leading/2, from, 0
 		for _, c := range row {
-			end := col + min(max(1, c.Span), len(widths)-col)
+			end := col + c.span(col)
 			wide := sum(widths[col:end])
 			col = end
 			bottom = max(bottom, l.blocks(c.Blocks, x, max(x+wide-gutter, x+10), y, depth+1))
@@ -95,6 +95,12 @@ func (l *layout) table(t Block, from, to, y float64, depth int) float64 {
 	return y
 }
 
+// mostSpanned is the column up to which cells may span: a file can claim any number.
+const mostSpanned = 1000
+
+// span gives how many columns a cell takes that begins in col.
+func (c Cell) span(col int) int { return max(1, min(c.Span, mostSpanned-col)) }
+
 // columns gives the widths of a table's columns: those that it has, or as much as each
 // needs for its longest text.
 func columns(t Block, room float64) []float64 {
@@ -102,7 +108,7 @@ func columns(t Block, room float64) []float64 {
 	for _, row := range t.Rows {
 		col := 0
 		for _, c := range row {
-			span := max(1, c.Span)
+			span := c.span(col)
 			need = append(need, make([]float64, max(0, col+span-len(need)))...)
 			if span == 1 {
 				need[col] = max(need[col], wants(c.Blocks))

@@ -87,7 +87,7 @@ func openTable(n *markup.Node) (t Block) {
 func openRow(n *markup.Node) (row Row) {
 	used := 0
 	for c := range n.At("table-cell") {
-		cell := Cell{Blocks: openBlocks(c), Span: min(c.Int("number-columns-spanned"), lastColumn)}
+		cell := Cell{Blocks: openBlocks(c), Span: c.Int("number-columns-spanned")}
 		if c.Attr("value-type") != "" && c.Attr("value-type") != "string" {
 			for i := range cell.Blocks {
 				cell.Blocks[i].Align = Right

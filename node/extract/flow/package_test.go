@@ -2,6 +2,8 @@ package flow_test
 
 import (
 	"fmt"
+	"runtime"
+	"slices"
 	"testing"
 
 	"github.com/recto-edge/recto/node/extract/flow"
@@ -96,4 +98,17 @@ func TestExcel_PartsOfAnyNameAndTextsAsShown(t *testing.T) {
 			<row r="5"><c r="A5" t="d"><v>2026-11-23T00:00:00</v></c></row></sheetData></worksheet>`,
 	})
 	same(t, lines, "Bei Spiel GmbH", "file_x000D_", "33.33 3 -12", "2026-11-23")
+}
+
+func TestCellsThatSpanTooMuchTakeLittleMemory(t *testing.T) {
+	row := slices.Repeat(flow.Row{{Span: 16_000}}, 1000)
+	row = append(row, flow.Cell{Blocks: []flow.Block{{Text: "Total"}}})
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	lines, _ := page(t, []flow.Block{{Rows: []flow.Row{row}}})
+	runtime.ReadMemStats(&after)
+	same(t, lines, "Total")
+	if used := after.TotalAlloc - before.TotalAlloc; used > 32<<20 {
+		t.Errorf("a row of %d cells took %d MB", len(row), used>>20)
+	}
 }
