@@ -21,6 +21,7 @@ include node/intake/bucket/azurite.mk
 include node/export/ubl/rules.mk
 include node/connect/oidc/provider.mk
 include node/connect/oidc/keycloak.mk
+include lab/papers/papers.mk
 
 # debian PACKAGE... : install what is missing, quietly, once.
 define debian
@@ -31,7 +32,7 @@ endef
 
 .PHONY: train help
 help: ## This list
-	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-12s %s\n", $$1, $$2}' Makefile
+	@awk -F':.*## ' '/^[a-z-]+:.*## /{printf "  make %-12s %s\n", $$1, $$2}' Makefile lab/papers/papers.mk
 
 .PHONY: build-deps test-deps bench-deps
 build-deps:
@@ -227,11 +228,11 @@ answers: build ## What every development document is answered, into OUT: diff tw
 
 RULES ?=
 .PHONY: rules
-rules: build ## Which functions, branches, conditions, weights and lists of words of the reading rules no development document needs (RULES='-only ^party/')
+rules: build papers ## Which functions, branches, conditions, weights and lists of words of the reading rules no development document needs (RULES='-only ^party/')
 	$(GO) run ./lab/rules $(RULES)
 
 .PHONY: weights
-weights: build ## Fit the weights of the reading rules, and say what each is worth (RULES=-write takes the fit)
+weights: build papers ## Fit the weights of the reading rules, and say what each is worth (RULES=-write takes the fit)
 	$(GO) run ./lab/rules -fit $(RULES)
 
 .PHONY: licences

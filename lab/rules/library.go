@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,11 +25,14 @@ import (
 // set is a folder of labelled papers and how they are read.
 type set struct {
 	Type, Folder string
+	Name         string // where the folder's own is not enough
 	Pictures     bool
 	Rules        bool // without the shipped models
 }
 
-func (s *set) name() string { return strings.TrimPrefix(s.Type+"="+filepath.Base(s.Folder), "=") }
+func (s *set) name() string {
+	return strings.TrimPrefix(s.Type+"="+cmp.Or(s.Name, filepath.Base(s.Folder)), "=")
+}
 
 // sets is a flag that may be given several times.
 type sets []*set
@@ -51,6 +55,19 @@ var development = sets{
 	{Folder: "einvoice", Pictures: true}, {Type: "invoice", Folder: "einvoice", Pictures: true, Rules: true},
 	{Folder: "vrdu_adbuy"}, {Folder: "kleister_nda"}, {Folder: "parsee_invoices"}, {Folder: "invoice2data"},
 	{Folder: "mrz"}, {Folder: "funsd"}, {Type: "generic", Folder: "tables_icdar2013"},
+}
+
+// printed gives the labelled folders in a folder and one level below it, but for those that are still being printed.
+func printed(folder string) (found sets) {
+	for _, pattern := range []string{"*/", "*/*/"} {
+		files, _ := fs.Glob(os.DirFS(folder), pattern+eval.LabelFile) // it fails only for a bad pattern
+		for _, file := range files {
+			if dir := filepath.Dir(file); !strings.Contains(dir, ".part") {
+				found = append(found, &set{Folder: filepath.Join(folder, dir), Name: dir})
+			}
+		}
+	}
+	return found
 }
 
 // paper is a labelled document, its words, and what they are taken for.
@@ -90,7 +107,7 @@ func openLibrary(ctx context.Context, o options) (*library, error) {
 	if err != nil {
 		return nil, err
 	}
-	l := &library{Reader: r, sets: slices.Clone(o.sets)}
+	l := &library{Reader: r, sets: slices.Concat(o.sets, printed(o.printed))}
 	for _, s := range development {
 		at := *s
 		at.Folder = filepath.Join(o.data, s.Folder)

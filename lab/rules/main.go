@@ -1,7 +1,7 @@
 // Command rules finds the parts of the reading rules that no labelled paper needs: functions, branches,
 // conditions, weights and lists of words that can all go together, and every paper is answered as before.
 //
-//	go run ./lab/rules                              all of them; hours
+//	go run ./lab/rules                              all of them
 //	go run ./lab/rules -kind function -only ^party/ the functions of one room; minutes
 //	go run ./lab/rules -worth -kind file            what each file is worth by itself, in values right and wrong
 //	go run ./lab/rules -fit                         fits the weights, and says whether that reads other papers better
@@ -39,8 +39,10 @@ type options struct {
 	fit     bool
 	write   bool
 	limit   int
+	most    int
 	words   string
 	data    string
+	printed string
 	sets    sets
 	among   string
 	answers string
@@ -59,8 +61,10 @@ func main() {
 	flag.BoolVar(&o.fit, "fit", false, "fit the weights with countries and suppliers left out, and count what each is worth")
 	flag.BoolVar(&o.write, "write", false, "with -fit, write the fitted weights into "+weightFile)
 	flag.IntVar(&o.limit, "limit", 0, "read only the first N papers of each set")
+	flag.IntVar(&o.most, "most", 0, "with -worth, try a part on at most N of the papers that come to it, spread over all sets")
 	flag.StringVar(&o.words, "readings", ".cache/readings", "folder that keeps the words read")
 	flag.StringVar(&o.data, "data", cmp.Or(os.Getenv("RECTO_DATA"), "../shared/data"), "folder of the development data")
+	flag.StringVar(&o.printed, "papers", ".cache/papers", "folder of the sets that make papers prints")
 	flag.Var(&o.sets, "set", "another folder of labelled papers, as type=FOLDER or FOLDER")
 	flag.StringVar(&o.among, "sets", "", "only sets whose name matches this pattern")
 	flag.StringVar(&o.answers, "answers", "", "leave nothing out, and write what is answered into this file")
@@ -183,6 +187,7 @@ func (o options) read(ctx context.Context, program string, args []string) ([]Wor
 		}
 		if w.File != "" { // not only a sign that it begins
 			found = append(found, w)
+			fmt.Fprintln(os.Stderr, w.row(o.time)) // the table comes hours later
 		}
 	}
 	if err := c.Wait(); err != nil {

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/lab/rules/off"
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/eval"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -61,7 +62,7 @@ func work(ctx context.Context, o options) error {
 		return err
 	}
 	for _, r := range rules[o.from:] {
-		if err := out.Encode(l.worth(r, l.come(r), o.time)); err != nil {
+		if err := out.Encode(l.worth(r, spread(l.come(r), o.most), o.time)); err != nil {
 			return err
 		}
 	}
@@ -153,10 +154,18 @@ func (l *library) report(s *set, which func(*paper) answer) eval.Report {
 	for _, p := range l.papers {
 		if p.set == s {
 			cases = append(cases, p.c)
-			outcomes = append(outcomes, eval.Outcome{ID: p.c.ID, Answer: eval.Answer{Result: which(p).Result}})
+			outcomes = append(outcomes, eval.Outcome{ID: p.c.ID, Answer: eval.Answer{Result: labelled(p.c, which(p).Result)}})
 		}
 	}
 	return eval.Score(cases, outcomes, eval.Options{Types: types.Shipped(), Form: value.CompareForm})
+}
+
+// labelled leaves out of a result what the record of a partly labelled paper is silent about.
+func labelled(c eval.Case, r doc.Result) doc.Result {
+	if c.Notes["labelled"] == "partly" {
+		r.Fields = slices.DeleteFunc(slices.Clone(r.Fields), func(f doc.Field) bool { return c.Labels[f.Name] == nil })
+	}
+	return r
 }
 
 // siteOf gives what is known of the site of a set's papers, where it lies beside them.
@@ -174,6 +183,18 @@ func siteOf(folder string) reader.SiteFiles {
 // come gives the papers that come to a part.
 func (l *library) come(r Rule) []*paper {
 	return slices.DeleteFunc(slices.Clone(l.papers), func(p *paper) bool { return !p.comesTo(r) })
+}
+
+// spread gives at most so many of all, at even distances; all for 0.
+func spread[T any](all []T, most int) []T {
+	if most <= 0 || len(all) <= most {
+		return all
+	}
+	some := make([]T, most)
+	for i := range some {
+		some[i] = all[i*len(all)/most]
+	}
+	return some
 }
 
 func (p *paper) comesTo(r Rule) bool {

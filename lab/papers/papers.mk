@@ -1,0 +1,29 @@
+# The printed papers and the cases that lab/rules reads beside the development data. Each set is made once.
+# Of the six halves, b, d and f are read without the site's details and suppliers.
+PRINTED := $(CACHE)/papers
+HALVES  := a b c d e f
+CASES   ?= $(or $(RECTO_DATA),../shared/data)/../cases
+PRINT   := /usr/bin/python3 -B lab/papers
+FONTS   := liberation crosextra-carlito crosextra-caladea lato open-sans roboto-unhinted inter ebgaramond lmodern cantarell courier-prime \
+	karla ocr-b texgyre vollkorn 3270 comic-neue cabin dancingscript dosis inconsolata oxygen jura klee linuxlibertine play quattrocento \
+	sil-gentiumplus urw-base35
+
+.PHONY: papers print-deps
+papers: $(addprefix $(PRINTED)/,$(HALVES) aged traps $(if $(wildcard $(CASES)/cases.jsonl),cases)) ## Print labelled papers of 25 countries into .cache/papers (once)
+
+print-deps:
+	$(call debian,chromium poppler-utils python3-jinja2 python3-numpy python3-pil python3-segno $(addprefix fonts-,$(FONTS)))
+
+# A set has its name when it is whole.
+define print
+	rm -rf $@.part && mkdir -p $@.part && $(PRINT)/$(1) && mv $@.part $@
+endef
+
+$(addprefix $(PRINTED)/,$(HALVES)): | print-deps
+	$(call print,others.py $@.part --half $(@F) --count 100 $(if $(filter b d f,$(@F)),&& rm $@.part/site.json $@.part/suppliers.csv))
+$(PRINTED)/aged: | print-deps
+	$(call print,make.py $@.part 1 66 && rm -r $@.part/aside)
+$(PRINTED)/traps: | print-deps
+	$(call print,traps.py $@.part 1)
+$(PRINTED)/cases:
+	$(call print,cases.py $(CASES) $@.part)
