@@ -129,6 +129,8 @@ var Kinds = map[Kind]string{
 	"conjunctions":       "the word for \"and\", in small letters",
 	"name links":         "small words within a name, at which a line may break, as they are written: of, von, della",
 	"name joints":        "those of them that do not stand before a name in a sentence",
+	"paired forms":       "legal forms of two words, of which one tells the other where that is misread: Sdn. Bhd.",
+	"misread forms":      "what OCR makes of a legal form, and what was meant: 8HD=BHD in capitals, S.r.I.=S.r.l. as it is written",
 	"persons":            "salutations with which no name of a shop begins, as one may with Mr",
 	"operators":          "words before the company that runs a place",
 	"partners":           "words before a company that is the general partner of another",

@@ -58,29 +58,46 @@ func RepairAddress(s string, clear map[string]bool) string {
 // spacedInitials are two letters in brackets that OCR set apart: "(K L)".
 var spacedInitials = pattern.New(`\(\s?(\p{Lu})\s(\p{Lu})\s?\)`)
 
-// legalMarks puts right single letters of legal forms.
-var legalMarks = strings.NewReplacer("S.r.I.", "S.r.l.", "z 0.0.", "z o.o.", "z 0.o.", "z o.o.", "z o.0.", "z o.o.", "d.0.0.", "d.o.o.")
+// legalSlips gives what was meant by the misread legal forms of locale: those with full stops are put right wherever
+// they stand, the others are words in capitals.
+var legalSlips = sync.OnceValues(func() (*strings.Replacer, map[string]string) {
+	var dotted []string
+	words := map[string]string{}
+	for _, slip := range locale.Words("misread forms") {
+		if read, meant, _ := strings.Cut(slip, "="); strings.Contains(read, ".") {
+			dotted = append(dotted, read, meant)
+		} else {
+			words[read] = meant
+		}
+	}
+	return strings.NewReplacer(dotted...), words
+})
 
 // gluedForm is a legal form without the blank before it.
-var gluedForm = pattern.New(`(?i)(\p{L}{3})(sdn\.?\s?bhd)\b`)
+var gluedForm = locale.NewPattern(`(?i)(\p{L}{3})({-paired forms})`)
 
 // RepairName puts right the legal form of a name and digits inside its words;
 // the other words of a name may be anything.
 func RepairName(s string) string {
+	dotted, meant := legalSlips()
 	s = gluedForm.ReplaceAllString(s, "$1 $2")
-	words := strings.Fields(legalMarks.Replace(spacedInitials.ReplaceAllString(s, "($1$2)")))
-	for i := 1; i+1 < len(words); i++ {
-		a, b := capitals(words[i]), capitals(words[i+1])
-		switch whole := strings.HasPrefix(Squash(b), "bhd") || Squash(b) == "berhad"; {
-		case whole && (legalSlips[a] == "SDN" || b == "BHD" && Squash(a) != "sdn" && twoOf(a, "SDN")):
-			words[i] = formAs(words[i], "SDN")
-		case !whole && twoOf(a, "SDN") && twoOf(b, "BHD") && (a == "SDN" || legalSlips[a] == "SDN" || legalSlips[b] == "BHD"):
-			words[i], words[i+1] = formAs(words[i], "SDN"), formAs(words[i+1], "BHD")
+	words := strings.Fields(dotted.Replace(spacedInitials.ReplaceAllString(s, "($1$2)")))
+	for _, pair := range locale.Words("paired forms") {
+		first, second, _ := strings.Cut(strings.ToUpper(strings.ReplaceAll(pair, ".", "")), " ")
+		for i := 1; i+1 < len(words); i++ {
+			a, b := capitals(words[i]), capitals(words[i+1])
+			near := twoOf(a, first) && twoOf(b, second)
+			switch whole := strings.HasPrefix(Squash(b), Squash(second)); {
+			case whole && (meant[a] == first || near && b == second && Squash(a) != Squash(first)):
+				words[i] = formAs(words[i], first)
+			case !whole && near && (a == first || meant[a] == first || meant[b] == second):
+				words[i], words[i+1] = formAs(words[i], first), formAs(words[i+1], second)
+			}
 		}
 	}
 	for i, w := range words {
 		words[i] = digitsInWord(w)
-		if legal := legalSlips[capitals(w)]; i > 0 && i == len(words)-1 && legal != "" && legal != "SDN" {
+		if legal := meant[capitals(w)]; i > 0 && i == len(words)-1 && LegalForm.MatchString(legal) {
 			words[i] = legal
 		}
 	}
@@ -107,7 +124,7 @@ func twoOf(short, word string) bool {
 		_, rest, _ := strings.Cut(short, word[i:i+1])
 		return strings.Contains(rest, word[j:j+1])
 	}
-	return utf8.RuneCountInString(short) <= 4 && (ordered(0, 1) || ordered(0, 2) || ordered(1, 2))
+	return len(word) == 3 && utf8.RuneCountInString(short) <= 4 && (ordered(0, 1) || ordered(0, 2) || ordered(1, 2))
 }
 
 // joinsToKnown says whether two pieces make a word of the lexicon that neither is.
@@ -161,9 +178,6 @@ func repairWord(w string, clear bool) string {
 	}
 	return likeCase(w, near[0])
 }
-
-// legalSlips are ways in which OCR misreads short legal forms.
-var legalSlips = map[string]string{"5/B": "S/B", "S/D": "S/B", "S/8": "S/B", "5/8": "S/B", "SDW": "SDN", "SBN": "SDN", "SIN": "SDN", "SON": "SDN", "5DN": "SDN", "SDM": "SDN", "8HD": "BHD", "BHO": "BHD", "3HD": "BHD", "BH0": "BHD", "6MBH": "GMBH"}
 
 // shortWord reads "JIn", "J1n" and "BIk" as what they were meant to be.
 func shortWord(w string) string {

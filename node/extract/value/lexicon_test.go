@@ -37,6 +37,12 @@ func TestRepairName(t *testing.T) {
 		{"KIAN JOO BHD", "KIAN JOO BHD"}, // a public company has one word
 		{"SMITH & SON LTD", "SMITH & SON LTD"},
 		{"ALPHA SON BERHAD", "ALPHA SDN BERHAD"},
+		{"MORNING SUN BERHAD", "MORNING SUN BERHAD"},
+		{"SMITH & SON", "SMITH & SON"}, // half of a form ends no name
+		{"KEDAI MAJU 5/8", "KEDAI MAJU S/B"},
+		{"KELLER BAU 6MBH", "KELLER BAU GMBH"},
+		{"Rossi S.r.I. Milano", "Rossi S.r.l. Milano"},
+		{"Nowak Sp. z 0.0.", "Nowak Sp. z o.o."},
 		{"LAND AND HAND", "LAND AND HAND"},
 	} {
 		if got := RepairName(c.read); got != c.want {
