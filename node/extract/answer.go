@@ -148,8 +148,8 @@ func typeInDoubt(v kind.Verdict) []string {
 func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.Site) (fs []doc.Field, warnings []string, sender party.Sender) {
 	switch {
 	case f.answer(t) && t.Name == typeInvoice:
-		fs, warnings = einvoice.Reconcile(f.xml, pages)
-		return fs, append(warnings, contradictions(t, fs, pages)...), senderOf(at, t, fs)
+		fs = einvoice.Reconcile(f.xml, pages)
+		return fs, contradictions(t, fs, pages), senderOf(at, t, fs)
 	case f.answer(t):
 		if len(f.mrz) == 0 {
 			return nil, []string{"no machine-readable zone was found: is the lower edge of the page on the picture?"}, sender

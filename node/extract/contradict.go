@@ -26,10 +26,24 @@ func contradictions(t doc.Type, data []doc.Field, pages []doc.Page) (warnings []
 	}
 	seen := fields.Pick(doc.Reading{Pages: pages}, t)
 	for i, f := range data {
-		if shown := copyOf(seen, f.Name); shownToo[f.Name] != "" && f.Page == 0 && shown.Value != f.Value && shown.Confidence >= clearly {
+		shown := copyOf(seen, f.Name)
+		if f.Name == "gross_total" && shown.Confidence < clearly {
+			shown = otherDue(data, seen)
+		}
+		if shownToo[f.Name] != "" && f.Page == 0 && shown.Value != f.Value && shown.Confidence >= clearly {
 			data[i].FailedChecks = with(f.FailedChecks, page.FoundOnPage)
 			warnings = append(warnings, fmt.Sprintf("Page %d shows %q as %s; the e-invoice data says %s.", shown.Page, shown.Raw, shownToo[f.Name], f.Value))
 		}
 	}
 	return warnings
+}
+
+// otherDue gives the amount that the pages ask for, unless they show the one that is due by the data. It stands
+// for the total on pages that name none clearly.
+func otherDue(data, seen []doc.Field) doc.Field {
+	due, shown := copyOf(data, "due_total"), copyOf(seen, "due_total")
+	if due.Page > 0 || due.Value == shown.Value {
+		return doc.Field{}
+	}
+	return shown
 }

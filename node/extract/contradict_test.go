@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	found "github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
@@ -51,6 +52,23 @@ func TestContradictions(t *testing.T) {
 		}
 		if accept(invoice, data, Known(nil).Of("invoice")); data[0].Accepted == c.warned {
 			t.Errorf("%s: accepted %v", name, data[0].Accepted)
+		}
+	}
+}
+
+// TestContradictions_AmountDue: a page that names no total is compared by what it asks to be paid.
+func TestContradictions_AmountDue(t *testing.T) {
+	t.Parallel()
+	invoice, err := types.Find(types.Shipped(), "invoice")
+	if err != nil {
+		t.Fatal(err)
+	}
+	pages := []doc.Page{pageOf("R-2026-0815", "Paper | 120,00", "Amount due | 99,00")}
+	for due, warned := range map[string]bool{"1304.46": true, "99.00": false} {
+		data := einvoice.Reconcile([]doc.Field{{Name: "gross_total", Type: doc.Money, Value: "1304.46"}, {Name: "due_total", Type: doc.Money, Value: due}}, pages)
+		warnings := contradictions(invoice, data, pages)
+		if strings.Contains(strings.Join(warnings, " "), "99,00") != warned || slices.Contains(data[0].FailedChecks, found.FoundOnPage) != warned {
+			t.Errorf("%s is due: %q, %v", due, warnings, data[0].FailedChecks)
 		}
 	}
 }

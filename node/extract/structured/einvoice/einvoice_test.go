@@ -266,7 +266,7 @@ func FuzzReconcile(f *testing.F) {
 			{Name: "invoice_number", Type: doc.Identifier, Value: a}, {Name: "gross_total", Type: doc.Money, Value: b},
 			{Name: "line_items", Type: doc.Table, Rows: [][]doc.Field{{{Name: "description", Type: doc.Text, Value: c}}}},
 		}
-		got, _ := Reconcile(fields, printed(a, b, c, a+b))
+		got := Reconcile(fields, printed(a, b, c, a+b))
 		if len(got) != len(fields) {
 			t.Errorf("%d fields of %d", len(got), len(fields))
 		}

@@ -1,7 +1,6 @@
 package einvoice
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -14,14 +13,10 @@ const checkFound = "found-on-page"
 // it. The fields it gives are those it got, in the same order; a value that
 // stands on a page has its Page and Box and the check found-on-page. A value
 // that does not is no fault: pages round, abbreviate and leave out.
-//
-// The warnings name what a person should look at: a page that states another
-// total or another invoice number than the data, next to a label that leaves
-// no doubt.
-func Reconcile(fields []doc.Field, pages []doc.Page) ([]doc.Field, []string) {
+func Reconcile(fields []doc.Field, pages []doc.Page) []doc.Field {
 	index := indexPages(pages)
 	if len(index) == 0 {
-		return fields, nil
+		return fields
 	}
 	out := slices.Clone(fields)
 	for i := range out {
@@ -31,14 +26,7 @@ func Reconcile(fields []doc.Field, pages []doc.Page) ([]doc.Field, []string) {
 		}
 		locate(&out[i], index)
 	}
-	var warnings []string
-	if w := otherTotal(out, index); w != "" {
-		warnings = append(warnings, w)
-	}
-	if w := otherNumber(out, index); w != "" {
-		warnings = append(warnings, w)
-	}
-	return out, warnings
+	return out
 }
 
 // locate sets Page and Box of f where its value stands. Amounts are looked for
@@ -117,51 +105,4 @@ func placeCells(row []doc.Field, p *pageIndex, anchor doc.Box) {
 	for i, c := range row {
 		p.place(&row[i], c.Type == doc.Money || c.Type == doc.Number || c.Type == doc.Percent, band)
 	}
-}
-
-// otherTotal warns when no page shows the gross total or the amount due, and
-// one shows another amount beside a label for it.
-func otherTotal(fields []doc.Field, index []*pageIndex) string {
-	var stated *doc.Field
-	for i, f := range fields {
-		switch f.Name {
-		case "gross_total", "due_total":
-			if f.Page > 0 {
-				return ""
-			}
-			if f.Name == "gross_total" {
-				stated = &fields[i]
-			}
-		}
-	}
-	if stated == nil {
-		return ""
-	}
-	for _, p := range slices.Backward(index) {
-		if label, amount := p.labelledAmount(); amount != "" {
-			return fmt.Sprintf("Page %d shows %s as %q; the e-invoice data says %s. Please compare them before paying.", p.number, amount, label, stated.Value)
-		}
-	}
-	return ""
-}
-
-// otherNumber does the same for the invoice number.
-func otherNumber(fields []doc.Field, index []*pageIndex) string {
-	for _, f := range fields {
-		if f.Name != "invoice_number" {
-			continue
-		}
-		want := value.Compact(f.Value)
-		for _, p := range index {
-			if p.contains(want) {
-				return ""
-			}
-		}
-		for _, p := range index {
-			if label, number := p.labelledNumber(); number != "" {
-				return fmt.Sprintf("Page %d shows %q as %q; the e-invoice data says %s.", p.number, number, label, f.Value)
-			}
-		}
-	}
-	return ""
 }

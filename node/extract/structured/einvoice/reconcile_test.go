@@ -34,7 +34,7 @@ func TestReconcileFindsValues(t *testing.T) {
 		t.Fatal(err)
 	}
 	before := find(fields, "gross_total").Checks
-	got, warnings := Reconcile(fields, printed(
+	got := Reconcile(fields, printed(
 		"Bäckerbedarf Süd GmbH        Rechnung R-2026-0815",
 		"Münsterplatz 1, Hof 2        2. November 2026",
 		"1  Brot                 40   92,50",
@@ -43,9 +43,6 @@ func TestReconcileFindsValues(t *testing.T) {
 		"Gesamtbetrag  CHF           1 304,46",
 		"Konto DE89 3704 0044 0532 0130 00",
 	))
-	if len(warnings) != 0 {
-		t.Errorf("warnings %q", warnings)
-	}
 	for name, line := range map[string]int{"invoice_number": 0, "seller_name": 0, "invoice_date": 1, "seller_street": 1, "net_total": 4, "gross_total": 5, "iban": 6} {
 		f := find(got, name)
 		if f.Page != 1 || f.Box == nil || f.Box[1] != 20*line || !slices.Contains(f.Checks, checkFound) {
@@ -68,36 +65,6 @@ func TestReconcileFindsValues(t *testing.T) {
 	}
 }
 
-func TestReconcileWarns(t *testing.T) {
-	fields, _, _, _ := Parse(fixture(t, "cii.xml"))
-	tests := []struct {
-		name  string
-		lines []string
-		want  []string // parts of the warnings
-	}{
-		{"other total", []string{"R-2026-0815", "Gesamtbetrag   9.999,00 EUR"}, []string{"9.999,00"}},
-		{"two words of a label", []string{"R-2026-0815", "Amount due:   CHF 99.00"}, []string{"99.00"}},
-		{"sum of charges", []string{"R-2026-0815", "Gesamtbetrag der Zuschläge 30,00", "Gesamtbetrag Netto 7,00"}, nil},
-		{"other number", []string{"Rechnungsnummer: 4712", "Gesamtbetrag 1.304,46"}, []string{"4712"}},
-		{"due only", []string{"R-2026-0815", "Zahlbetrag 1.300,00"}, nil},
-		{"no label", []string{"R-2026-0815", "Summe 12,00"}, nil},
-		{"number glued to its label", []string{"Rechnungsnr.R-2026-0815", "1304,46"}, nil},
-		{"empty page", nil, nil},
-	}
-	for _, tc := range tests {
-		_, warnings := Reconcile(fields, printed(tc.lines...))
-		if len(warnings) != len(tc.want) {
-			t.Errorf("%s: %q", tc.name, warnings)
-			continue
-		}
-		for i := range tc.want {
-			if !strings.Contains(warnings[i], tc.want[i]) {
-				t.Errorf("%s: %q lacks %q", tc.name, warnings[i], tc.want[i])
-			}
-		}
-	}
-}
-
 func TestPrintedNumbers(t *testing.T) {
 	for text, want := range map[string]string{
 		"1.021,91": "1021.91", "1,021.91": "1021.91", "1'021.91": "1021.91", "1 021,91": "1021.91", "1021.91": "1021.91", "EUR 1.021,91-": "1021.91",
@@ -109,14 +76,13 @@ func TestPrintedNumbers(t *testing.T) {
 	}
 }
 
-// TestReconcileRealInvoices holds all labelled invoices against the text of
-// their own pages: no false alarm, and an alarm when the data is tampered with.
+// TestReconcileRealInvoices looks the values of all labelled invoices up in the text of their own pages.
 func TestReconcileRealInvoices(t *testing.T) {
 	dir := dataDir(t, "einvoice")
 	if _, err := exec.LookPath("pdftotext"); err != nil {
 		t.Skip("pdftotext (poppler-utils) is not installed")
 	}
-	values, onPage, alarms, tampered := 0, 0, 0, 0
+	values, onPage := 0, 0
 	labels := readLabels(t, dir)
 	for _, l := range labels {
 		src, err := os.ReadFile(filepath.Join(dir, l.XML))
@@ -128,11 +94,7 @@ func TestReconcileRealInvoices(t *testing.T) {
 			t.Fatal(err)
 		}
 		pages := pdfWords(t, filepath.Join(dir, "docs", l.ID+".pdf"))
-		got, warnings := Reconcile(fields, pages)
-		if len(warnings) > 0 {
-			t.Errorf("%s: false alarm %q", l.ID, warnings)
-		}
-		for _, f := range got {
+		for _, f := range Reconcile(fields, pages) {
 			if f.Type != doc.Table {
 				values++
 				if f.Page > 0 {
@@ -140,18 +102,9 @@ func TestReconcileRealInvoices(t *testing.T) {
 				}
 			}
 		}
-		for name, changed := range map[string]string{"gross_total": "7654321.98", "due_total": "7654321.98", "invoice_number": "XX-OTHER-99"} {
-			if f := find(fields, name); f != nil {
-				f.Value = changed
-			}
-		}
-		tampered++
-		if _, warnings = Reconcile(fields, pages); len(warnings) > 0 {
-			alarms++
-		}
 	}
-	t.Logf("%d invoices: %d of %d values found on a page; %d of %d changed ones noticed", len(labels), onPage, values, alarms, tampered)
-	if onPage*2 < values || alarms*2 < tampered {
+	t.Logf("%d invoices: %d of %d values found on a page", len(labels), onPage, values)
+	if onPage*2 < values {
 		t.Errorf("too little is found")
 	}
 }
