@@ -5,6 +5,11 @@
 // next line (name.go). Papers differ in where the search begins. A letter has several addresses, each found by
 // its postal place and read upwards (place.go, blocks.go, parties.go), and then given to seller or buyer (roles.go).
 // A till prints one, often without a postcode, so its head is read downwards (head.go, company.go, address.go).
+//
+// The two readers stay apart because they have different evidence. On a letter the postal place fixes the street and the name
+// by their position, whatever their words, so a name is scored by whose address it heads (Part). On a till the place may be missing,
+// misread or printed first, so the words of each line decide, and a name is scored by its own words and print (weigh).
+//
 // Whichever way a name was found, the page is asked who else vouches for it (vouch.go), and what is missing
 // of it or too much (mend.go). Package weight has the scores.
 package party
