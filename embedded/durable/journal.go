@@ -34,6 +34,7 @@ type Journal struct {
 type round struct {
 	frames []byte
 	done   chan struct{}
+	full   bool // the file is beyond journalLimit with it
 	err    error
 }
 
@@ -92,19 +93,14 @@ func (j *Journal) Add(entry []byte, place func() error) error {
 func (j *Journal) add(entry []byte, place func() error) (full bool, err error) {
 	j.adding.RLock()
 	defer j.adding.RUnlock()
-	if err := j.write(entry); err != nil {
+	if full, err = j.write(entry); err != nil {
 		return false, fmt.Errorf("write journal: %w", err)
 	}
-	if err := place(); err != nil {
-		return false, err
-	}
-	j.writing.Lock()
-	defer j.writing.Unlock()
-	return j.files[j.active].end > journalLimit, nil
+	return full, place()
 }
 
-// write makes an entry durable together with those of others.
-func (j *Journal) write(entry []byte) error {
+// write makes an entry durable together with those of others, and says whether the journal is full.
+func (j *Journal) write(entry []byte) (full bool, err error) {
 	j.mu.Lock()
 	r := j.next
 	leads := r == nil
@@ -118,16 +114,18 @@ func (j *Journal) write(entry []byte) error {
 	j.mu.Unlock()
 	if !leads {
 		<-r.done
-		return r.err
+		return r.full, r.err
 	}
 	j.writing.Lock() // until the round before is on the disk others join this one
 	j.mu.Lock()
 	j.next = nil
 	j.mu.Unlock()
-	r.err = j.files[j.active].append(r.frames)
+	f := j.files[j.active]
+	r.err = f.append(r.frames)
+	r.full = f.end > journalLimit
 	j.writing.Unlock()
 	close(r.done)
-	return r.err
+	return r.full, r.err
 }
 
 // Settle makes durable in its place all that was added before, and empties the journal.
