@@ -34,7 +34,7 @@ type Files struct {
 
 	shared syncs.Journal
 	lately lately.Book
-	puts   [64]sync.Mutex // by hash of the key: two writers of one key see each other
+	puts   [1024]sync.Mutex // by hash of the key: two writers of one key see each other
 	seed   maphash.Seed
 }
 
