@@ -105,7 +105,9 @@ func (b *Books) claim(ctx context.Context, r doc.Record) ([]doc.Twin, error) {
 			return twins, err
 		}
 	}
-	return nil, nil
+	// By now the index knows what became of every claim that is gone or no longer stands.
+	others, err := b.before(ctx, r)
+	return questions(r, others), err
 }
 
 func (b *Books) claimAt(ctx context.Context, n int, own claim, r doc.Record) ([]doc.Twin, error) {
@@ -129,8 +131,8 @@ func (b *Books) claimAt(ctx context.Context, n int, own claim, r doc.Record) ([]
 		if len(twins) > 0 {
 			return twins, nil
 		}
-		if twins, err = b.catchUp(ctx, s.Known, r); len(twins) > 0 || err != nil {
-			return twins, err
+		if err := b.catchUp(ctx, s.Known); err != nil {
+			return nil, err
 		}
 		s = b.pruned(ctx, s, r.ID)
 		s.Claims = append(s.Claims, own)
@@ -147,17 +149,17 @@ func (b *Books) claimAt(ctx context.Context, n int, own claim, r doc.Record) ([]
 	return nil, doc.Errorf(doc.Unavailable, "too many invoices are recorded at this moment: try again")
 }
 
-// catchUp looks again where this member did not know yet what a claim that is gone became.
-func (b *Books) catchUp(ctx context.Context, known uint64, r doc.Record) ([]doc.Twin, error) {
-	if b.cfg.Records.Applied() < known {
-		wait, cancel := context.WithTimeout(ctx, patience)
-		defer cancel()
-		if err := b.cfg.Records.Wait(wait, known); err != nil {
-			return nil, doc.Errorf(doc.Unavailable, "this member does not know yet which invoices are done: try again")
-		}
+// catchUp waits until this member knows what became of the claims that are gone.
+func (b *Books) catchUp(ctx context.Context, known uint64) error {
+	if b.cfg.Records.Applied() >= known {
+		return nil
 	}
-	others, err := b.before(ctx, r)
-	return questions(r, others), err
+	wait, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	if err := b.cfg.Records.Wait(wait, known); err != nil {
+		return doc.Errorf(doc.Unavailable, "this member does not know yet which invoices are done: try again")
+	}
+	return nil
 }
 
 // stands says whether a claim is of a document that this member's index does not know as done yet. What the index
