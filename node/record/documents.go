@@ -28,13 +28,15 @@ func (l *Log) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 func noDocument(id doc.ID) error { return doc.Errorf(doc.NotFound, "there is no document %s", id) }
 
 func (l *Log) get(id doc.ID) (doc.Record, error) {
+	// Before the index is asked: a document leaves accepted as soon as the index has it.
+	received, accepted := l.accepted.Load(id)
 	r, ok, err := l.index().Find(id)
 	if ok && err == nil {
 		l.accepted.Delete(id)
 		return r, nil
 	}
-	if r, ok := l.accepted.Load(id); ok {
-		return r.(doc.Record), nil
+	if accepted {
+		return received.(doc.Record), nil
 	}
 	if err != nil || !l.complete() {
 		return doc.Record{}, errRebuilding
