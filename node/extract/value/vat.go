@@ -78,41 +78,38 @@ func CheckVAT(v string) (holds, known bool) {
 	return false, false
 }
 
-// vatName is what a country calls its VAT numbers, and how one is printed behind that name: without the letters of the country.
+// vatName is what a country calls its VAT numbers, and how one is printed behind that name or alone: without the letters of the country.
 type vatName struct {
-	letters      string
-	name, number *pattern.Pattern
+	letters             string
+	name, behind, alone *pattern.Pattern
 }
 
 var vatNames = sync.OnceValue(func() (out []vatName) {
-	between := `(?i)^\W{0,3}(?:` + locale.Any("-numbers") + `|č\.?)?\W{0,3}`
+	between := `\W{0,3}(?:` + locale.Any("-numbers") + `|č\.?)?\W{0,3}`
 	for _, e := range locale.All() {
 		if len(e.VAT.Names) > 0 {
-			out = append(out, vatName{e.VATLetters(), pattern.New(`(?i)` + locale.OneOf(e.VAT.Names)), pattern.New(between + `(` + e.VAT.Printed + `)\b`)})
+			name, number := `(?i)`+locale.OneOf(e.VAT.Names), `(`+e.VAT.Printed+`)`
+			out = append(out, vatName{e.VATLetters(), pattern.New(name), pattern.New(name + between + number + `\b`), pattern.New(`(?i)^` + number + `$`)})
 		}
 	}
 	return out
 })
 
-// at gives the number that stands at byte i of s, unless its check digits fail.
-func (n vatName) at(s string, i int) []Found {
-	m := findFrom(n.number, s, i)
-	if m == nil {
-		return nil
+// find gives the numbers that one of its patterns finds in s, unless their check digits fail.
+func (n vatName) find(form *pattern.Pattern, s string) (out []Found) {
+	for _, m := range form.FindAllStringSubmatchIndex(s, -1) {
+		v := n.letters + Compact(s[m[2]:m[3]])
+		if holds, known := CheckVAT(v); VATFormed(v) && (holds || !known) {
+			out = append(out, Found{v, m[2], m[3]})
+		}
 	}
-	v := n.letters + Compact(s[m[2]:m[3]])
-	if holds, known := CheckVAT(v); !VATFormed(v) || known && !holds {
-		return nil
-	}
-	return []Found{{v, m[2], m[3]}}
+	return out
 }
 
 // VATsNamed finds the VAT numbers that stand behind their name.
 func VATsNamed(s string) (out []Found) {
 	for _, n := range vatNames() {
-		for _, m := range n.name.FindAllStringIndex(s, -1) {
-			out = append(out, n.at(s, m[1])...)
-		}
+		out = append(out, n.find(n.behind, s)...)
 	}
 	return out
 }
@@ -120,7 +117,7 @@ func VATsNamed(s string) (out []Found) {
 // VATsUnder gives the VAT number that a cell is, under a caption that has its name.
 func VATsUnder(caption, cell string) (out []Found) {
 	for _, n := range vatNames() {
-		if f := n.at(cell, 0); f != nil && f[0].End-f[0].Start == len(cell) && n.name.MatchString(caption) {
+		if f := n.find(n.alone, cell); f != nil && n.name.MatchString(caption) {
 			out = append(out, f...)
 		}
 	}
