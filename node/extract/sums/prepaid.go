@@ -150,6 +150,7 @@ func (r *Reader) deriveCredit() {
 // dropTaken takes from what was paid before the amounts that are proven to be the tax or the net total, wherever they stand again
 // without a caption that says otherwise.
 func (r *Reader) dropTaken(paid *field) {
+	was := paid.best().Value
 	for _, f := range []*field{r.net, r.tax} {
 		if is := f.best(); f.proven && len(f.list) > 0 {
 			paid.drop(func(c page.Scored) bool {
@@ -157,4 +158,5 @@ func (r *Reader) dropTaken(paid *field) {
 			})
 		}
 	}
+	paid.proven = paid.proven && paid.best().Value == was // nothing has proven the next one
 }
