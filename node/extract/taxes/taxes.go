@@ -67,6 +67,8 @@ const (
 	MaxRate = 30 * 100
 )
 
+func tooHigh(rate page.Candidate) bool { return value.Hundredths(rate.Value) > MaxRate }
+
 // Possible says whether a tax is small enough for its basis.
 func Possible(tax, basis int64) bool { return Whole*value.Abs(tax) <= MaxRate*value.Abs(basis) }
 
@@ -111,7 +113,8 @@ func (r *Reader) Find() []Row {
 			found = sideBySide(rates, amounts, spoken)
 		}
 		r.add(found...)
-		if len(r.taxes) > 0 || len(rates) != 1 || value.Hundredths(rates[0].Value) == 0 || !strings.Contains(rates[0].Raw, "%") {
+		if len(r.taxes) > 0 || len(rates) != 1 || value.Hundredths(rates[0].Value) == 0 || !strings.Contains(rates[0].Raw, "%") ||
+			tooHigh(rates[0]) && !r.Near(rw.Index, 0) { // a row that names the tax may have a higher rate
 			continue
 		}
 		for basis := range slices.Chunk(r.page.AmountsAround(rw, Reach), 1) { // the first that agrees
@@ -131,6 +134,7 @@ func (r *Reader) Find() []Row {
 
 // sideBySide gives the taxes that a row has with their bases: several rates may stand on it.
 func sideBySide(rates, amounts []page.Candidate, spoken bool) (out []Row) {
+	rates = slices.DeleteFunc(slices.Clone(rates), tooHigh)
 	for {
 		t, ok := agreeing(rates, amounts, amounts)
 		if !ok {
@@ -138,7 +142,7 @@ func sideBySide(rates, amounts []page.Candidate, spoken bool) (out []Row) {
 		}
 		t.spoken = spoken
 		out = append(out, t)
-		rates = slices.DeleteFunc(slices.Clone(rates), func(c page.Candidate) bool { return c.At == t.Rate.At || !strings.Contains(c.Raw, "%") })
+		rates = slices.DeleteFunc(rates, func(c page.Candidate) bool { return c.At == t.Rate.At || !strings.Contains(c.Raw, "%") })
 		amounts = slices.DeleteFunc(slices.Clone(amounts), func(c page.Candidate) bool { return c.At == t.Basis.At || c.At == t.Amount.At })
 	}
 }
@@ -238,7 +242,7 @@ func taxFits(rate, basis, amount int64) (off int64, ok bool) {
 	if basis < 0 && amount <= 0 { // a credit note
 		basis, amount = -basis, -amount
 	}
-	if rate < 0 || rate > MaxRate || basis <= 0 || amount < 0 || (rate > 0) != (amount > 0) || rate > 0 && basis < leastBasis {
+	if rate < 0 || basis <= 0 || amount < 0 || (rate > 0) != (amount > 0) || rate > 0 && basis < leastBasis {
 		return 0, false
 	}
 	off = value.Abs(basis*rate - amount*Whole)
