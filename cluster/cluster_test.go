@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -87,6 +88,32 @@ func TestStateSurvivesRestart(t *testing.T) {
 	}
 	if s := c.Status(); s.State != "leader" || s.Leader != id || s.Epoch != c.Epoch() || s.Applied == 0 {
 		t.Fatalf("status %+v", s)
+	}
+}
+
+// Whoever changed something is told how far this member is, and waits for that at the next:
+// so that position is the one of the state that is read, not of what raft has handed over.
+func TestStatusIsAsFarAsTheState(t *testing.T) {
+	c := open(t, t.TempDir())
+	put(t, c, "n", "0", "", 0)
+	first := c.Status().Applied
+	const commands = 100
+	var watching sync.WaitGroup
+	watching.Go(func() {
+		for have := 0; have < commands && t.Context().Err() == nil; {
+			said := int(c.Status().Applied - first)
+			if have = len(c.List("n")) - 1; have < said {
+				t.Errorf("%d commands are said to be applied, and %d can be read", said, have)
+				return
+			}
+		}
+	})
+	t.Cleanup(watching.Wait)
+	for i := 1; i <= commands; i++ {
+		put(t, c, "n", strconv.Itoa(i), "", 0)
+		if said := int(c.Status().Applied - first); said != i {
+			t.Fatalf("%d commands were answered, and %d are said to be applied", i, said)
+		}
 	}
 }
 

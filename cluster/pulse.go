@@ -114,7 +114,7 @@ type Status struct {
 	Epoch     uint64    `json:"epoch"`
 	Level     int       `json:"level"`
 	Committed uint64    `json:"committed"` // index of the last entry known to be committed
-	Applied   uint64    `json:"applied"`   // index of the last entry applied here
+	Applied   uint64    `json:"applied"`   // index of the last command applied here; raft says only what it has handed over
 	CertUntil time.Time `json:"cert_until"`
 	Removed   string    `json:"removed,omitempty"` // why this member is kept out
 	Peers     []Contact `json:"peers,omitempty"`   // other members, as far as this one could ask them
@@ -137,7 +137,7 @@ func (c *Cluster) Status() Status {
 	state := map[raft.RaftState]string{raft.Leader: "leader", raft.Follower: "follower", raft.Candidate: "candidate", raft.Shutdown: "shutdown"}
 	s := Status{
 		NodeID: c.id, State: state[c.raft.State()], Leader: string(leader), Term: c.raft.CurrentTerm(), Epoch: c.Epoch(), Level: c.Level(),
-		Committed: c.raft.CommitIndex(), Applied: c.raft.AppliedIndex(), CertUntil: c.CertUntil(),
+		Committed: c.raft.CommitIndex(), Applied: c.fsm.at(), CertUntil: c.CertUntil(),
 	}
 	if why := c.removedText.Load(); why != nil {
 		s.Removed = *why
