@@ -54,19 +54,27 @@ func OpenFilesOn(root string, fsys durable.FS) (*Files, error) {
 	if err := s.write.MkdirAll(s.Temp()); err != nil {
 		return nil, fmt.Errorf("open blob store: %w", FileError(err))
 	}
-	left, err := os.ReadDir(s.Temp())
-	if err != nil {
-		return nil, fmt.Errorf("open blob store: %w", err)
-	}
-	for _, e := range left {
-		if err := fsys.Remove(filepath.Join(s.Temp(), e.Name())); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return nil, fmt.Errorf("open blob store: remove an unfinished upload: %w", err)
-		}
+	if err := errors.Join(s.empty(s.Temp()), s.empty(s.path(probes))); err != nil {
+		return nil, fmt.Errorf("open blob store: remove an unfinished write: %w", err)
 	}
 	if err := syncs.Recover(s.sharing()); err != nil {
 		return nil, fmt.Errorf("open blob store: %w", FileError(err))
 	}
 	return s, nil
+}
+
+// empty removes the files in dir, which need not be there.
+func (s *Files) empty(dir string) error {
+	left, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	for _, e := range left {
+		if err := s.fsys.Remove(filepath.Join(dir, e.Name())); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	return nil
 }
 
 // Temp is the folder of bytes on their way, on the disk of the store.

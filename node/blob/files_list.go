@@ -11,6 +11,7 @@ import (
 )
 
 // List implements Store. It holds at most some names of one folder a level in memory.
+// Probes are left out.
 func (s *Files) List(ctx context.Context, prefix, after string, fn func(Info) error) error {
 	return s.names(ctx, prefix, after, func(key string) error {
 		info, err := os.Lstat(s.path(key))
@@ -43,7 +44,12 @@ func (s *Files) names(ctx context.Context, prefix, after string, fn func(key str
 	if err := CheckPrefix(prefix); err != nil {
 		return err
 	}
-	err := walk.Keys(ctx, s.root, prefix, after, s.readDir, fn)
+	err := walk.Keys(ctx, s.root, prefix, after, s.readDir, func(key string) error {
+		if IsProbe(key) { // whoever copied it would keep it for ever: it is deleted here alone
+			return nil
+		}
+		return fn(key)
+	})
 	if errors.Is(err, Stop) {
 		return nil
 	}

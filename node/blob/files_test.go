@@ -176,6 +176,31 @@ func TestFilesSweepWhatAKillLeft(t *testing.T) {
 	}
 }
 
+// A probe is not listed, so only the disk shows whether one stays.
+func TestFilesKeepNoProbe(t *testing.T) {
+	t.Parallel()
+	root := t.TempDir()
+	s, err := OpenFiles(root)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := Check(t.Context(), s); err != nil {
+		t.Fatal(err)
+	}
+	if left := residue(t, root); len(left) != 0 {
+		t.Errorf("after a check: %v", left)
+	}
+	if err := s.Put(t.Context(), newProbe(), strings.NewReader("x"), 1); err != nil { // and then the process is killed
+		t.Fatal(err)
+	}
+	if _, err := OpenFiles(root); err != nil {
+		t.Fatal(err)
+	}
+	if left := residue(t, root); len(left) != 0 {
+		t.Errorf("after the next start: %v", left)
+	}
+}
+
 func TestFilesRefuseABadFolder(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "file")

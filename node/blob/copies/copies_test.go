@@ -73,3 +73,22 @@ func TestCopiesOfThreeStandTheLossOfOne(t *testing.T) {
 		})
 	}
 }
+
+// Check tries a member's own disk with an object that it deletes there alone. A round of
+// repair that comes between the two leaves that object where it is.
+func TestCopiesDoNotSpreadAProbe(t *testing.T) {
+	t.Parallel()
+	const probe = "check/under-way"
+	f := newFleet(t, 3, nil)
+	if err := f.of("n0").files.Put(t.Context(), probe, bytes.NewReader([]byte("x")), 1); err != nil {
+		t.Fatal(err)
+	}
+	f.repair()
+	if on := f.holders(probe); len(on) != 1 {
+		t.Errorf("the probe of n0 is on %v", on)
+	}
+	err := f.of("n1").List(t.Context(), "", "", func(i blob.Info) error { return fmt.Errorf("%s is listed", i.Key) })
+	if err != nil {
+		t.Error(err)
+	}
+}
