@@ -31,7 +31,8 @@ type RenewConfig struct {
 // Renew replaces a log that nobody leads any more, because the members that have it
 // are gone, by an empty one. Its sequences go on far beyond those of the lost one, so
 // that whoever read that one reads on, and what is derived from it stays right. It
-// may be repeated, by any member; a log that somebody leads is left as it is.
+// may be repeated, by any member; a log that somebody leads is left as it is. While the
+// brokers have no leader it waits, as long as ctx lasts.
 //
 // So are positions of readers that nobody leads: they begin at the start of the log, and
 // what they have done already ends as stale.
@@ -80,20 +81,19 @@ func Readers() []string {
 // log need not have come back with whoever reads.
 func (q *Queue) replaceReaders(ctx context.Context) error {
 	var lost []string
-	var err error
 	for range ledTries {
 		var list struct {
 			Missing []string `json:"missing"`
 		}
-		try, cancel := context.WithTimeout(ctx, 3*answerWait) // the broker itself waits for leaders
-		err = ask(try, q.nc, "$JS.API.CONSUMER.LIST."+logStream, struct{}{}, &list)
-		cancel()
-		if lost = list.Missing; err == nil && len(lost) == 0 {
+		err := repeat(ctx, 3*answerWait, func(ctx context.Context) error { // the broker itself waits for leaders
+			return ask(ctx, q.nc, "$JS.API.CONSUMER.LIST."+logStream, struct{}{}, &list)
+		})
+		if err != nil {
+			return fmt.Errorf("list readers: %w", err)
+		}
+		if lost = list.Missing; len(lost) == 0 {
 			break
 		}
-	}
-	if err != nil { // nobody who leads all streams has answered
-		return fmt.Errorf("list readers: %w", err)
 	}
 	for _, name := range lost {
 		q.log.Warn("the position of a reader that nobody leads is given up", "reader", name)
@@ -110,6 +110,9 @@ func (q *Queue) replaceReaders(ctx context.Context) error {
 // replace makes a stream that is not there, or that nobody leads.
 func (q *Queue) replace(ctx context.Context, cfg jetstream.StreamConfig) error {
 	return repeat(ctx, 4*q.cfg.Timeout, func(ctx context.Context) error {
+		if err := q.decides(ctx); err != nil { // during an election a stream that is led may be refused too
+			return err
+		}
 		led, err := q.led(ctx, cfg.Name)
 		if led {
 			return nil
@@ -126,6 +129,13 @@ func (q *Queue) replace(ctx context.Context, cfg jetstream.StreamConfig) error {
 		_, err = q.js.CreateStream(ctx, cfg)
 		return err
 	})
+}
+
+// decides gives an error unless the leader of the meta group answers: nobody else lists streams.
+func (q *Queue) decides(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, answerWait)
+	defer cancel()
+	return ask(ctx, q.nc, "$JS.API.STREAM.NAMES", struct{}{}, nil)
 }
 
 // ledTries is how often a stream is asked who leads it, two seconds each, before its

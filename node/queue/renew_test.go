@@ -3,8 +3,12 @@ package queue_test
 import (
 	"context"
 	"errors"
+	"net/http"
 	"slices"
 	"testing"
+	"time"
+
+	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/recto-edge/recto/embedded/broker"
 	"github.com/recto-edge/recto/node/doc"
@@ -127,6 +131,42 @@ func TestRenew_NotesOnly(t *testing.T) {
 		t.Fatalf("the log was replaced: %+v, %v", now, err)
 	}
 	c.present("c", 1, 1)
+}
+
+// While the brokers have no leader nothing can be said of the log: Renew waits for one, and
+// then leaves a log that is led as it is.
+func TestRenew_WaitsForAnElection(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, "a", "b", "c")
+	appendOK(t, c.queues["a"], record(1))
+	before, err := c.queues["a"].Identity(long(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.Isolate(t, "b")
+	c.Isolate(t, "c")
+	js := streams(t, c.Broker("a"))
+	until(t, "the broker says that nobody leads", func() bool {
+		_, err := js.AccountInfo(timeout(t))
+		var refusal *jetstream.APIError
+		return errors.As(err, &refusal) && refusal.Code == http.StatusServiceUnavailable
+	})
+	renewed := make(chan error, 1)
+	ctx := long(t)
+	go func() { renewed <- queue.Renew(ctx, queue.RenewConfig{Broker: c.Broker("a"), Logger: logger()}) }()
+	select {
+	case err := <-renewed:
+		t.Fatalf("Renew did not wait: %v", err)
+	case <-time.After(2 * time.Second):
+	}
+	c.Heal(t, "b")
+	c.Heal(t, "c")
+	if err := <-renewed; err != nil {
+		t.Fatal(err)
+	}
+	if now, err := c.queues["a"].Identity(long(t)); err != nil || now != before {
+		t.Fatalf("the log was replaced: %+v, %v", now, err)
+	}
 }
 
 // aloneWith leaves the position of a reader with one member, and names that.
