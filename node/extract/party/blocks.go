@@ -116,8 +116,13 @@ func (p piece) between() bool {
 
 // describes says whether a line only tells the trade of a name, in smaller letters: "Cleaning Services".
 func (p piece) describes(name piece) bool {
+	return !hasForm(p.Text) && endsName(p.Text) && p.smaller(name)
+}
+
+// smaller says whether a piece is in clearly smaller letters than another.
+func (p piece) smaller(o piece) bool {
 	letter := func(p piece) int { return p.box().W() * p.box().H() / max(utf8.RuneCountInString(p.Text), 1) } // the room that one takes
-	return !hasForm(p.Text) && endsName(p.Text) && 4*letter(p) < 3*letter(name)
+	return 4*letter(p) < 3*letter(o)
 }
 
 // names says whether a line over an address may name somebody. A word of streets or titles does not speak against that here.
@@ -167,7 +172,7 @@ func nameLine(above []piece) (at int, best piece) {
 			continue
 		}
 		switch labelled := strings.Contains(a.label(), "name"); {
-		case !names(a.Text):
+		case !names(a.Text), at >= 0 && strings.HasPrefix(a.Text, "("):
 		case labelled && at >= 0 && best.label() == "":
 			return -1, a.saying(a.Text + " " + best.Text) // the name takes two lines
 		case labelled && gap <= 0 && above[i+1].label() == "":

@@ -26,7 +26,7 @@ func (r *Reader) mended(name page.Scored, witnesses int, others []page.Scored) p
 	if short := cutAddress(name.Value); short != name.Value {
 		name = r.instead(name, r.pieceOf(name).part(short))
 	}
-	name = r.wholeSign(name)
+	name = r.wholeSign(r.inOneColumn(name))
 	name = r.lineAbove(name)
 	name = r.inFull(name)
 	return r.withoutLogo(name)
@@ -59,6 +59,20 @@ func (r *Reader) besideBuyer(name page.Scored) page.Scored {
 		}
 	}
 	return name
+}
+
+// inOneColumn cuts off a name what stands far behind it on its line, such as the title of the paper.
+func (r *Reader) inOneColumn(name page.Scored) page.Scored {
+	whole := r.pieceOf(name)
+	if whole.At.To <= whole.cell().At.To || !alike(name.Value, whole.Row.TextOf(whole.At)) {
+		return name
+	}
+	parts := r.columnsOf(Line{piece: whole})
+	if len(parts) < 2 || parts[1].At.From >= whole.At.To || !parts[0].mayName() || !value.HasLetters(parts[0].Text, leastName) ||
+		hasForm(name.Value) != hasForm(parts[0].Text) {
+		return name
+	}
+	return r.instead(name, parts[0].name())
 }
 
 // businessOf gives the name of a business over the line that says who owns it: "Malerbetrieb Kettler", "Inh. Bernd Kettler".
@@ -131,7 +145,7 @@ func (r *Reader) inFull(name page.Scored) page.Scored {
 		}
 		for _, below := range r.column(c, down, 1) {
 			formed := alike(c.Text, name.Value) && !hasForm(c.Text) && hasForm(below.Text) && coreOf(below.Text) == ""
-			if formed || len(parts) == 1 && !r.hasSite(c.Text) {
+			if formed || len(parts) == 1 && !r.hasSite(c.Text) && !isRoleLabel(c.Text) {
 				take(c.saying(c.Text+" "+below.Text), below.box(), formed)
 			}
 		}

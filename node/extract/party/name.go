@@ -43,6 +43,9 @@ func (p piece) name() piece {
 		if cut := regNumber.FindStringIndex(text[form[1]:]); cut != nil {
 			text = text[:form[1]+cut[0]]
 		}
+		if rest := strings.TrimPrefix(text[form[1]:], "."); locale.Is("invoices", rest) || addressFollows(rest) {
+			text = strings.TrimSuffix(text, rest)
+		}
 		text = text[strings.IndexByte(text[:form[0]], ':')+1:] // "owned by: "
 	}
 	text = bracketNo.ReplaceAllString(text, "")
@@ -54,6 +57,11 @@ func (p piece) name() piece {
 		text = rest
 	}
 	return p.part(strings.TrimLeft(strings.TrimRight(text, ",:;-–*|=_~ "), "*-=_~|.:,;'\"`«»• "))
+}
+
+// addressFollows says whether what stands behind a legal form is an address, and not a branch or more of the form.
+func addressFollows(rest string) bool {
+	return strings.HasPrefix(rest, ", ") && !hasForm(rest) && (value.HasDigit(rest) || hasStreetWord(rest))
 }
 
 // cutAddress cuts the address off a name that goes on with it on one line.

@@ -31,11 +31,45 @@ func (p *party) says(part string) piece {
 
 // Part answers one part of the seller's or buyer's address.
 func (r *Reader) Part(i int, spec doc.FieldSpec, role, part string) []page.Scored {
-	if part == "vat" {
+	switch part {
+	case "vat":
 		return r.partyVAT(i, role)
+	case "name":
+		return slices.DeleteFunc(r.addressPart(i, spec, role, part), func(c page.Scored) bool { return r.cannotName(role, c) })
 	}
+	return r.addressPart(i, spec, role, part)
+}
+
+// cannotName says whether a candidate is no name of a party: captions, a legal form alone or its street. Nor is the seller what a
+// label of buyers heads, or the buyer's name over two addresses side by side.
+func (r *Reader) cannotName(role string, c page.Scored) bool {
+	mine, other := r.parties().of(role)
+	if r.onlyCaptions(c) || hasForm(c.Value) && coreOf(c.Value) == "" || alike(c.Value, mine.says("street").Text) && isStreet(c.Value) {
+		return true
+	}
+	if role != "seller" || other == nil {
+		return false
+	}
+	at := r.pieceOf(c)
+	return other.labelled && other.role == "buyer" && other.name.position() == at.position() ||
+		at.At.To > at.cell().At.To && alike(c.Value, other.name.Text+other.name.Text)
+}
+
+// onlyCaptions says whether nothing but captions of fields and addresses were taken for a name, and no web address has it.
+func (r *Reader) onlyCaptions(name page.Scored) bool {
+	rw, said := r.page.Layout.Rows[name.Row], ""
+	for _, c := range rw.Cells {
+		if cell := pieceAt(rw, c); c.Within(name.At) && (r.isFieldCaption(cell) || isRoleLabel(cell.Text)) {
+			said += cell.Text
+		}
+	}
+	return said != "" && alike(said, name.Value) && !r.hasSite(name.Value)
+}
+
+// addressPart ranks what may be the name, street, postcode, city or country of a party.
+func (r *Reader) addressPart(i int, spec doc.FieldSpec, role, part string) []page.Scored {
 	p, _ := r.parties().of(role)
-	own, ranked := p.says(part), append(r.page.Rank(i), r.otherValues(spec, part, p)...)
+	own, ranked := p.says(part), append(r.page.Rank(i), r.otherValues(spec, role, part, p)...)
 	if role == "seller" && part == "name" { // others are not named with their register, but some have a number
 		ranked = append(ranked, r.companies(spec, weight.ImprintOnLetter)...)
 		if own.Text = own.name().Text; own.Text == "" || looksStreet(own.Text) { // the name stands elsewhere
@@ -81,10 +115,10 @@ func (r *Reader) Addressee(spec doc.FieldSpec) []page.Scored {
 }
 
 // otherValues gives what may also be a part of the party mine: the same part of all parties, and other lines of its own block.
-func (r *Reader) otherValues(spec doc.FieldSpec, part string, mine *party) []page.Scored {
+func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, mine *party) []page.Scored {
 	var out []page.Scored
 	for _, p := range r.parties().list {
-		if part == "country" || !r.outer(p.page, 2) {
+		if part == "country" || !r.outer(p.page, 2) || role == "seller" && part != "name" && p != mine && p.role != "" && p.role != role {
 			continue
 		}
 		pieces, score := []piece{p.says(part)}, weight.OtherBlock
@@ -105,7 +139,7 @@ func (p *party) otherLines(part string) (out []piece) {
 	switch part {
 	case "name":
 		for k := 1; k < len(p.lines); k++ {
-			if out = append(out, p.lines[k]); k+1 < len(p.lines) && p.lines[k].gapTo(p.lines[k+1]) < paragraph {
+			if out = append(out, p.lines[k]); k+1 < len(p.lines) && p.lines[k].gapTo(p.lines[k+1]) < paragraph && !isRoleLabel(p.lines[k+1].Text) {
 				out = append(out, p.lines[k+1].saying(p.lines[k+1].Text+" "+p.lines[k].Text))
 			}
 		}
@@ -142,7 +176,7 @@ func (r *Reader) impliedCountry(spec doc.FieldSpec, role string, ranked []page.S
 			return with(as[0], as[0].Value[:2], "prefix", weight.CountryOfAccount)
 		}
 	}
-	if k := r.page.FieldHinted("seller country"); k >= 0 && role == "buyer" && r.parties().seller != nil && !likely(ranked) {
+	if k := r.page.FieldHinted("seller country"); k >= 0 && role == "buyer" && r.parties().seller != nil && r.parties().buyer.hasPlace() && !likely(ranked) {
 		if cs := r.Part(k, r.page.Fields[k], "seller", "country"); likely(cs) {
 			c := r.candidate(spec.Type, r.parties().buyer.city, weight.CountryOfSeller)
 			return with(c, cs[0].Value, Domestic, c.Score)
@@ -156,6 +190,9 @@ func (r *Reader) impliedCountry(spec doc.FieldSpec, role string, ranked []page.S
 // whose they more likely are. What is the site's own is no seller's at all.
 func (r *Reader) KeepApart(ranked [][]page.Scored) {
 	r.dropOurs(ranked)
+	for _, part := range []string{"street", "postcode", "city"} {
+		r.keepLineApart(ranked, part)
+	}
 	for _, part := range []string{"name", "vat"} {
 		seller, buyer := r.page.FieldHinted("seller "+part), r.page.FieldHinted("buyer "+part)
 		for seller >= 0 && buyer >= 0 && len(ranked[seller]) > 0 && len(ranked[buyer]) > 0 {
@@ -170,6 +207,23 @@ func (r *Reader) KeepApart(ranked [][]page.Scored) {
 			} else {
 				ranked[buyer] = ranked[buyer][1:]
 			}
+		}
+	}
+}
+
+// keepLineApart lets one line of the page be the street, postcode or city of one party only: the one whose address has it.
+func (r *Reader) keepLineApart(ranked [][]page.Scored, part string) {
+	seller, buyer := r.page.FieldHinted("seller "+part), r.page.FieldHinted("buyer "+part)
+	for seller >= 0 && buyer >= 0 && len(ranked[seller]) > 0 && len(ranked[buyer]) > 0 {
+		s, b, ps := ranked[seller][0], ranked[buyer][0], r.parties()
+		sellers, buyers := alike(ps.seller.says(part).Text, s.Value), alike(ps.buyer.says(part).Text, b.Value)
+		switch {
+		case s.Row != b.Row || s.At != b.At || sellers && buyers:
+			return
+		case buyers || !sellers && s.Score < b.Score:
+			ranked[seller] = ranked[seller][1:]
+		default:
+			ranked[buyer] = ranked[buyer][1:]
 		}
 	}
 }

@@ -24,6 +24,8 @@ type party struct {
 	oneLine, headed bool    // on one line with its name, or under it
 	footer, note    bool    // at the foot; with telephone or the like beside it
 	addressed       bool    // to somebody there: a letter goes to it, and does not come from it
+	labelled        bool    // its name is the first line that a label heads
+	entry           bool    // a name alone behind its label, as in a form: what stands under it is the next entry
 	registered      bool    // where a company says to be registered
 }
 
@@ -51,9 +53,30 @@ func (r *Reader) parties() *parties {
 			r.found.list = append(r.found.list, p)
 		}
 	}
+	r.found.dropStreets()
+	bare := r.readLabelled(r.found)
 	r.assignRoles(r.found)
+	if r.found.buyer == nil && len(bare) > 0 {
+		r.found.buyer = bare[0]
+	}
 	return r.found
 }
+
+// dropStreets drops what only looks like a place, since it has no street and is that of the place under it: "64731 James Branch".
+func (ps *parties) dropStreets() {
+	streets := map[position]bool{}
+	for _, p := range ps.list {
+		if len(p.lines) > 0 && p.lines[0] != p.city && !strings.HasPrefix(p.city.Text, p.postcode) {
+			streets[p.lines[0].position()] = true
+		}
+	}
+	ps.list = slices.DeleteFunc(ps.list, func(p *party) bool {
+		return streets[p.city.position()] && strings.HasPrefix(p.city.Text, p.postcode) && !looksStreet(p.street.Text)
+	})
+}
+
+// hasPlace says whether an address was found by its place, and not by its label alone.
+func (p *party) hasPlace() bool { return p.postcode != "" }
 
 // BuyerCountry gives the country of the buyer's address; "" where the page does not say it.
 func (r *Reader) BuyerCountry() string {
@@ -89,7 +112,11 @@ func (r *Reader) endingIn(line piece) *party {
 		above = above[1:]
 	}
 	if !ok && len(above) > 1 {
-		p.place, ok = parsePlace(above[0].Text + " " + line.Text)
+		both := above[0].Text + " " + line.Text
+		if isCaption(both) { // "Customer" over "ID 60013" is no town of Idaho
+			return nil
+		}
+		p.place, ok = parsePlace(both)
 		p.city, above = above[0], above[1:]
 	}
 	if len(above) == 0 || !ok {
@@ -109,9 +136,14 @@ func (r *Reader) endingIn(line piece) *party {
 			p.land, p.country = b, cmp.Or(p.country, code)
 		}
 		// A number for the tax stands under buyers too.
-		p.note = p.note || has(b.cell().Text, "reached by", "company numbers") || linked.MatchString(b.Text) || page.BareNumber.MatchString(b.Text)
+		p.note = p.note || has(b.cell().Text, "reached by", "company numbers") || linked.MatchString(b.Text) || isPhone(b.Text)
 	}
 	return p
+}
+
+// isPhone says whether a line is a telephone number without a caption. A date may begin with a zero as well.
+func isPhone(s string) bool {
+	return page.BareNumber.MatchString(s) && !slices.ContainsFunc(value.FindDates(s, value.Hints{}), func(d value.DateSpan) bool { return d.End-d.Start == len(s) })
 }
 
 var (

@@ -4,7 +4,8 @@
 // A line is classed in one way (line.go), and one rule says where a name ends and whether it goes on in the
 // next line (name.go). Papers differ in where the search begins. A letter has several addresses, each found by
 // its postal place and read upwards (place.go, blocks.go, parties.go), and then given to seller or buyer (roles.go).
-// A till prints one, often without a postcode, so its head is read downwards (head.go, company.go, address.go).
+// What a label of sellers or buyers heads is also read downwards, and needs no place (labelled.go).
+// A till prints one address, often without a postcode, so its head is read downwards (head.go, company.go, address.go).
 //
 // The two readers stay apart because they have different evidence. On a letter the postal place fixes the street and the name
 // by their position, whatever their words, so a name is scored by whose address it heads (Part). On a till the place may be missing,
@@ -89,9 +90,10 @@ func (r *Reader) outer(page, n int) bool { return page < n || page == len(r.page
 
 // Parts of a page, in hundredths of its height.
 const (
-	headTo      = 30
-	imprintFrom = 60
-	footerFrom  = 78
+	letterheadTo = 9 // the window of an envelope begins lower
+	headTo       = 30
+	imprintFrom  = 60
+	footerFrom   = 78
 )
 
 // down gives how far down a page so many hundredths of its height are.

@@ -33,6 +33,9 @@ type placeCountry struct {
 
 const townForm = `[\p{L}][\p{L}\s.'’()/\-]{1,40}?`
 
+// districtForm is a part of a town, or the area around it, on the line of a town that is known.
+const districtForm = `\pL[\pL .]{1,24}`
+
 // placeForms are the ways of all countries, those first whose postcode stands before the town.
 var placeForms = sync.OnceValue(func() []placeForm {
 	return []placeForm{
@@ -41,7 +44,7 @@ var placeForms = sync.OnceValue(func() []placeForm {
 		formOf(`^(?P<town>`+townForm+`),?\s+{region}\.?,?\s+{code}(?:,?\s+{country})?$`, anyCode, "town region postcode"),
 		formOf(`^(?P<town>`+townForm+`)(?:,?\s+|\s*[-–]\s*){code},?\s+{region}(?:,?\s+{country})?$`, anyCode, "town postcode region"),
 		formOf(`^(?P<town>`+townForm+`(?:\s\d{1,2})?),?\s+{code}$`, lettersFirst, "town postcode"),
-		formOf(`^(?P<town>{known})(?:,?\s+|\s*[-–]\s*){code}(?:,?\s+{country})?$`, digitsFirst, "town postcode"),
+		formOf(`^(?:`+districtForm+`,\s*){0,2}?(?P<town>{known})(?:\s*[,\-–]\s*`+districtForm+`){0,2}(?:,?\s+|\s*[-–]\s*){code}(?:,?\s+{country})?$`, digitsFirst, "town postcode"),
 	}
 })
 
@@ -95,11 +98,16 @@ var province = sync.OnceValue(func() *pattern.Pattern {
 	return pattern.New(`\s*\((?:[A-Z]{2}|(?i:` + strings.Join(regions, `|`) + `))\)$|(\p{Ll})\s[A-Z]{2}$|(\p{Lu}{3})\s(?:` + strings.Join(regions, `|`) + `)$`)
 })
 
-// isCodeAlone says whether a line is a postcode of Britain or Ireland, which may stand by itself under the town. Without its blank an
+// codeUnderTown is a postcode of a country that writes it behind the town, perhaps with its region.
+var codeUnderTown = sync.OnceValue(func() *pattern.Pattern {
+	return formOf(`^(?:{region},?\s+)?{code}$`, digitsFirst, "town postcode", "town region postcode").line
+})
+
+// isCodeAlone says whether a line is a postcode that may stand by itself under the town. Without its blank an
 // Irish one looks like any other number.
 func isCodeAlone(s string) bool {
 	country := placeForms()[1].country(s, "") // of those with letters first
-	return country == "GB" || country == "IE" && strings.Contains(s, " ")
+	return country == "GB" || country == "IE" && strings.Contains(s, " ") || codeUnderTown().MatchString(s)
 }
 
 // beginsWithPlace says whether a line is a place, or begins with one.
@@ -177,6 +185,14 @@ type oneLine struct {
 // window of an envelope, or only street and place, as under the name of a letterhead.
 func parseOneLine(s string) (oneLine, bool) {
 	parts := partSeparator.Split(strings.TrimSpace(s), -1)
+	if len(parts) == 1 {
+		parts = unmarkedParts(parts[0])
+	}
+	if len(parts) == 2 && hasStreetWord(parts[1]) && value.HasDigit(parts[1]) && !hasStreetWord(parts[0]) { // "6728 Szeged, Bor utca 8."
+		if p, ok := parsePlace(parts[0]); ok {
+			return oneLine{"", parts[1], p}, true
+		}
+	}
 	for n := len(parts) - 1; n >= 1; n-- {
 		before := parts[:n]
 		p, ok := parsePlace(parts[n])
@@ -200,6 +216,25 @@ func parseOneLine(s string) (oneLine, bool) {
 		return oneLine{first, strings.Join(before[1:], ", "), p}, first != ""
 	}
 	return oneLine{}, false
+}
+
+// streetAndPlace are these two with nothing but a blank between them.
+var streetAndPlace = pattern.New(`^\s+(\pL.{2,40}\d\s?[a-z]?)\s+((?:[A-Z]{1,2}-)?\d{4,5}\s+\pL\D+)$`)
+
+// unmarkedParts cuts an address without separators behind its legal form and before its postcode: "Ash GmbH Hundsberg 13 97950 Ulm".
+func unmarkedParts(s string) []string {
+	if !value.HasDigit(s) {
+		return nil
+	}
+	forms := value.LegalForm.FindAllStringIndex(s, -1)
+	if len(forms) == 0 {
+		return nil
+	}
+	end := forms[len(forms)-1][1]
+	if m := streetAndPlace.FindStringSubmatch(s[end:]); m != nil {
+		return []string{s[:end], m[1], m[2]}
+	}
+	return nil
 }
 
 // bothOfStreet says whether the first two parts of an address on one line are both of its street: "Avenida Baleares, 2", and

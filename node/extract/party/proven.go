@@ -75,14 +75,20 @@ func (r *Reader) signed(name string) bool {
 }
 
 // captioned says whether a name that was read clearly stands in an address under a caption of sellers, and another address
-// under one of buyers.
+// under one of buyers. Only its legal form tells a name that is not the first line there from a part of the street.
 func (r *Reader) captioned(name string) bool {
 	s, b := r.parties().of("seller")
-	if s == nil || b == nil || s.role != "seller" || b.role != "buyer" || s.name.Row == nil {
+	if s == nil || b == nil || s.role != "seller" || b.role != "buyer" || s.name.Row == nil || !s.hasPlace() || !b.hasPlace() {
 		return false
 	}
 	said := s.name.name()
-	return alike(said.Text, name) && said.Row.ConfOf(said.At) >= clearName
+	return (hasForm(name) || s.nameFirst()) && alike(said.Text, name) && said.Row.ConfOf(said.At) >= clearName
+}
+
+// nameFirst says whether nothing stands over the name of an address but captions and what they lead to.
+func (p *party) nameFirst() bool {
+	k := len(p.underName()) + 1
+	return p.labelled || k >= len(p.lines) || isCaption(p.lines[k].cell().Text) || p.lines[k].label() != "" || holds(p.name.Text, p.lines[k].Text)
 }
 
 // otherCompany says whether the page names a company by its legal form, or the holder of an account, that is neither this one

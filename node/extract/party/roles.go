@@ -94,6 +94,8 @@ func (r *Reader) assignRoles(ps *parties) {
 	for _, p := range ps.list {
 		if p.role == "" {
 			p.role, far[p] = r.roleOf(p, ps)
+		} else if !p.hasPlace() {
+			far[p] = math.MaxInt
 		}
 		if p.role == "seller" && (ps.seller == nil || far[p] < far[ps.seller]) {
 			ps.seller = p
@@ -135,8 +137,8 @@ func (r *Reader) roleOf(p *party, ps *parties) (role string, best int) {
 
 // guessRoles fills in what labels did not say. A line in the window of the
 // envelope, the foot of the page, an address whose name is that of a web or mail
-// address, one with a telephone beside it, and one over a label of the buyer's are the seller's; one
-// that says who there shall get the letter, and what is left at the top, is the buyer's.
+// address, one with a telephone beside it, one over a label of the buyer's, one whose name the logo has and one under a large name
+// at the very top are the seller's; one that says who there shall get the letter, and what is left at the top, is the buyer's.
 func (r *Reader) guessRoles(ps *parties) {
 	first := func(want func(*party) bool) *party {
 		for _, p := range ps.list {
@@ -152,7 +154,9 @@ func (r *Reader) guessRoles(ps *parties) {
 		r.ownSite,
 		func(p *party) bool { return p.note && !p.footer },
 		func(p *party) bool { return ps.buyer == nil && ps.overBuyer(p) },
+		r.underLogo,
 		func(p *party) bool { return p.footer },
+		func(p *party) bool { return p.page == 0 && p.box[1] < r.down(0, letterheadTo) && p.standsOut() },
 	} {
 		if ps.seller == nil {
 			ps.seller = first(func(p *party) bool { return !p.addressed && want(p) })
@@ -168,6 +172,20 @@ func (r *Reader) guessRoles(ps *parties) {
 	}))
 	ps.seller = cmp.Or(ps.seller, first(func(p *party) bool { return !p.same(ps.buyer) }))
 }
+
+// logoRows is among how many rows of the first page a logo stands.
+const logoRows = 3
+
+// underLogo says whether large letters at the top of the first page are a part of the name of an address farther down.
+func (r *Reader) underLogo(p *party) bool {
+	rows := r.page.Layout.Rows
+	return p.name.Row != nil && !p.footer && slices.ContainsFunc(rows[:min(logoRows, p.name.Row.Index)], func(rw *layout.Row) bool {
+		return rw.Page == 0 && r.isLarge(rw.Box.H()) && value.HasLetters(rw.Text, leastPlace) && holds(p.name.Text, rw.Text)
+	})
+}
+
+// standsOut says whether the name of an address is in larger letters than its street, as that of who is written to is not.
+func (p *party) standsOut() bool { return p.name.Row != nil && p.street.smaller(p.name) }
 
 // overBuyer says whether a label of the buyer's stands lower on the page than p: what is
 // under it was not read as an address then.

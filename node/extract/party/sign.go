@@ -103,7 +103,7 @@ func (r *Reader) lineAbove(name page.Scored) page.Scored {
 			for to := from + 1; to <= min(len(rw.Tokens), from+signWords); to++ {
 				above := pieceAt(rw, layout.Span{From: from, To: to})
 				first, box := value.Squash(above.Text), above.box()
-				if rw.Page == name.Page && len(first) >= leastName && inColumn(box, name.Box) && name.Box[1]-box[3] <= box.H() &&
+				if rw.Page == name.Page && len(first) >= leastName && !isRoleLabel(above.Text) && inColumn(box, name.Box) && name.Box[1]-box[3] <= box.H() &&
 					slices.ContainsFunc(r.cells(), func(c piece) bool { return holds(c.Text, first) && coreOf(c.Text) == first+own }) {
 					whole := r.instead(name, r.pieceOf(name).saying(above.Text+" "+name.Value))
 					whole.Box = whole.Box.Union(box)

@@ -56,7 +56,7 @@ func (r *Reader) stands(c page.Scored, where func(page.Candidate) bool) (page.Ca
 
 // farUnder says whether the cell of c begins where p does, anywhere under it but at the foot of the page, with no other address between.
 func (r *Reader) farUnder(p *party, c page.Candidate) bool {
-	if p == nil || c.Page != p.page {
+	if p == nil || p.entry || c.Page != p.page {
 		return false
 	}
 	over := func(b doc.Box, bottom int) bool {
@@ -77,7 +77,7 @@ const (
 // under says whether a box on a row stands in the address of p, or within a few rows under it, in its column.
 // Where another address begins between the two, or beside p and over the box, it is that one's.
 func (r *Reader) under(p *party, row int, b doc.Box) bool {
-	if p == nil || r.page.Layout.Rows[row].Page != p.page || row > p.row+rowsUnder {
+	if p == nil || p.entry || r.page.Layout.Rows[row].Page != p.page || row > p.row+rowsUnder {
 		return false
 	}
 	if row < p.row {
