@@ -38,7 +38,7 @@ func (r *reader) totalProven(f doc.Field) bool {
 	cashBack := slices.ContainsFunc(r.over(f), func(c page.Candidate) bool { // then it has more in it than was bought
 		return c.Minor() > 0 && locale.Has("cash back", r.text(c))
 	})
-	return p.count() >= leastProofs && !p.rival && !cashBack && (p.taxed || !p.parts && !p.partly)
+	return p.count() >= leastProofs && !p.rival && !cashBack && !r.ofAnotherInvoice(f) && (p.taxed || !p.parts && !p.partly)
 }
 
 func (r *reader) totalProofs(f doc.Field) (p proofs) {

@@ -21,6 +21,7 @@ const (
 	bare                      // no words at all
 	placed                    // as letters are dated, or beside the document's number
 	clocked                   // with the time of day, as tills print it
+	supplied                  // at the caption of the day from which the tax is owed: an invoice may have no other
 	captioned                 // at a caption that only this field has
 )
 
@@ -63,7 +64,10 @@ func (r *reader) standingOf(i int, c page.Candidate) standing {
 	}
 	_, letters := value.Counts(said)
 	f := r.page.FeaturesOf(c)
+	otherDays = otherDays || r.isInvoice() && r.page.NoCaption(said)
 	switch {
+	case own && locale.Is("tax points", said):
+		return supplied
 	case own, f.BesideID && !otherDays: // "Rechnung      Zahlbar bis 15.12.2026"
 		return captioned
 	case others || otherDays || otherDay.MatchString(said) || locale.Has("prizes", r.text(c)):

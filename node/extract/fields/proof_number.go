@@ -34,6 +34,22 @@ func (r *reader) overTotal(on int, box doc.Box) bool {
 	})
 }
 
+// ofAnotherInvoice says whether a value belongs to a second invoice in the same file: a page up to its own has another number at the
+// caption of the invoice's, which is not printed from there on.
+func (r *reader) ofAnotherInvoice(f doc.Field) bool {
+	i := slices.IndexFunc(r.page.Fields, isNumber)
+	if i < 0 || !r.isInvoice() {
+		return false
+	}
+	own, _ := r.atCaptions(i, r.answer(i).Value, hasDigits)
+	return own != nil && slices.ContainsFunc(r.choices.Of(i), func(c page.Scored) bool {
+		return c.Strength == own.Strength && c.Relation == own.Relation && hasDigits(c.Value) && c.Page < f.Page &&
+			!slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
+				return c.Page <= rw.Page && rw.Page < f.Page && strings.Contains(value.Compact(rw.Text), value.Compact(own.Value))
+			})
+	})
+}
+
 // isVAT says whether a number is one for the tax on sales, with the letters of its country and check digits that hold.
 func isVAT(number string) bool {
 	holds, known := value.CheckVAT(value.Compact(number))

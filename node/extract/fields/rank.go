@@ -14,13 +14,26 @@ import (
 // otherDay stands before a date that is not that of the document: of a card, a stay, an offer, a person.
 var otherDay = locale.NewPattern(`(?i){other days}[^\d]*$`)
 
+// capital stands before the capital of a company, which is often the largest amount on its invoices.
+var capital = locale.NewPattern(`(?i){stated capital}[^\d\t]{0,15}$`)
+
 // rankDays takes from the days of a document those that stand only where others are told: when a card expires, when a
 // guest arrived. The days of single items and of other invoices go where another one is left.
 func (r *reader) rankDays(i int, list []page.Scored) []page.Scored {
 	days := r.itemDays()
 	list = slices.DeleteFunc(list, r.onlyWhere(doc.Date, r.speaksOfOther))
 	list = butNotAll(list, r.onlyWhere(doc.Date, func(c page.Candidate) bool { return days[c.Row] || r.speaksOfOther(c) || r.refersBack(c) }))
-	return r.preferPlaced(i, butNotAll(list, r.longAgo(i)))
+	return r.preferPlaced(i, r.beforeTaxPoint(i, butNotAll(list, r.longAgo(i))))
+}
+
+// beforeTaxPoint puts a day that has a caption of its own, and is not that of an item, before the tax point.
+func (r *reader) beforeTaxPoint(i int, list []page.Scored) []page.Scored {
+	if len(list) < 2 || list[0].Recalled || r.standingOf(i, list[0].Candidate) != supplied {
+		return list
+	}
+	return inFront(list, max(0, slices.IndexFunc(list, func(c page.Scored) bool {
+		return r.standingOf(i, c.Candidate) == captioned && r.page.AmountsOn(r.page.Layout.Rows[c.Row]) == 0
+	})))
 }
 
 // butNotAll leaves out some candidates, where others are left.
@@ -128,7 +141,8 @@ func (r *reader) datedAbove(row int) bool {
 // speaksOfOther says whether the words beside a day or an amount tell of something else than the document: what somebody may win or save, too.
 func (r *reader) speaksOfOther(c page.Candidate) bool {
 	rw := r.page.Layout.Rows[c.Row]
-	return locale.Has("prizes", rw.Text) || c.Type == doc.Date && otherDay.MatchString(rw.Text[:rw.Starts[c.At.From]])
+	before := rw.Text[:rw.Starts[c.At.From]]
+	return locale.Has("prizes", rw.Text) || c.Type == doc.Date && otherDay.MatchString(before) || c.Type == doc.Money && r.isInvoice() && capital.MatchString(before)
 }
 
 // refersBack says whether a value stands on a line of an invoice that is about another one: it has a number at a caption of invoices,

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
 	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -13,6 +14,13 @@ import (
 func otherNumber(m LabelMatch) bool {
 	i := m.At.To
 	return !m.Edge && locale.Is("number words", m.Form) && value.HasLetters(m.Row.Tokens[i].Text, 3) && !value.HasDigit(m.Row.Tokens[i].Text)
+}
+
+// ofOtherInvoice says whether the word before a caption of an invoice's own number or day makes it that of another: "Next invoice date".
+func (r *Page) ofOtherInvoice(m LabelMatch) bool {
+	spec := r.Fields[m.Field]
+	own := spec.Type == doc.Identifier && spec.Required || spec.Type == doc.Date && spec.Hint == "first"
+	return own && m.At.From > m.cell().From && r.FieldHinted("payable") >= 0 && locale.Is("other invoices", m.Row.Tokens[m.At.From-1].Text)
 }
 
 // ownNumber says whether a word for a number, a colon and one value of two words at most are
@@ -72,6 +80,11 @@ func (r *Page) beforeCaption(rw *layout.Row, from, to int) int {
 }
 
 func (r *Page) isCaption(text string) bool { return r.labels.Exact[value.Squash(text)] != nil }
+
+// NoCaption says whether a text is a phrase that only contains a caption: "Order date".
+func (r *Page) NoCaption(text string) bool {
+	return slices.ContainsFunc(r.labels.Exact[value.Squash(text)], func(l Label) bool { return l.Field < 0 })
+}
 
 // captionWords is how many words of a cell may be a caption.
 const captionWords = 3

@@ -150,7 +150,7 @@ func (x *LabelIndex) Matches(rows []*layout.Row) []LabelMatch {
 			return slices.ContainsFunc(over, func(o LabelMatch) bool { return m.At.Within(o.At) })
 		})...)
 	}
-	return out
+	return slices.DeleteFunc(out, func(m LabelMatch) bool { return m.Field < 0 }) // "Meter" over "Number"
 }
 
 // stackedWords is how many words a cell may have that is half of a label.
@@ -179,9 +179,7 @@ func (x *LabelIndex) overLines(upper, lower *layout.Row) []LabelMatch {
 				continue
 			}
 			for _, l := range x.Exact[head+tail] {
-				if l.Field >= 0 {
-					out = append(out, LabelMatch{Label: l, Row: lower, At: b, Sim: 1, Edge: true})
-				}
+				out = append(out, LabelMatch{Label: l, Row: lower, At: b, Sim: 1, Edge: true})
 			}
 		}
 	}
@@ -195,7 +193,7 @@ func (x *LabelIndex) within(r *layout.Row, at layout.Span) []LabelMatch {
 		if r.Tokens[i].Squash == "" {
 			continue
 		}
-		s, ended := "", false // a sentence did
+		s, stroke, ended := "", false, false // a sentence did
 		for j := i; j < min(at.To, i+7); j++ {
 			ended = ended || j > i && len(r.Tokens[j-1].Squash) > mostShort && strings.HasSuffix(r.Tokens[j-1].Text, ".")
 			t := r.Tokens[j]
@@ -207,6 +205,11 @@ func (x *LabelIndex) within(r *layout.Row, at layout.Span) []LabelMatch {
 				continue
 			}
 			ls, sim := x.find(s)
+			if stroke = stroke || strings.Contains(t.Text, "/"); stroke && sim < 1 && !apart {
+				if both := x.bothHalves(r.TextOf(layout.Span{From: i, To: j + 1})); both != nil {
+					ls, sim = both, 1
+				}
+			}
 			for _, l := range ls {
 				if sim == 1 || !ended && !apart && !endsOtherwise(l.Form, s, t.Squash) { // two labels side by side only come near a third
 					all = append(all, LabelMatch{Label: l, Row: r, At: layout.Span{From: i, To: j + 1}, Sim: sim, Edge: endsLabel(r, j)})
@@ -236,6 +239,21 @@ func (x *LabelIndex) within(r *layout.Row, at layout.Span) []LabelMatch {
 			return o.Field < 0 && o.Sim == 1 && o.At != m.At && m.At.Within(o.At)
 		})
 	})
+}
+
+// bothHalves gives the labels that a text is in two languages, with no blank at its stroke: "Sorszám/Invoice No.".
+func (x *LabelIndex) bothHalves(text string) (out []Label) {
+	first, second, _ := strings.Cut(text, "/")
+	if strings.HasSuffix(first, " ") {
+		return nil // see firstHalf
+	}
+	for _, l := range x.Exact[value.Squash(first)] {
+		if slices.ContainsFunc(x.Exact[value.Squash(second)], func(o Label) bool { return o.Field == l.Field }) {
+			l.Form = value.Squash(text)
+			out = append(out, l)
+		}
+	}
+	return out
 }
 
 // endsOtherwise says whether what was read only begins like a label: its last word is another one and not

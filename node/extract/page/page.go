@@ -112,7 +112,7 @@ func (r *Page) findLabels() {
 	found, boxes := r.labels.Matches(r.Layout.Rows), hasBoxes(r.Type)
 	r.rowLabels = make([][]LabelMatch, len(r.Layout.Rows))
 	for _, m := range found {
-		if !(locale.Is("bare number marks", m.Form) && !ownNumber(m) || otherNumber(m) || qualifies(m, found) || boxes && r.isOption(m)) {
+		if !(locale.Is("bare number marks", m.Form) && !ownNumber(m) || otherNumber(m) || r.ofOtherInvoice(m) || qualifies(m, found) || boxes && r.isOption(m)) {
 			r.Matches, r.rowLabels[m.Row.Index] = append(r.Matches, m), append(r.rowLabels[m.Row.Index], m)
 		}
 	}

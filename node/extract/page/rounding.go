@@ -8,6 +8,15 @@ import (
 // maxRounding is the most that a till rounds by, in hundredths.
 const maxRounding = 50
 
+// Roundings gives an amount, and then what it comes to with each rounding that a line of the page has, whose sign may not be printed.
+func (r *Page) Roundings(n int64) []int64 {
+	out := []int64{n}
+	for _, by := range r.RoundedBy {
+		out = append(out, n-by, n+by)
+	}
+	return out
+}
+
 // roundings finds the amounts that are the sum of another amount and of what a
 // line of the page says was rounded: where a till prints both, the rounded one
 // is what was paid.

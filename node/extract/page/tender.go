@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
@@ -47,7 +48,7 @@ func (r *Page) tendered(all []amount, off int64) map[int64]int {
 		for i := k - 1; i >= max(0, k-changeAfter); i-- {
 			given := ps[i]
 			due := given.n - change.n
-			if due <= 0 || most > given.n || given.row == change.row || change.row-given.row > changeRows || noChange(given, change) {
+			if due <= 0 || most > given.n || given.row == change.row || change.row-given.row > changeRows || noChange(given, change) || !r.mayBeHanded(given) {
 				continue
 			}
 			for j := i - 1; j >= max(0, k-tenderWithin); j-- {
@@ -61,4 +62,10 @@ func (r *Page) tendered(all []amount, off int64) map[int64]int {
 		}
 	}
 	return nil
+}
+
+// mayBeHanded says whether an amount may have been handed over. On an invoice a way to pay must say so: its sums stand over their parts
+// as often as cash does over the change.
+func (r *Page) mayBeHanded(a amount) bool {
+	return r.FieldHinted("payable") < 0 || locale.Has("payment methods", r.Layout.Rows[a.row].Text)
 }

@@ -56,3 +56,15 @@ func TestTenderedOfRoundedSum(t *testing.T) {
 		t.Errorf("exactly %v, nearly %v", r.Tender, r.TenderRounded)
 	}
 }
+
+// TestTenderedOnInvoice: a tax, the total and the net sum follow each other as a price, cash and the change do.
+func TestTenderedOnInvoice(t *testing.T) {
+	t.Parallel()
+	invoice := doc.Type{Name: "invoice", Fields: []doc.FieldSpec{{Name: "due_date", Type: doc.Date, Hint: "payable"}}}
+	if got := page.New(papertest.Lines("Tax|1.01", "Total|6.58", "Charges|5.57"), invoice, nil, false).Tender; len(got) != 0 {
+		t.Errorf("of sums: %v, want nothing", got)
+	}
+	if got := page.New(papertest.Lines("Total|1.01", "Cash|6.58", "Change|5.57"), invoice, nil, false).Tender; got[101] != 1 {
+		t.Errorf("of cash: %v, want 1.01 to be paid", got)
+	}
+}
