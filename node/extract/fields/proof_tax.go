@@ -112,7 +112,7 @@ func (r *reader) untaxed() bool {
 	total, _ := value.Minor(held(gross))
 	none := held(tax) == "" // and no row speaks of one
 	for _, rw := range r.page.Layout.Rows {
-		named, exempt := r.taxes.Near(rw.Index, 0), taxes.Exempt.MatchString(rw.Text)
+		named, exempt := r.taxes.Near(rw.Index, 0), taxes.Exempt.MatchString(rw.Text) && !taxes.Denied(rw.Text)
 		if !named && !exempt {
 			continue
 		}

@@ -31,8 +31,14 @@ func (r *Reader) settleSums() {
 	r.includedTax()
 	r.settleColumn()
 	for _, terms := range r.checks.All {
-		if check.PaidBefore(terms) {
-			r.dropTaken(&r.fields[terms[1].Field])
+		for _, x := range terms {
+			switch f := &r.fields[x.Field]; {
+			case !x.Optional:
+			case f == r.paid:
+				dropTaken(f, r.net, r.tax)
+			case f == r.taken, f == r.added:
+				dropTaken(f, r.net, r.tax, r.gross)
+			}
 		}
 		for _, c := range r.bestSum(terms) {
 			f := c.field

@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
 	"github.com/recto-edge/recto/node/extract/page"
 	"github.com/recto-edge/recto/node/extract/taxes"
 	"github.com/recto-edge/recto/node/extract/value"
@@ -13,6 +14,7 @@ import (
 
 const (
 	mostTaxes     = 4  // by rate, under a net sum
+	mostBetween   = 3  // other rows between that sum and the total: what was rounded, the total in words
 	columnEdge    = 3  // heights of letters by which the ends of the amounts of a column differ at most
 	maxColumnRows = 40 // of a table that is added up
 )
@@ -45,12 +47,14 @@ func (r *Reader) taxedFrom(first *layout.Row) []page.Candidate {
 		return nil
 	}
 	column := []page.Candidate{net}
-	for _, rw := range r.page.Layout.Below(first, mostTaxes+1) {
-		c, _ := r.lastOn(rw.Index)
+	for _, rw := range r.page.Layout.Below(first, mostTaxes+mostBetween+1) {
+		c, ok := r.lastOn(rw.Index)
 		switch {
+		case !ok, locale.Has("rounding", rw.Text) && slices.Contains(r.page.RoundedBy, c.Minor()):
+			continue
 		case c.Minor() <= 0 || !r.inColumn(net, c):
 			return nil
-		case len(column) > 1 && c.Minor() == taxes.Sum(column):
+		case len(column) > 1 && slices.Contains(r.page.Roundings(taxes.Sum(column)), c.Minor()):
 			return append([]page.Candidate{c}, column...)
 		case !taxes.Possible(c.Minor(), net.Minor()) || !r.taxes.Near(rw.Index, 0) || taxes.Exempt.MatchString(rw.Text):
 			return nil
@@ -87,9 +91,8 @@ func (r *Reader) under(c page.Candidate) (out []page.Candidate) {
 func (r *Reader) totalsInColumns() {
 	chosen := r.gross.best().Row
 	for row := len(r.page.ByRow) - 1; row >= chosen && len(r.gross.list) > 0; row-- {
-		last := taxes.WithCents(r.page.ByRow[row])
-		slices.SortStableFunc(last, func(a, b page.Candidate) int { return cmp.Compare(a.Minor(), b.Minor()) })
-		if len(last) != 3 || last[0].Minor() <= 0 || taxes.Sum(last[:2]) != last[2].Minor() {
+		last := r.sumsOn(row)
+		if last == nil {
 			continue
 		}
 		if first := r.addedUp(last, row); first < 0 || chosen < first { // that total is of something else
@@ -101,6 +104,20 @@ func (r *Reader) totalsInColumns() {
 		}
 		return
 	}
+}
+
+// sumsOn gives the tax, net and gross amounts of a row: it has no others, but for the parts of the tax between the net
+// amount and their sum.
+func (r *Reader) sumsOn(row int) []page.Candidate {
+	on := taxes.WithCents(r.page.ByRow[row])
+	if n := len(on); n > 4 && taxes.Sum(on[1:n-2]) == on[n-2].Minor() && r.taxes.Near(row, maxColumnRows) {
+		on = []page.Candidate{on[0], on[n-2], on[n-1]}
+	}
+	slices.SortStableFunc(on, func(a, b page.Candidate) int { return cmp.Compare(a.Minor(), b.Minor()) })
+	if len(on) != 3 || on[0].Minor() <= 0 || taxes.Sum(on[:2]) != on[2].Minor() {
+		return nil
+	}
+	return on
 }
 
 // addedUp gives the first of the rows above one that come to its tax, net and gross amounts; -1 when none do. Over the tax

@@ -27,8 +27,8 @@ const (
 var (
 	// payingWay is a way to pay, such as a kind of card.
 	payingWay = locale.NewPattern(`(?i)(?:^|[^\pL])(?:{payment methods})(?:$|[^\pL])`)
-	// paidStamp is all that a stamp says, or a short line: "PAID", "Fattura pagata".
-	paidStamp = locale.NewPattern(`(?i)^\W*(?:\pL+\W+){0,2}{paid stamps}\W*$`)
+	// paidStamp is all that a stamp says, or a short line: "PAID", "Fattura pagata". Its first group is the words before.
+	paidStamp = locale.NewPattern(`(?i)^\W*((?:\pL+\W+){0,2}?){paid stamps}\W*$`)
 	// wayAlone is a cell that names a way to pay and nothing else, but for its caption and the number of a card.
 	wayAlone = locale.NewPattern(`(?i)^(?:[^:]*:)?\W*(?:{payment methods})[\W\dx]*$`)
 )
@@ -79,7 +79,7 @@ func (r *Reader) paymentOn(rw *layout.Row, total page.Candidate, asks bool) Paym
 	stamp := slices.IndexFunc(rw.Cells, func(c layout.Span) bool { return paidStamp.MatchString(rw.TextOf(c)) })
 	iffy, settled, paidWord := locale.Has("conditions", text), locale.Has("settled", text), locale.Has("paid stamps", text)
 	if stamp >= 0 && !iffy && r.standsFree(rw, rw.Cells[stamp]) {
-		return Stamped
+		return stamped(rw.TextOf(rw.Cells[stamp]))
 	}
 	ways := len(payingWay.FindAllStringIndex(text, -1))
 	byCard := ways > 0 && !paidLater(text)
@@ -98,8 +98,20 @@ func (r *Reader) paymentOn(rw *layout.Row, total page.Candidate, asks bool) Paym
 	return Unpaid
 }
 
-// standsFree says whether a cell stands as a stamp does: on the first page, and beside no number or caption.
+// stamped gives what a stamp says by its first words: "Freight paid" is not said of the invoice, and of unknown words a person decides.
+func stamped(text string) Payment {
+	switch before := paidStamp.FindStringSubmatch(text)[1]; {
+	case locale.Has("not all paid", before), locale.Has("carriage", before):
+		return Hinted
+	case before == "", locale.Has("before stamps", before), locale.Has("invoices", before), payingWay.MatchString(before):
+		return Stamped
+	}
+	return Inferred
+}
+
+// standsFree says whether a cell stands as a stamp does: on the first page, and beside no number or caption, nor the sign of an amount
+// that is yet to be filled in.
 func (r *Reader) standsFree(rw *layout.Row, cell layout.Span) bool {
-	return rw.Page == 0 && !value.HasDigit(rw.Text) &&
+	return rw.Page == 0 && !value.HasDigit(rw.Text) && len(value.FindCurrencies(rw.Text+" 0", r.page.Hints)) == 0 &&
 		!slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool { return m.At.To <= cell.From || m.At.From >= cell.To })
 }

@@ -22,9 +22,17 @@ func offers(text string) bool { return locale.Has("cash discounts", text) }
 // the total, as these do. Nor was paid before what is withheld, or may be taken off.
 func (r *Reader) dropOffers() {
 	r.net.drop(func(c page.Scored) bool { return offers(r.text(c.Candidate)) })
-	r.tax.drop(func(c page.Scored) bool { return offers(r.text(c.Candidate)) || r.noTax(c.Candidate) })
+	r.tax.drop(func(c page.Scored) bool {
+		return offers(r.text(c.Candidate)) || r.noTax(c.Candidate) || r.isItem(c.Candidate)
+	})
 	r.paid.drop(func(c page.Scored) bool { return offers(r.text(c.Candidate)) || Withheld(r.text(c.Candidate)) })
 	r.due.drop(r.countsDays)
+}
+
+// isItem says whether an amount is what the line item on its row comes to, and has no word for a tax beside it.
+func (r *Reader) isItem(c page.Candidate) bool {
+	return c.Minor() != 0 && !r.taxes.Near(c.Row, 0) &&
+		slices.ContainsFunc(r.itemAmounts(), func(o page.Candidate) bool { return o.Row == c.Row && o.Value == c.Value })
 }
 
 // countsDays says whether a whole number without a currency has a word behind it: "due in 15 days" names no amount.
@@ -41,6 +49,34 @@ func (r *Reader) raiseTotal() {
 	if len(r.total.list) > 0 && total.Method != page.ByScorer && due.Largest && r.due.sure() && due.Score > total.Score && total.Minor() >= 0 && total.Minor() <= due.Minor() {
 		r.total.drop(func(c page.Scored) bool { return c.Value == due.Value })
 		r.total.push(due)
+	}
+}
+
+// settleDeduction chooses the total of an invoice without tax where one amount is taken off another: a discount lessens the total, and
+// a payment only what is left of it.
+func (r *Reader) settleDeduction() {
+	if r.checks.Due < 0 || r.tax.answered() && r.tax.minor() != 0 && r.taxes.Names(r.tax.best().Candidate) {
+		return
+	}
+	for _, before := range taxes.WithCents(r.page.Candidates) {
+		if before.Row+2 >= len(r.page.Layout.Rows) {
+			return
+		}
+		off, _ := r.lastOn(before.Row + 1)
+		rest, _ := r.lastOn(before.Row + 2)
+		if off.Minor() == 0 || rest.Minor() <= 0 || before.Minor()-value.Abs(off.Minor()) != rest.Minor() || !r.inColumn(before, rest) {
+			continue
+		}
+		switch text := r.text(off); {
+		case offers(text):
+		case taxes.TakenStart.MatchString(text):
+			if r.total.minor() == before.Minor() && r.endsSums(before, rest) {
+				r.total.drop(func(c page.Scored) bool { return c.Value == before.Value })
+				r.put(r.total, rest)
+			}
+		case r.total.minor() == rest.Minor() && r.net.minor() == before.Minor() && locale.Has("paid stamps", text):
+			r.put(r.total, before)
+		}
 	}
 }
 
@@ -147,16 +183,16 @@ func (r *Reader) deriveCredit() {
 	}
 }
 
-// dropTaken takes from what was paid before the amounts that are proven to be the tax or the net total, wherever they stand again
-// without a caption that says otherwise.
-func (r *Reader) dropTaken(paid *field) {
-	was := paid.best().Value
-	for _, f := range []*field{r.net, r.tax} {
+// dropTaken takes from a field the amounts that are proven to be those of others, wherever they stand again without a caption that says
+// otherwise.
+func dropTaken(from *field, others ...*field) {
+	was := from.best().Value
+	for _, f := range others {
 		if is := f.best(); f.proven && len(f.list) > 0 {
-			paid.drop(func(c page.Scored) bool {
+			from.drop(func(c page.Scored) bool {
 				return together(c.Candidate, is.Candidate) || c.Value == is.Value && is.Minor() != 0 && (c.Relation == page.NoLabel || c.Label < 1)
 			})
 		}
 	}
-	paid.proven = paid.proven && paid.best().Value == was // nothing has proven the next one
+	from.proven = from.proven && from.best().Value == was // nothing has proven the next one
 }

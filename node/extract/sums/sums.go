@@ -54,6 +54,7 @@ func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Proof {
 	r.begin(t, ranked)
 	r.dropOffers()
 	r.raiseTotal()
+	r.settleDeduction()
 	r.settleSums()
 	r.totalsInColumns()
 	r.dropItems()
@@ -64,7 +65,10 @@ func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Proof {
 	r.derivePrepaid()
 	r.deriveCredit()
 	r.derivePaid()
-	r.dropTaken(r.paid) // net and tax may have been proven since
+	dropTaken(r.paid, r.net, r.tax) // they may have been proven since
+	if r.tax.minor() != 0 {
+		dropTaken(r.due, r.tax)
+	}
 	open, changes := r.deriveAdjustments()
 	r.equate(open)
 	proven := map[int]bool{}

@@ -42,7 +42,7 @@ func (r *Reader) includedTax() {
 }
 
 // settleTaxes moves to the front the net, tax and gross amounts that the tax table proves. The table is believed
-// when basis and tax together stand on the document as an amount of their own.
+// when basis and tax together stand on the document as an amount of their own, rounded or not.
 func (r *Reader) settleTaxes() {
 	if r.checks.Tax < 0 {
 		return
@@ -52,8 +52,9 @@ func (r *Reader) settleTaxes() {
 	if tax == 0 {
 		return
 	}
-	if r.page.LastAmount(net+tax) == nil {
-		if tax > 0 && slices.ContainsFunc(rows, func(x taxes.Row) bool { return x.Basis.Value == r.tax.best().Value }) {
+	totals := slices.DeleteFunc(r.page.Roundings(net+tax), func(n int64) bool { return r.page.LastAmount(n) == nil })
+	if len(totals) == 0 {
+		if tax > 0 && !r.taxAdds() && slices.ContainsFunc(rows, func(x taxes.Row) bool { return x.Basis.Value == r.tax.best().Value }) {
 			r.put(r.tax, taxes.Amounts(rows)...) // a part has no tax; "10 % VAT of 90.00  9.00"
 		}
 		return
@@ -63,12 +64,17 @@ func (r *Reader) settleTaxes() {
 	}
 	untaxed := len(r.tax.list) > 0 && value.Abs(r.tax.minor()) <= page.MaxTwin // net and nothing are a total as well
 	for i, f := range []*field{r.net, r.tax, r.gross} {
-		n := []int64{net, tax, net + tax}[i]
+		n := []int64{net, tax, totals[0]}[i]
 		stays := f.sure() && (f == r.gross || f.best().Method == page.ByScorer) || r.roundedFrom(f.best(), n) // a total with a label may be rounded
 		if (!stays || untaxed && f != r.gross) && r.promote(f, n) {
 			f.proven = true
 		}
 	}
+}
+
+// taxAdds says whether the likeliest net sum and tax come to the likeliest total.
+func (r *Reader) taxAdds() bool {
+	return r.tax.proven && r.net.minor()+r.tax.minor() == r.gross.minor()
 }
 
 // deriveTaxes answers net and tax where the page prints them only in parts: as
@@ -152,11 +158,7 @@ func (r *Reader) taxSaid() bool { return r.tax.best().Score >= 2*page.MinScore }
 
 // partsOf gives the net and tax amounts that make a total, and what they come to: that may be what the total was rounded from.
 func (r *Reader) partsOf(total int64) (nets, ts []page.Candidate, sum int64) {
-	sums := []int64{total}
-	for _, by := range r.page.RoundedBy {
-		sums = append(sums, total-by, total+by)
-	}
-	for _, sum := range sums {
+	for _, sum := range r.page.Roundings(total) {
 		if nets, ts = r.partsByRate(sum); ts != nil {
 			return nets, ts, sum
 		}
@@ -238,7 +240,7 @@ func (r *Reader) deriveUntaxed() {
 		return
 	}
 	for _, rw := range r.page.Layout.Rows {
-		if m := untaxed.FindStringIndex(rw.Text); m != nil {
+		if m := untaxed.FindStringIndex(rw.Text); m != nil && !taxes.Denied(rw.Text) {
 			r.net.push(inferred(r.gross.best()))
 			r.tax.push(r.nothing(rw, m[0], m[1]))
 			return

@@ -42,7 +42,7 @@ func (r *Reader) category(t Row) page.Candidate {
 		if m := categoryCode.FindStringSubmatchIndex(n.Text); m != nil && Named(n.Text) {
 			return page.CandidateAt(n, doc.Identifier, m[0], m[1], n.Text[m[2]:m[3]])
 		}
-		if m := append(Exempt.FindStringIndex(n.Text), reasonCode.FindStringIndex(n.Text)...); m != nil {
+		if m := append(Exempt.FindStringIndex(n.Text), reasonCode.FindStringIndex(n.Text)...); m != nil && !Denied(n.Text) {
 			return page.CandidateAt(n, doc.Identifier, m[0], m[1], exemption(n.Text))
 		}
 	}

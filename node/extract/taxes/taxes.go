@@ -113,6 +113,7 @@ func (r *Reader) Find() []Row {
 			found = sideBySide(rates, amounts, spoken)
 		}
 		r.add(found...)
+		r.add(r.otherHalves(found)...)
 		if len(r.taxes) > 0 || len(rates) != 1 || value.Hundredths(rates[0].Value) == 0 || !strings.Contains(rates[0].Raw, "%") ||
 			tooHigh(rates[0]) && !r.Near(rw.Index, 0) { // a row that names the tax may have a higher rate
 			continue
@@ -147,6 +148,41 @@ func sideBySide(rates, amounts []page.Candidate, spoken bool) (out []Row) {
 	}
 }
 
+// otherHalves gives the second halves of some taxes, which do not print their basis again: the rate and the amount stand once
+// more on the row, under heads that name halves, or on a row below it that names the other half.
+func (r *Reader) otherHalves(rows []Row) (out []Row) {
+	for _, t := range rows {
+		own := r.page.Layout.Rows[t.Rate.Row]
+		headed := slices.ContainsFunc(r.Lines(), func(l Line) bool {
+			return l.Page == own.Page && l.Index <= own.Index && len(halfTax.FindAllStringIndex(l.Text, 2)) == 2
+		})
+		if !headed && halfOn(own) == "" {
+			continue
+		}
+		for _, rw := range append([]*layout.Row{own}, r.page.Layout.Below(own, Reach)...) {
+			rate, amount := r.again(t.Rate, rw), r.again(t.Amount, rw)
+			if rate != nil && amount != nil && (rw == own && headed || halfOn(own) != "" && halfOn(rw) != "" && halfOn(rw) != halfOn(own)) {
+				out = append(out, Row{Rate: *rate, Basis: t.Basis, Amount: *amount, spoken: t.spoken, second: true})
+				break
+			}
+		}
+	}
+	return out
+}
+
+// again gives another place of a value on a row; nil for none.
+func (r *Reader) again(c page.Candidate, rw *layout.Row) *page.Candidate {
+	for _, o := range r.page.OnRow(rw.Index, c.Type) {
+		if o.Value == c.Value && o.Box != c.Box {
+			return &o
+		}
+	}
+	return nil
+}
+
+// halfOn gives the first name of half a tax on a row.
+func halfOn(rw *layout.Row) string { return strings.ToUpper(halfTax.FindString(rw.Text)) }
+
 // mostTaxRows bounds the lines among which those are sought that make a sum.
 const mostTaxRows = 10
 
@@ -170,7 +206,7 @@ func (r *Reader) provenTaxes(rows []Row) []Row {
 				worth++
 			}
 		}
-		if net, tax := Totals(set); worth > most && totals[net+tax] {
+		if net, tax := Totals(set); worth > most && slices.ContainsFunc(r.page.Roundings(net+tax), func(n int64) bool { return totals[n] }) {
 			best, most = set, worth
 		}
 	}
@@ -191,9 +227,9 @@ func Subsets(rows []Row) [][]Row {
 // add takes the taxes that are not known yet.
 func (r *Reader) add(rows ...Row) {
 	for _, t := range rows {
-		t.half = strings.ToUpper(halfTax.FindString(r.page.Layout.Rows[t.Rate.Row].Text))
+		t.half = halfOn(r.page.Layout.Rows[t.Rate.Row])
 		otherHalf := func(o Row) bool {
-			return o.half != "" && t.half != "" && o.half != t.half && o.Basis.Value == t.Basis.Value
+			return o.Basis.Value == t.Basis.Value && (t.second && !o.second || o.half != "" && t.half != "" && o.half != t.half)
 		}
 		t.second = slices.ContainsFunc(r.taxes, otherHalf)
 		if !slices.ContainsFunc(r.taxes, func(o Row) bool {

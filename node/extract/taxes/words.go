@@ -19,12 +19,17 @@ var (
 	AddedStart = locale.NewPattern(`(?i)^\W*(?:{before changes} ?)?{surcharges}`)
 	// Exempt says that there is no tax on a supply, and why.
 	Exempt = locale.NewPattern(`(?i){reverse charge}|{tax free}|{outside tax}|{exports}|{intra community}`)
+	// denied answers no to a form's question about that: "Reverse charge (Y/N): N".
+	denied = locale.NewPattern(`(?i)(?:{reverse charge}|{tax free})[^\t\d]{0,25}[\s:?–-](?:{denials}|n)\.?(?:\t|$)`)
 	// served begins a row of what is paid for service, at a rate as taxes have.
 	served = locale.NewPattern(`(?i)^\W*(?:` + RateForm + `\s?)?{tips}`)
 )
 
 // Named says whether a text has a word for a tax on sales.
 func Named(text string) bool { return locale.Has("taxes", text) }
+
+// Denied says whether a text names a reason for no tax only to say that it does not apply.
+func Denied(text string) bool { return denied.MatchString(text) }
 
 // Carriage says whether a text begins as that of freight, which is an item like others where the table of items has it.
 func Carriage(text string) bool { return locale.Begins("carriage", text) }
