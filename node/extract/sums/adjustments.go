@@ -64,14 +64,17 @@ func (r *Reader) deriveAdjustments() (open *field, rows map[int]bool) {
 }
 
 // dropParts takes from the sum of the line items what is taxed at one of several rates, and from it and what is
-// taken off or added numbers of something else: they have no decimals, as amounts have.
+// taken off or added numbers of something else: they have no decimals, as amounts have, and no caption in the column of the total.
 func (r *Reader) dropParts() {
 	ts := r.taxes.Find()
 	r.base.drop(func(c page.Scored) bool {
 		return len(ts) > 1 && slices.ContainsFunc(ts, func(t taxes.Row) bool { return t.Rate.Row == c.Row && t.Basis.Row == c.Row })
 	})
 	for _, f := range []*field{r.base, r.taken, r.added} {
-		f.drop(func(c page.Scored) bool { return c.Decimals == 0 && c.Currency == "" && r.page.Largest > 0 })
+		f.drop(func(c page.Scored) bool {
+			captioned := c.Relation == page.RightOf && c.Edge && c.Label == 1 && r.inColumn(c.Candidate, r.gross.best().Candidate)
+			return c.Decimals == 0 && c.Currency == "" && r.page.Largest > 0 && !captioned
+		})
 	}
 }
 
