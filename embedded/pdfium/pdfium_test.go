@@ -158,6 +158,28 @@ func TestLettersPaintedOneByOne(t *testing.T) {
 	}
 }
 
+// TestHyphenAtTheEndOfALine: it stays a hyphen, and ends its word, however short the lines are.
+func TestHyphenAtTheEndOfALine(t *testing.T) {
+	d, err := start(t, Config{}).Open(t.Context(), pdf(1, "BT /F 12 Tf 20 60 Td (Baden-) Tj 0 -14 Td (Baden) Tj 0 -14 Td (Nord-) Tj 0 -14 Td (Ost) Tj ET"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer d.Close()
+	p, err := d.Page(t.Context(), 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, w := range p.Words {
+		if got = append(got, w.Text); w.Broken > 0 {
+			t.Errorf("%q counts as broken", w.Text)
+		}
+	}
+	if said := strings.Join(got, " "); said != "Baden- Baden Nord- Ost" {
+		t.Errorf("the words are %+q", said)
+	}
+}
+
 // dark counts dark pixels.
 func dark(img image.Image, r image.Rectangle) (n int) {
 	for y := r.Min.Y; y < r.Max.Y; y++ {

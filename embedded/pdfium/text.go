@@ -88,10 +88,7 @@ func (r *textReader) read(ctx context.Context) error {
 	first := -1
 	for i := range len(chars) + 1 {
 		blank := i == len(chars) || chars[i] == 0x200b || unicode.IsSpace(chars[i])
-		switch {
-		case !blank && first < 0:
-			first = i
-		case blank && first >= 0:
+		if first >= 0 && (blank || chars[i-1] == lastHyphen) {
 			if len(r.words)%512 == 0 && ctx.Err() != nil {
 				return context.Cause(ctx)
 			}
@@ -99,6 +96,9 @@ func (r *textReader) read(ctx context.Context) error {
 				return err
 			}
 			first = -1
+		}
+		if !blank && first < 0 {
+			first = i
 		}
 		if i < len(chars) && chars[i] == ' ' {
 			if err := r.blank(uint64(i)); err != nil {
@@ -111,6 +111,12 @@ func (r *textReader) read(ctx context.Context) error {
 	}
 	return nil
 }
+
+// PDFium gives other characters for a hyphen that ends a line, and no break behind it.
+const (
+	lastHyphen      = 0xfffe // in the text of a page
+	lastHyphenAlone = 0x02   // asked for by itself; a font without meanings gives that, too
+)
 
 // chars reads the page's first n characters.
 func (r *textReader) chars(ctx context.Context, n int) ([]rune, error) {
@@ -147,6 +153,16 @@ func (r *textReader) chars(ctx context.Context, n int) ([]rune, error) {
 			return nil, err
 		}
 		chars[i] = rune(uint32(u))
+		if chars[i] != lastHyphenAlone {
+			continue
+		}
+		is, err := in.quick("FPDFText_IsHyphen", r.page, uint64(i))
+		if err != nil {
+			return nil, err
+		}
+		if int32(is) == 1 {
+			chars[i] = lastHyphen
+		}
 	}
 	return chars, nil
 }
@@ -279,6 +295,9 @@ func (r *textReader) add(chars []rune, first, end int, box Rect) error {
 
 // meaning gives a character as it may stand in a word, and whether it says nothing.
 func meaning(c rune) (as rune, bad bool) {
+	if c == lastHyphen {
+		return '-', false
+	}
 	if c == 0 || unicode.IsControl(c) {
 		return 0xfffd, true
 	}
