@@ -23,7 +23,7 @@ func AmountSpans(text string) [][2]int {
 			start++
 		}
 		if LeadingDigits(text[end:]) > 0 {
-			end = start + len(strings.TrimRight(text[start:end], signLetters))
+			end = start + len(strings.TrimRightFunc(text[start:end], inSign))
 		}
 		out = append(out, [2]int{start, end})
 		m = findFrom(moneyForm, text, max(end, m[0]+1))
@@ -31,8 +31,10 @@ func AmountSpans(text string) [][2]int {
 	return out
 }
 
-// signLetters are what a sign behind an amount, and the blank before it, are made of.
-const signLetters = " ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz$€£¥."
+// inSign says whether a character may be part of a sign behind an amount, or the blank before it.
+func inSign(r rune) bool {
+	return r == ' ' || r == '.' || r <= unicode.MaxASCII && unicode.IsLetter(r) || unicode.Is(unicode.Sc, r)
+}
 
 // moneyForm finds what may be an amount: digits with marks, with or without a
 // sign or code around them. Neither groups of digits nor a minus behind them are
