@@ -22,7 +22,7 @@ func (r *Reader) payments(spec doc.FieldSpec) []page.Scored {
 		}
 		for _, c := range r.Page.OnRow(rw.Index, doc.Money) {
 			n, ok := value.Minor(c.Value)
-			if ok && n != 0 && c.Decimals == 2 && (r.Page.Tender[n] == -1 || r.Page.Repeats[string(c.Type)+c.Value] > 1) {
+			if ok && n != 0 && c.Decimals == 2 && (r.Page.Tender[n] == -1 || len(r.Page.Places(c.Type, c.Value)) > 1) {
 				at := rw.SpanAt(m[2], m[3])
 				out = append(out, r.Page.LineValue(spec.Type, rw, at, rw.Text[m[2]:m[3]], weight.Payment))
 				break

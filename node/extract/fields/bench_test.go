@@ -24,6 +24,41 @@ func BenchmarkPick(b *testing.B) {
 	}
 }
 
+// BenchmarkPickGrowth is the cost of a page where a document says one kind of thing again and again. It should be the same
+// however many pages there are.
+func BenchmarkPickGrowth(b *testing.B) {
+	typ := papertest.Type(b, "invoice")
+	for name, lines := range map[string]func(i int) string{
+		"invoices": func(i int) string {
+			return fmt.Sprintf("Invoice No %d     %02d/03/2026     %8d.25\n", 5000+i, 1+i%28, i)
+		},
+		"tables": func(i int) string {
+			return fmt.Sprintf("Pos    Description     Qty   Unit price     Amount\n1      Bolt              2  %8d.25  %6d.50\nTotal  %40d.50\n", i, 2*i, 2*i)
+		},
+		"totals": func(i int) string {
+			return fmt.Sprintf("Net total  %8d.00\nVAT 20%%    %8d.00\nRounding          0.01\nTotal      %8d.01\n", 5*i, i, 6*i)
+		},
+		"addresses": func(i int) string {
+			return fmt.Sprintf("Bill to:\nAsh Ltd\n%d Mill Lane\nYork YO1 7HH\nVAT No GB%09d\n", i, 339072747+i)
+		},
+	} {
+		for _, n := range []int{100, 1600} {
+			pages := make([]string, n)
+			pages[0] = "Invoice No  4711\nDate  14/03/2026\nTotal    119.00\n"
+			for i := range 10 * n {
+				pages[i/10] += lines(i + 1)
+			}
+			r := papertest.Pages(pages...)
+			b.Run(fmt.Sprint(name, "/", n), func(b *testing.B) {
+				for b.Loop() {
+					fields.Pick(r, typ)
+				}
+				b.ReportMetric(float64(b.Elapsed().Microseconds())/float64(b.N*n), "µs/page")
+			})
+		}
+	}
+}
+
 // BenchmarkPickPages is the cost of a document of many pages with one long table.
 func BenchmarkPickPages(b *testing.B) {
 	for _, n := range []int{10, 100} {

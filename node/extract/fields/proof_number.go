@@ -23,6 +23,9 @@ func (r *reader) inHead(f doc.Field) bool {
 
 func (r *reader) overTotal(on int, box doc.Box) bool {
 	return !slices.ContainsFunc(r.found, func(o doc.Field) bool {
+		if r.specOf(o).Hint != "largest" {
+			return false
+		}
 		above, below, others := false, false, false
 		for _, c := range r.page.Candidates {
 			is, over := c.Value == o.Value, c.Page < on || c.Page == on && c.Box[1] < box[1]
@@ -30,7 +33,7 @@ func (r *reader) overTotal(on int, box doc.Box) bool {
 				above, below, others = above || is && over, below || is && !over, others || !is && over && c.Decimals == 2
 			}
 		}
-		return r.specOf(o).Hint == "largest" && above && (others || !below) // many bills begin with what they come to
+		return above && (others || !below) // many bills begin with what they come to
 	})
 }
 
@@ -42,11 +45,18 @@ func (r *reader) ofAnotherInvoice(f doc.Field) bool {
 		return false
 	}
 	own, _ := r.atCaptions(i, r.answer(i).Value, hasDigits)
-	return own != nil && slices.ContainsFunc(r.choices.Of(i), func(c page.Scored) bool {
-		return c.Strength == own.Strength && c.Relation == own.Relation && hasDigits(c.Value) && c.Page < f.Page &&
-			!slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
-				return c.Page <= rw.Page && rw.Page < f.Page && strings.Contains(value.Compact(rw.Text), value.Compact(own.Value))
-			})
+	if own == nil {
+		return false
+	}
+	last, number := -1, value.Compact(own.Value) // of the pages up to that of the value that have the invoice's number
+	for _, rw := range slices.Backward(r.page.Layout.Rows) {
+		if rw.Page < f.Page && strings.Contains(value.Compact(rw.Text), number) {
+			last = rw.Page
+			break
+		}
+	}
+	return slices.ContainsFunc(r.choices.Of(i), func(c page.Scored) bool {
+		return c.Strength == own.Strength && c.Relation == own.Relation && hasDigits(c.Value) && last < c.Page && c.Page < f.Page
 	})
 }
 

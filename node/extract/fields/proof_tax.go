@@ -74,11 +74,15 @@ func (r *reader) endsTaxColumn(c page.Candidate) bool {
 
 // taxesByRate gives the taxes that stand one a row with their rates, where there are several.
 func (r *reader) taxesByRate() (out []page.Candidate) {
-	known := r.taxes.Find()
+	based := map[int]page.Candidate{} // by row: the first tax beside which stands what it is of
+	for _, x := range slices.Backward(r.taxes.Find()) {
+		if x.Amount.Row == x.Basis.Row {
+			based[x.Amount.Row] = x.Amount
+		}
+	}
 	for _, l := range r.taxes.Lines() {
-		based := slices.IndexFunc(known, func(x taxes.Row) bool { return x.Amount.Row == l.Index && x.Basis.Row == l.Index })
-		if len(l.Rates) == 1 && based >= 0 { // what it is of stands beside it
-			out = append(out, known[based].Amount)
+		if tax, ok := based[l.Index]; ok && len(l.Rates) == 1 {
+			out = append(out, tax)
 		} else if len(l.Rates) == 1 && len(l.Amounts) == 1 {
 			out = append(out, l.Amounts[0])
 		}

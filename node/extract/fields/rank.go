@@ -152,10 +152,10 @@ func (r *reader) refersBack(at page.Candidate) bool {
 	if !r.isInvoice() || total < 0 || len(r.choices.Of(total)) == 0 {
 		return false
 	}
-	sum := r.choices.Of(total)[0].Value
-	return slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool {
+	sums := r.page.Places(doc.Money, r.choices.Of(total)[0].Value)
+	return len(sums) > 0 && sums[len(sums)-1].Row < at.Row && slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool {
 		return isNumber(r.page.Fields[m.Field]) && hasDigits(rw.TextOf(layout.Span{From: m.At.To, To: len(rw.Tokens)}))
-	}) && r.anyAmount(func(c page.Candidate) bool { return c.Value == sum }) && !r.anyAmount(func(c page.Candidate) bool { return c.Value == sum && c.Row >= at.Row })
+	})
 }
 
 // rankNumbers takes from the numbers of an invoice those for the tax, and those of other invoices where one is left. The first
@@ -208,7 +208,7 @@ func (r *reader) issuedBeforeDue(ranked [][]page.Scored) {
 		return
 	}
 	d, last := ranked[due][0], ranked[first][0]
-	if d.Relation == page.NoLabel || d.Value != last.Value || r.page.Repeats[string(doc.Date)+d.Value] > 1 {
+	if d.Relation == page.NoLabel || d.Value != last.Value || len(r.page.Places(doc.Date, d.Value)) > 1 {
 		return
 	}
 	k := slices.IndexFunc(ranked[first], func(c page.Scored) bool {

@@ -121,7 +121,7 @@ const priceDigits = 4
 // unroundPrices gives prices the decimals that were not printed: 5,000 at 0.05 for 260.00
 // are 0.052 each. The amounts must be known to be right: they make a sum of the document.
 func (r *Reader) unroundPrices(rows [][]doc.Field) {
-	if sum := amountOf(rows); sum == 0 || !r.page.LabelledAmounts()[sum] {
+	if sum := amountOf(rows); sum == 0 || !r.sums()[sum] {
 		return
 	}
 	for _, row := range rows {

@@ -8,6 +8,7 @@ package items
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
@@ -22,13 +23,14 @@ type Reader struct {
 	page *page.Page
 
 	taxes   *taxes.Reader
-	entries *[][]doc.Field       // see Entries
-	ends    map[*layout.Row]bool // see tableEnds
+	entries *[][]doc.Field        // see Entries
+	ends    map[*layout.Row]bool  // see tableEnds
+	sums    func() map[int64]bool // the amounts that have the label of a sum; each table may ask
 }
 
 // New makes the reader of a page.
 func New(p *page.Page, t *taxes.Reader) *Reader {
-	return &Reader{page: p, taxes: t, ends: map[*layout.Row]bool{}}
+	return &Reader{page: p, taxes: t, ends: map[*layout.Row]bool{}, sums: sync.OnceValue(p.LabelledAmounts)}
 }
 
 // Entries gives the rows of the line items, discounts and charges that look like them included.
@@ -88,8 +90,9 @@ func (r *Reader) rowsUnder(h *head, changes map[int]bool) (rows [][]doc.Field, n
 // telephone bill does: both come to the same, and the later ones are more.
 func withoutOverview(tables [][][]doc.Field) [][]doc.Field {
 	rows, at := slices.Concat(tables...), 0
+	all, before := amountOf(rows), int64(0)
 	for _, t := range tables {
-		if at += len(t); len(rows) > 2*at && amountOf(rows[:at]) != 0 && amountOf(rows[:at]) == amountOf(rows[at:]) {
+		if at, before = at+len(t), before+amountOf(t); len(rows) > 2*at && all != 0 && 2*before == all {
 			return rows[at:]
 		}
 	}
@@ -199,7 +202,7 @@ func (r *Reader) addUp(its []item, g columnRoles) bool {
 			sum += value.Hundredths(ns[0].v.FloatString(2))
 		}
 	}
-	return r.page.LabelledAmounts()[sum]
+	return r.sums()[sum]
 }
 
 // count says how many of a list are of some kind.

@@ -34,14 +34,14 @@ type Page struct {
 	Site       *site.Site      // that the document came to; nil: nothing is known of it
 	Matches    []LabelMatch    // of the captions of all fields, top to bottom
 
-	Wide          bool           // candidates also where the rules see none, for a scorer that learned
-	Largest       int64          // amount, in hundredths
-	Repeats       map[string]int // how often a value stands there, by type and value
-	Tender        map[int64]int  // see tendered
-	TenderRounded map[int64]int  // the same, with a sum rounded for cash
-	RoundedBy     []int64        // what the page says a sum was rounded by, in hundredths
+	Wide          bool          // candidates also where the rules see none, for a scorer that learned
+	Largest       int64         // amount, in hundredths
+	Tender        map[int64]int // see tendered
+	TenderRounded map[int64]int // the same, with a sum rounded for cash
+	RoundedBy     []int64       // what the page says a sum was rounded by, in hundredths, each once
 	ByRow         [][]Candidate
 
+	places    map[typed][]Candidate // see Places
 	rowLabels [][]LabelMatch
 	labels    *LabelIndex
 	rounded   map[int64]bool        // amounts that another amount and a printed rounding make
@@ -88,10 +88,10 @@ func (r *Page) findCandidates() {
 		}
 	}
 	r.ByRow = make([][]Candidate, len(r.Layout.Rows))
-	r.Repeats, r.first, r.last = map[string]int{}, map[doc.FieldType]int{}, map[doc.FieldType]int{}
+	r.places, r.first, r.last = map[typed][]Candidate{}, map[doc.FieldType]int{}, map[doc.FieldType]int{}
 	for _, c := range r.Candidates {
 		r.ByRow[c.Row] = append(r.ByRow[c.Row], c)
-		r.Repeats[string(c.Type)+c.Value]++
+		r.places[typed{c.Type, c.Value}] = append(r.places[typed{c.Type, c.Value}], c)
 		if _, ok := r.first[c.Type]; !ok {
 			r.first[c.Type] = c.Row
 		}
@@ -177,6 +177,15 @@ func (r *Page) Extent(p doc.Page) (w, h int) {
 	}
 	return b[2], b[3]
 }
+
+// typed is a value with its type.
+type typed struct {
+	ft    doc.FieldType
+	value string
+}
+
+// Places gives where a value stands, in the order of Candidates. They must not be changed.
+func (r *Page) Places(ft doc.FieldType, value string) []Candidate { return r.places[typed{ft, value}] }
 
 // OnRow gives the candidates of a type on a row, left to right.
 func (r *Page) OnRow(row int, ft doc.FieldType) []Candidate {

@@ -159,7 +159,7 @@ func (r *Page) FeaturesOf(c Candidate) Features {
 	p := r.Layout.Pages[c.Page]
 	f := Features{
 		PageIndex: c.Page, Pages: len(r.Layout.Pages), WordConf: c.Conf, Cents: c.Decimals, HasSign: c.Currency != "",
-		Repeats: r.Repeats[string(c.Type)+c.Value], First: r.first[c.Type] == c.Row, Last: r.last[c.Type] == c.Row,
+		Repeats: len(r.Places(c.Type, c.Value)), First: r.first[c.Type] == c.Row, Last: r.last[c.Type] == c.Row,
 	}
 	if w, h := r.Extent(p); w > 0 && h > 0 {
 		f.X = float64(c.Box[0]+c.Box[2]) / 2 / float64(w)

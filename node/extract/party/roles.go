@@ -90,10 +90,16 @@ func (r *Reader) roleMarks() []page.LabelMatch {
 // assignRoles says which address is the seller's and which the buyer's: by the
 // nearest label, by what the site knows of itself, else by where it stands.
 func (r *Reader) assignRoles(ps *parties) {
-	far := map[*party]int{}
+	far, marks, addresses := map[*party]int{}, map[int][]page.LabelMatch{}, map[int][]*party{} // the last two by page
+	for _, m := range ps.marks {
+		marks[m.Row.Page] = append(marks[m.Row.Page], m)
+	}
+	for _, p := range ps.list {
+		addresses[p.page] = append(addresses[p.page], p)
+	}
 	for _, p := range ps.list {
 		if p.role == "" {
-			p.role, far[p] = r.roleOf(p, ps)
+			p.role, far[p] = r.roleOf(p, marks[p.page], addresses[p.page])
 		} else if !p.hasPlace() {
 			far[p] = math.MaxInt
 		}
@@ -112,23 +118,21 @@ func (r *Reader) assignRoles(ps *parties) {
 // labelWithin is how many heights of letters over its address a label stands at most.
 const labelWithin = 9
 
-// roleOf gives the role of the nearest label that stands over an address, or left of it, and how far it is. One to the left is
-// not its own where its text follows in its cell, or another address stands right under it.
-func (r *Reader) roleOf(p *party, ps *parties) (role string, best int) {
+// roleOf gives the role of the nearest label on its page that stands over an address, or left of it, and how far it is. One to the
+// left is not its own where its text follows in its cell, or another of the page's addresses stands right under it.
+func (r *Reader) roleOf(p *party, marks []page.LabelMatch, addresses []*party) (role string, best int) {
 	best = math.MaxInt
 	h := r.page.Layout.Heights[p.page]
-	for _, m := range ps.marks {
+	for _, m := range marks {
 		b := m.Row.BoxOf(m.At)
 		dx, dy := max(0, p.box[0]-b[2]), max(0, p.box[1]-b[3])
-		if m.Row.Page != p.page || b[1] > p.box[3] || b[0] > p.box[2] || dy > labelWithin*h {
+		if b[1] > p.box[3] || b[0] > p.box[2] || dy > labelWithin*h {
 			continue
 		}
 		cell := pieceAt(m.Row, m.At).cell()
 		ownText := value.HasLetters(m.Row.TextOf(layout.Span{From: m.At.To, To: cell.At.To}), 3) && p.box[0] >= cell.box()[2]
-		heads := func(q *party) bool {
-			return q.page == p.page && inColumn(q.box, b) && q.box[1] > b[1] && q.box[1]-b[3] < 2*h
-		}
-		if d := dy + dx/3; d < best && (dx == 0 || !ownText && !slices.ContainsFunc(ps.list, heads)) {
+		heads := func(q *party) bool { return inColumn(q.box, b) && q.box[1] > b[1] && q.box[1]-b[3] < 2*h }
+		if d := dy + dx/3; d < best && (dx == 0 || !ownText && !slices.ContainsFunc(addresses, heads)) {
 			best, role = d, roles[m.Field]
 		}
 	}

@@ -46,8 +46,8 @@ func (r *Reader) partyVAT(i int, role string) []page.Scored {
 
 // stands gives the first place of c's value that is as asked for.
 func (r *Reader) stands(c page.Scored, where func(page.Candidate) bool) (page.Candidate, bool) {
-	for _, x := range r.page.Candidates {
-		if x.Type == c.Type && x.Value == c.Value && where(x) {
+	for _, x := range r.page.Places(c.Type, c.Value) {
+		if where(x) {
 			return x, true
 		}
 	}

@@ -143,11 +143,20 @@ func (r *Reader) adjustments() (out []adjustment) {
 
 // itemAmounts gives the amounts that those of the line items were read from.
 func (r *Reader) itemAmounts() (out []page.Candidate) {
+	type place struct {
+		page  int
+		box   doc.Box
+		value string
+	}
+	at := map[place]int{}
+	for k, c := range slices.Backward(r.page.Candidates) {
+		if c.Type == doc.Money {
+			at[place{r.page.PageNumber(c.Page), c.Box, c.Value}] = k
+		}
+	}
 	for _, row := range r.items.Entries() {
 		if cell := check.Cell(row, "line_total"); cell != nil && cell.Box != nil {
-			if k := slices.IndexFunc(r.page.Candidates, func(c page.Candidate) bool {
-				return c.Box == *cell.Box && c.Type == doc.Money && c.Value == cell.Value && r.page.PageNumber(c.Page) == cell.Page
-			}); k >= 0 {
+			if k, ok := at[place{cell.Page, *cell.Box, cell.Value}]; ok {
 				out = append(out, r.page.Candidates[k])
 			}
 		}

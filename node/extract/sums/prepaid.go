@@ -22,17 +22,15 @@ func offers(text string) bool { return locale.Has("cash discounts", text) }
 // the total, as these do. Nor was paid before what is withheld, or may be taken off.
 func (r *Reader) dropOffers() {
 	r.net.drop(func(c page.Scored) bool { return offers(r.text(c.Candidate)) })
+	items := map[int]string{} // what the line item on a row comes to: without a word for a tax beside it, that is none
+	for _, c := range r.itemAmounts() {
+		items[c.Row] = c.Value
+	}
 	r.tax.drop(func(c page.Scored) bool {
-		return offers(r.text(c.Candidate)) || r.noTax(c.Candidate) || r.isItem(c.Candidate)
+		return offers(r.text(c.Candidate)) || r.noTax(c.Candidate) || c.Minor() != 0 && items[c.Row] == c.Value && !r.taxes.Near(c.Row, 0)
 	})
 	r.paid.drop(func(c page.Scored) bool { return offers(r.text(c.Candidate)) || Withheld(r.text(c.Candidate)) })
 	r.due.drop(r.countsDays)
-}
-
-// isItem says whether an amount is what the line item on its row comes to, and has no word for a tax beside it.
-func (r *Reader) isItem(c page.Candidate) bool {
-	return c.Minor() != 0 && !r.taxes.Near(c.Row, 0) &&
-		slices.ContainsFunc(r.itemAmounts(), func(o page.Candidate) bool { return o.Row == c.Row && o.Value == c.Value })
 }
 
 // countsDays says whether a whole number without a currency has a word behind it: "due in 15 days" names no amount.

@@ -21,6 +21,8 @@ type Reader struct {
 	lines []Line // see Lines
 	taxes []Row  // see Find
 	known bool
+
+	byBasis, byAmount map[string][]Row // the taxes that Find has come upon
 }
 
 // New makes the reader of a page.
@@ -93,7 +95,7 @@ func (r *Reader) Find() []Row {
 	if r.known {
 		return r.taxes
 	}
-	r.known = true
+	r.known, r.byBasis, r.byAmount = true, map[string][]Row{}, map[string][]Row{}
 	var near []Row
 	for _, rw := range r.page.Layout.Rows {
 		amounts := r.page.OnRow(rw.Index, doc.Money)
@@ -153,9 +155,7 @@ func sideBySide(rates, amounts []page.Candidate, spoken bool) (out []Row) {
 func (r *Reader) otherHalves(rows []Row) (out []Row) {
 	for _, t := range rows {
 		own := r.page.Layout.Rows[t.Rate.Row]
-		headed := slices.ContainsFunc(r.Lines(), func(l Line) bool {
-			return l.Page == own.Page && l.Index <= own.Index && len(halfTax.FindAllStringIndex(l.Text, 2)) == 2
-		})
+		headed := slices.ContainsFunc(r.linesUpTo(own), func(l Line) bool { return len(halfTax.FindAllStringIndex(l.Text, 2)) == 2 })
 		if !headed && halfOn(own) == "" {
 			continue
 		}
@@ -231,11 +231,14 @@ func (r *Reader) add(rows ...Row) {
 		otherHalf := func(o Row) bool {
 			return o.Basis.Value == t.Basis.Value && (t.second && !o.second || o.half != "" && t.half != "" && o.half != t.half)
 		}
-		t.second = slices.ContainsFunc(r.taxes, otherHalf)
-		if !slices.ContainsFunc(r.taxes, func(o Row) bool {
-			return !otherHalf(o) && o.Rate.Value == t.Rate.Value && (o.Basis.Value == t.Basis.Value || o.Amount.Value == t.Amount.Value && t.Amount.Value != "0.00")
-		}) {
-			r.taxes = append(r.taxes, t)
+		like := slices.Concat(r.byBasis[t.Basis.Value], r.byAmount[t.Amount.Value])
+		t.second = slices.ContainsFunc(like, otherHalf)
+		if slices.ContainsFunc(like, func(o Row) bool { return !otherHalf(o) && o.Rate.Value == t.Rate.Value }) {
+			continue
+		}
+		r.taxes, r.byBasis[t.Basis.Value] = append(r.taxes, t), append(r.byBasis[t.Basis.Value], t)
+		if t.Amount.Value != "0.00" { // that is the tax of any basis
+			r.byAmount[t.Amount.Value] = append(r.byAmount[t.Amount.Value], t)
 		}
 	}
 }

@@ -1,7 +1,9 @@
 package taxes
 
 import (
+	"cmp"
 	"slices"
+	"sort"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/check"
@@ -46,14 +48,35 @@ func (r *Reader) taxesOfTotals(rows []Row) []Row {
 	if len(rows) == 1 {
 		most = max(0, first.Amount.Minor())
 	}
+	bases := slices.Clone(totals)
+	slices.SortStableFunc(bases, func(a, b page.Candidate) int { return cmp.Compare(a.Minor(), b.Minor()) })
+	bases = slices.CompactFunc(bases, func(a, b page.Candidate) bool { return a.Minor() == b.Minor() })
 	for _, a := range totals {
-		for _, b := range totals {
-			if _, ok := taxFits(first.rate(), b.Minor(), a.Minor()); ok && a.Minor() > most && r.Near(a.Row, 0) && sums[b.Minor()+a.Minor()] {
-				rows, most = []Row{{Rate: first.Rate, Basis: b, Amount: a}}, a.Minor()
-			}
+		if a.Minor() <= most || !r.Near(a.Row, 0) {
+			continue
+		}
+		fit := slices.DeleteFunc(basesOf(a.Minor(), first.rate(), bases), func(b page.Candidate) bool { return !sums[b.Minor()+a.Minor()] })
+		if len(fit) > 0 {
+			topmost := slices.MinFunc(fit, func(a, b page.Candidate) int { return a.Row - b.Row })
+			rows, most = []Row{{Rate: first.Rate, Basis: topmost, Amount: a}}, a.Minor()
 		}
 	}
 	return rows
+}
+
+// basesOf gives those of some amounts, which are sorted by size, of which a tax may be taken at a rate.
+func basesOf(tax, rate int64, sorted []page.Candidate) (out []page.Candidate) {
+	from := sort.Search(len(sorted), func(i int) bool {
+		_, fits := taxFits(rate, sorted[i].Minor(), tax)
+		return fits || sorted[i].Minor() > max(tax*Whole/rate, leastBasis)
+	})
+	for _, b := range sorted[from:] {
+		if _, fits := taxFits(rate, b.Minor(), tax); !fits {
+			break
+		}
+		out = append(out, b)
+	}
+	return out
 }
 
 // taxesBeside gives the lines that have a word for a tax, its rate and an amount, where what they

@@ -60,11 +60,17 @@ func (r *Reader) Lines() []Line {
 	return r.lines
 }
 
+// linesUpTo gives those of the lines that stand on the page of a row, down to it.
+func (r *Reader) linesUpTo(rw *layout.Row) []Line {
+	lines := r.Lines()
+	lines = lines[:sort.Search(len(lines), func(k int) bool { return lines[k].Index > rw.Index })]
+	return lines[sort.Search(len(lines), func(k int) bool { return lines[k].Page >= rw.Page }):]
+}
+
 // Near says whether a row has a word for a tax, or one of so many rows above it on its page does.
 func (r *Reader) Near(row, above int) bool {
-	lines := r.Lines()
-	k := sort.Search(len(lines), func(k int) bool { return lines[k].Index > row }) - 1
-	return k >= 0 && row-lines[k].Index <= above && lines[k].Page == r.page.Layout.Rows[row].Page
+	lines := r.linesUpTo(r.page.Layout.Rows[row])
+	return len(lines) > 0 && row-lines[len(lines)-1].Index <= above
 }
 
 // Names says whether a word for a tax stands beside an amount or right over it.
