@@ -81,7 +81,8 @@ func (r *Reader) taxAdds() bool {
 // one amount for each rate, or as two amounts side by side that make the total.
 // Nothing is derived that does not add up to a total printed on the page.
 func (r *Reader) deriveTaxes() {
-	if r.net.proven && r.tax.proven || len(r.gross.list) == 0 {
+	// Discounts and charges may come to some small amount by chance, which the tax cannot be of.
+	if r.net.proven && r.tax.proven && taxes.Possible(r.tax.minor(), r.net.minor()) || len(r.gross.list) == 0 {
 		return
 	}
 	if r.taxBetween() || r.netBefore() {
