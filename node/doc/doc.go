@@ -114,6 +114,8 @@ type Record struct {
 	// Replaced says that this is no document any more, since a person cut its file otherwise. It is kept as
 	// failed, and comes back when the file is cut as before.
 	Replaced bool `json:"replaced,omitempty"`
+	// ReviewReasons lists why the document waits for review. It is empty in every other state.
+	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`
 }
 
 // First makes revision 1 of the document that a delivers.

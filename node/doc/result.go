@@ -91,6 +91,9 @@ type Result struct {
 	Supplier *Supplier `json:"supplier,omitempty"`
 	// Company names the company of the site that the document is for; empty where nothing says it.
 	Company string `json:"company,omitempty"`
+	// Flags lists findings on the pages that hold the document for review whatever its values are:
+	// ReasonCancelled and ReasonAdvancePayment.
+	Flags []ReviewReason `json:"flags,omitempty"`
 }
 
 // Supplier is a supplier of the site as its list names them.

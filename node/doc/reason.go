@@ -1,0 +1,47 @@
+package doc
+
+// ReasonCode identifies why a document waits for review. Clients must accept codes that they do not know.
+type ReasonCode string
+
+// The reasons for review.
+const (
+	// ReasonUnverifiedField means that a field required for automatic approval has a value that is not accepted.
+	ReasonUnverifiedField ReasonCode = "unverified_field"
+	// ReasonMissingField means that a field required for automatic approval has no value.
+	ReasonMissingField ReasonCode = "missing_field"
+	// ReasonUncertainType means that the document type is uncertain.
+	ReasonUncertainType ReasonCode = "uncertain_type"
+	// ReasonPossibleSplit means that the file may hold several documents.
+	ReasonPossibleSplit ReasonCode = "possible_split"
+	// ReasonWarning means that extraction left a warning that a person has to check.
+	ReasonWarning ReasonCode = "warning"
+	// ReasonApprovalRequired means that no other reason applies, but nobody has approved the document yet.
+	ReasonApprovalRequired ReasonCode = "approval_required"
+	// ReasonDuplicate means that the invoice may be a duplicate of another one.
+	ReasonDuplicate ReasonCode = "duplicate"
+	// ReasonMissingInvoice means that a reminder refers to an invoice that was never received.
+	ReasonMissingInvoice ReasonCode = "missing_invoice"
+	// ReasonNewAccount means that a known supplier asks for payment to a bank account that it has not used before.
+	ReasonNewAccount ReasonCode = "new_account"
+	// ReasonExpiredAccount means that the supplier list marks the bank account as no longer valid.
+	ReasonExpiredAccount ReasonCode = "expired_account"
+	// ReasonBlockedSupplier means that the supplier list marks the supplier as blocked.
+	ReasonBlockedSupplier ReasonCode = "blocked_supplier"
+	// ReasonOtherCompany means that the invoice is addressed to none of the organisation's companies.
+	ReasonOtherCompany ReasonCode = "other_company"
+	// ReasonCancelled means that a stamp or note marks the document as cancelled or void.
+	ReasonCancelled ReasonCode = "cancelled"
+	// ReasonAdvancePayment means that the document requests an advance payment.
+	ReasonAdvancePayment ReasonCode = "advance_payment"
+	// ReasonSecondApproval means that the amount requires two approvals, and fewer have been given.
+	ReasonSecondApproval ReasonCode = "second_approval"
+)
+
+// ReviewReason is one reason why a document waits for review.
+type ReviewReason struct {
+	Code ReasonCode `json:"code"`
+	// Field names the field that the reason is about, if any.
+	Field string `json:"field,omitempty"`
+	// Value is the evidence: the bank account, the addressee, the text of a stamp, the ID of the other document.
+	Value string `json:"value,omitempty"`
+}
