@@ -164,3 +164,12 @@ func (b *Books) vouch(ctx context.Context, who doc.Facts, account string, truste
 		return nil
 	})
 }
+
+// SupplierReasons returns the reasons for review that follow from what is known about a document's supplier.
+// It changes nothing. An account reason is returned exactly when Account returns an open question.
+func (b *Books) SupplierReasons(r doc.Record) []doc.ReviewReason {
+	if q := b.Account(r); q != nil {
+		return []doc.ReviewReason{{Code: doc.ReasonNewAccount, Field: accountField, Value: q.Account}}
+	}
+	return nil
+}
