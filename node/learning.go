@@ -52,7 +52,7 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 		Changed: n.showLearning, Turn: n.members.OnDuty, Logger: n.log.With("component", "learning"),
 	})
 	n.models = learn.Models{Learner: n.learner, AskTrainer: n.askTrainer}
-	n.reviews = &review.Service{Records: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Books: n.books}
+	n.reviews = &review.Service{Records: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Books: n.books, Decider: n.decider}
 	ctx, cancel := context.WithTimeout(ctx, loadPatience)
 	defer cancel()
 	n.learner.Load(ctx)

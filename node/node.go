@@ -30,6 +30,7 @@ import (
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/datafolder"
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/keep"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/memory"
@@ -84,7 +85,8 @@ type Node struct {
 	recordParts
 	workParts
 	learnParts
-	books *books.Books // what is booked, and who the site's suppliers are
+	books   *books.Books // what is booked, and who the site's suppliers are
+	decider *decision.Decider
 
 	closers  []closer     // in order of acquisition; run last in, first out
 	closing  atomic.Value // name of the closer that runs

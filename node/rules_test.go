@@ -68,10 +68,11 @@ var layers = map[string][]string{
 	"node/auth":             {"node/doc"},
 	"node/auth/passkey":     {"node/doc", "node/auth"},
 	"node/api/books":        {"node/doc", "node/auth", "node/api", "node/extract/site", "ui"},
-	"node/books":            {"node/doc", "node/extract", "node/background"},
+	"node/decision":         {"node/doc"},
+	"node/books":            {"node/doc", "node/decision", "node/extract", "node/background"},
 	"node/learn":            {"node/doc", "node/extract"},
 	"node/doctypes":         {"node/doc", "node/extract/types"},
-	"node/review":           {"node/doc", "node/extract"},
+	"node/review":           {"node/doc", "node/decision", "node/extract"},
 	"node/llm":              {"node/doc"},
 	"node/egress":           {"node/doc", "node/blob", "node/background", "node/chain"},
 	"node/spend":            {"node/doc"},
@@ -87,7 +88,7 @@ var layers = map[string][]string{
 	"node/telemetry":        {},
 	"node/reader":           {"node/doc", "node/extract", "node/cache", "embedded"},
 	"node/extract/types":    {"node/doc", "node/extract/locale"},
-	"node/worker":           {"node/doc", "node/extract", "node/reader", "node/queue", "node/blob", "node/cache", "node/background"},
+	"node/worker":           {"node/doc", "node/decision", "node/extract", "node/reader", "node/queue", "node/blob", "node/cache", "node/background"},
 	"lab/chaos":             {"node/doc", "node/client", "lab/chaos"},                                                                                         // breaks clusters from outside
 	"lab/growth":            {"lab/growth", "node/doc", "node/client", "node/datafolder", "node/intake", "node/blob", "node/cache", "node/queue", "embedded"}, // makes data folders
 	"lab/standin":           {"node/doc", "node/ask", "node/eval", "node/extract", "node/llm", "node/reader", "node/standin", "embedded/durable"},
@@ -260,6 +261,36 @@ func TestLibrariesHaveOneHome(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+// TestOnlyTheDecisionFinishesDocuments fails if another package assigns, returns or moves to the state done.
+func TestOnlyTheDecisionFinishesDocuments(t *testing.T) {
+	t.Parallel()
+	exempt := []string{"node/decision", "lab", "node/export/datev"} // the export only queries by state
+	for _, s := range sources(t) {
+		if s.test || slices.ContainsFunc(exempt, func(folder string) bool { return within(s.pkg, folder) }) {
+			continue
+		}
+		ast.Inspect(s.file, func(n ast.Node) bool {
+			var values []ast.Expr
+			switch n := n.(type) {
+			case *ast.AssignStmt:
+				values = n.Rhs
+			case *ast.ReturnStmt:
+				values = n.Results
+			case *ast.CallExpr:
+				if fn, ok := n.Fun.(*ast.SelectorExpr); ok && fn.Sel.Name == "Next" {
+					values = n.Args
+				}
+			}
+			for _, v := range values {
+				if name, ok := v.(*ast.SelectorExpr); ok && name.Sel.Name == "StateDone" {
+					t.Errorf("%s: propose doc.StateReview and call Decider.Decide instead of setting the state done", s.fset.Position(v.Pos()))
+				}
+			}
+			return true
+		})
 	}
 }
 

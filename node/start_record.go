@@ -8,6 +8,7 @@ import (
 	"github.com/recto-edge/recto/node/blob/copies"
 	"github.com/recto-edge/recto/node/books"
 	"github.com/recto-edge/recto/node/cache"
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/intake/bucket"
@@ -113,11 +114,13 @@ func (l logListener) Erased(before doc.Record) {
 
 // openBooks makes what knows which invoices there are, and whose.
 func (n *Node) openBooks() (err error) {
+	n.decider = &decision.Decider{Types: n.types, Records: n.record}
 	n.books, err = books.New(books.Config{
-		Records: n.record, List: n.record, Slots: n.record, Types: n.types, State: n.members.State(), Objects: blob.Whole{Store: n.store},
+		Records: n.record, List: n.record, Slots: n.record, Decider: n.decider, State: n.members.State(), Objects: blob.Whole{Store: n.store},
 		Ours: n.cfg.Site.Companies(), Logger: n.log.With("component", "books"),
 	})
 	if err == nil {
+		n.decider.Ledger = n.books
 		n.onStop("suppliers", func(context.Context) error { n.books.Close(); return nil })
 	}
 	return err

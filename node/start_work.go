@@ -35,7 +35,7 @@ func (n *Node) startReading(context.Context) error {
 	n.reader = r
 	n.farm = farm.New(farm.Config{Control: n.members.Control(), Auth: n.auth, Open: n.store.Open, Takes: n.takesDocuments, Version: n.build.Version, Reader: r, Reading: reading})
 	n.worker = worker.New(worker.Config{
-		Reader: r, Log: n.record, Store: n.store, Types: n.types, Learner: workerLearner{n}, Reviews: workerReviews{n}, Books: n.books, Asker: asker{n},
+		Reader: r, Log: n.record, Store: n.store, Types: n.types, Learner: workerLearner{n}, Reviews: workerReviews{n}, Books: n.books, Decider: n.decider, Asker: asker{n},
 		Members: n.members, Away: n.farm, Metrics: n.metrics, Pictures: n.db.Values(), Full: n.members.DiskLow, Before: delayReading,
 		Slots: n.cfg.WorkersOrCores(), FileTimeout: n.cfg.Limits.FileTimeout, Drain: n.cfg.DrainTimeout, Logger: n.log.With("component", "worker"),
 	})

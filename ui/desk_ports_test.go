@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/review"
@@ -14,7 +15,7 @@ import (
 // desk is the real review of documents over the site's own.
 func (s *site) desk() *review.Desk {
 	if s.reviews == nil {
-		s.reviews = &review.Desk{Service: &review.Service{Records: records{documents{s}}, Reader: reader{s}, Types: s.types, Learner: learner{s}}, State: &control{values: map[string][]byte{}}}
+		s.reviews = &review.Desk{Service: &review.Service{Records: records{documents{s}}, Reader: reader{s}, Types: s.types, Learner: learner{s}, Decider: &decision.Decider{Types: s.types, Records: records{documents{s}}}}, State: &control{values: map[string][]byte{}}}
 	}
 	return s.reviews
 }

@@ -13,6 +13,7 @@ type Many struct {
 	Options []Option // to choose from
 	Done    string   // read, approved, assigned, erased; empty: asked only
 	Count   int      // to which it was done, or would be
+	Pending int      // approved documents that wait for a second approval
 	Refused []Refused
 }
 

@@ -84,6 +84,9 @@ type Review struct {
 
 	Before  *Before       // it may have come before; nil: nobody asks
 	Account *OtherAccount // it asks to pay another account than its supplier's
+
+	Findings  []Finding // the open findings, then the acknowledged ones
+	Threshold string    // the amount from which the document needs two approvals; empty: it needs none
 }
 
 // Headline is what a person knows a document by. Amount and Day are canonical; any part may be empty.

@@ -215,8 +215,9 @@ type Document struct {
 	Pages    []Page
 	Fields   []Field
 	Tables   []Table
-	ToCheck  int      // values that are not sure enough
-	Doubtful []string // titles of the fields that a person has to look at
+	ToCheck  int       // values that are not sure enough
+	Findings []Finding // the controls that hold the document for review
+	Doubtful []string  // titles of the fields that a person has to look at
 	Missing  []string
 	Choices  []Option // types it can be read again as
 	History  []Revision

@@ -19,6 +19,10 @@ func runReview(ctx context.Context, s streams, args []string) error {
 	var asJSON bool
 	c, rest, err := talk(s, "review", args, 1, -1, func(fs *flag.FlagSet) {
 		fs.BoolVar(&in.Approve, "approve", false, "everything that is not named is right as it stands")
+		fs.Func("acknowledge", "accept the document despite the finding with this `code`, such as other_company; repeatable", func(code string) error {
+			in.Acknowledge = append(in.Acknowledge, doc.ReasonCode(code))
+			return nil
+		})
 		fs.StringVar(&in.Type, "type", "", "what the document really is")
 		fs.Uint64Var(&in.Revision, "revision", 0, "refuse when the document has another revision by now")
 		fs.BoolVar(&asJSON, "json", false, "print JSON")

@@ -53,6 +53,11 @@ func (s *Server) documentPage(c *call) error {
 			view.Twins = append(view.Twins, ui.Twin{Link: *link, Answer: cmp.Or(string(t.Answer), "open")})
 		}
 	}
+	for _, reason := range rec.ReviewReasons {
+		if finding := (ui.Finding{Code: string(reason.Code)}); reason.Code.IsControl() && !slices.Contains(view.Findings, finding) {
+			view.Findings = append(view.Findings, finding)
+		}
+	}
 	if rec.Result != nil {
 		c.result(&view, *rec.Result, types)
 	}

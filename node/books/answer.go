@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
@@ -67,7 +68,24 @@ func (b *Books) Answer(ctx context.Context, id doc.ID, a doc.TwinSaid, by string
 		return r, doc.Errorf(doc.Invalid, "answer %q: use same, correction or another", a.Answer)
 	}
 	next.Twins = answer(next.Twins, of, a.Answer, by)
-	return b.write(ctx, next)
+	next, err = b.write(ctx, next)
+	if a.Answer == doc.TwinCorrection && err != nil {
+		b.undoReplacement(ctx, of, id, by)
+	}
+	return next, err
+}
+
+// undoReplacement restores a replaced invoice if the answer that replaced it was not stored.
+func (b *Books) undoReplacement(ctx context.Context, replaced, correction doc.ID, by string) {
+	ctx, cancel := context.WithTimeout(sight.Whole(context.WithoutCancel(ctx)), erasedPatience)
+	defer cancel()
+	r, err := b.cfg.Records.Get(ctx, correction)
+	if err == nil && said(r, replaced) != doc.TwinCorrection {
+		err = b.restore(ctx, replaced, correction, by, decision.Request{})
+	}
+	if err != nil {
+		b.log.Warn("cannot restore an invoice after its correction was refused; reprocess the invoice", "id", replaced, "error", err)
+	}
 }
 
 // answer puts a person's answer into the list. Who says that a paper is another one looked at all that
@@ -85,44 +103,24 @@ func answer(all []doc.Twin, of doc.ID, a doc.TwinAnswer, by string) []doc.Twin {
 	return out
 }
 
-// write appends a revision that answers a question: the document is done if nothing else is open.
+// write appends a revision that answers a question. The document is done if no other reason is left.
 func (b *Books) write(ctx context.Context, next doc.Record) (doc.Record, error) {
-	if next.State == doc.StateReview {
-		b.checkAccounts(&next) // an answer may have settled it
-		ready, err := b.ready(ctx, next)
-		if err != nil {
-			return next, err
-		}
-		if ready {
-			next.State, next.Assigned = doc.StateDone, nil
-		}
-		if err := b.Settle(ctx, &next); err != nil {
-			return next, err
-		}
+	return b.decideAndAppend(ctx, next, decision.Request{})
+}
+
+// decideAndAppend has the state of next decided and appends next, whose values are those of the previous revision.
+func (b *Books) decideAndAppend(ctx context.Context, next doc.Record, req decision.Request) (doc.Record, error) {
+	if next.State != doc.StateReview {
+		next.ReviewReasons = nil
+	}
+	if err := b.cfg.Decider.Decide(ctx, next, &next, req); err != nil {
+		return next, err
 	}
 	seq, err := b.cfg.Records.Append(ctx, next)
 	if err != nil {
 		return next, err
 	}
 	return next, b.cfg.Records.Wait(ctx, seq)
-}
-
-// ready says whether the values of a document need nobody any more.
-func (b *Books) ready(ctx context.Context, r doc.Record) (bool, error) {
-	if r.Result == nil {
-		return false, nil
-	}
-	labels := map[string]string(nil)
-	if r.Review != nil {
-		labels = r.Review.Stands()
-	} else if r.Result.Route == doc.RouteReview && (r.Paid == nil || len(r.Result.Warnings) > 0) {
-		return false, nil
-	}
-	t, err := b.cfg.Types.Get(ctx, r.Result.Type)
-	if doc.CodeOf(err) == doc.NotFound {
-		return false, nil // the type was removed: a person approves it as it is
-	}
-	return err == nil && !t.Open(r.Result.Fields, labels), err
 }
 
 // replace takes a document out of the books because another one corrects it. It may be repeated.
@@ -152,14 +150,14 @@ func (b *Books) TakenBack(ctx context.Context, before, now doc.Record) error {
 	}
 	for _, t := range before.Twins {
 		if t.Answer == doc.TwinCorrection && said(now, t.ID) != doc.TwinCorrection {
-			errs = append(errs, b.restore(ctx, t.ID, before.ID, now.By, doc.StateDone))
+			errs = append(errs, b.restore(ctx, t.ID, before.ID, now.By, decision.Request{}))
 		}
 	}
 	return errors.Join(errs...)
 }
 
 // restore brings back a document that another one replaced, or was the same as.
-func (b *Books) restore(ctx context.Context, id, by doc.ID, who string, to doc.State) error {
+func (b *Books) restore(ctx context.Context, id, by doc.ID, who string, req decision.Request) error {
 	r, err := b.cfg.Records.Get(ctx, id)
 	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateFailed || r.Reason == nil || !strings.Contains(r.Reason.Message, string(by))) {
 		return nil // it has moved on
@@ -167,16 +165,13 @@ func (b *Books) restore(ctx context.Context, id, by doc.ID, who string, to doc.S
 	if err != nil {
 		return err
 	}
-	next, err := r.Next(to, who, now())
+	next, err := r.Next(doc.StateReview, who, now())
 	if err != nil {
 		return err
 	}
 	next.Twins = slices.DeleteFunc(slices.Clone(next.Twins), func(t doc.Twin) bool { return t.ID == by })
-	seq, err := b.cfg.Records.Append(ctx, next)
-	if err != nil {
-		return err
-	}
-	return b.cfg.Records.Wait(ctx, seq)
+	_, err = b.decideAndAppend(ctx, next, req)
+	return err
 }
 
 // Erased has those asked again that were not booked because of a document that is erased now: it may be
@@ -191,7 +186,7 @@ func (b *Books) Erased(before doc.Record) {
 	near, err := b.cfg.Records.Alike(before.Result.Facts())
 	for _, s := range near {
 		if s.State == doc.StateFailed && s.ID != before.ID {
-			err = errors.Join(err, b.restore(ctx, s.ID, before.ID, before.By, doc.StateReview))
+			err = errors.Join(err, b.restore(ctx, s.ID, before.ID, before.By, decision.Request{Reopen: true}))
 		}
 	}
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/background"
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/extract/site"
@@ -34,9 +35,10 @@ type Records interface {
 	Alike(f doc.Facts) ([]doc.Summary, error)
 }
 
-// Types is the way to document types.
-type Types interface {
-	Get(ctx context.Context, name string) (doc.Type, error)
+// Decider decides whether a revision is done or waits for review.
+type Decider interface {
+	// Decide sets the state and the review reasons of next, the revision that follows prev.
+	Decide(ctx context.Context, prev doc.Record, next *doc.Record, req decision.Request) error
 }
 
 // List is the index of documents.
@@ -52,7 +54,7 @@ type Config struct {
 	Records Records
 	List    List
 	Slots   Slots
-	Types   Types
+	Decider Decider
 	State   State
 	Objects Objects
 	Ours    []doc.Company // who the site is, until somebody says so in the browser
@@ -91,55 +93,48 @@ func New(cfg Config) (*Books, error) {
 // mostAsked is about how many other documents one document asks at a time.
 const mostAsked = 3
 
-// settle decides it by what is booked, and by the accounts of the suppliers.
-func (b *Books) settle(ctx context.Context, next *doc.Record) error {
-	if next.State != doc.StateDone && next.State != doc.StateReview || next.Result == nil {
-		return nil
-	}
+// Refresh updates the questions on r about duplicates and bank accounts. It returns a rejection if a
+// reviewer's earlier answer rules the document out. Errors: Unavailable.
+func (b *Books) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Error, err error) {
 	if b.cfg.State != nil && !b.loaded.Load() {
-		return doc.Errorf(doc.Unavailable, "the list of suppliers is not loaded yet: try again in a moment")
+		return nil, doc.Errorf(doc.Unavailable, "the list of suppliers is not loaded yet: try again in a moment")
 	}
-	next.Twins = answered(next.Twins)
-	if why := fraud(*next); why != nil {
-		next.State, next.Reason, next.Assigned = doc.StateFailed, why, nil
-		return nil
+	r.Twins = answered(r.Twins)
+	if why := fraud(*r); why != nil {
+		return why, nil
 	}
-	switch open := b.checkAccounts(next); {
-	case open && next.State == doc.StateDone:
-		next.State = doc.StateReview
-	case !open && next.State == doc.StateReview && next.Paid != nil: // read again, and answered before
-		ready, err := b.ready(ctx, *next)
-		if err != nil {
-			return err
-		}
-		if ready {
-			next.State, next.Assigned = doc.StateDone, nil
-		}
+	b.checkAccounts(r)
+	if r.Result.Type == doc.TypeNotice {
+		return nil, b.file(r)
 	}
-	if next.Result.Type == doc.TypeNotice {
-		return b.file(next)
+	if r.Result.Type != doc.TypeBooked {
+		return nil, nil
 	}
-	if next.Result.Type != doc.TypeBooked {
-		return nil
-	}
-	others, err := b.before(ctx, *next)
+	others, err := b.before(ctx, *r)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if why := excluded(*next, others); why != nil {
-		next.State, next.Reason, next.Assigned = doc.StateFailed, why, nil
+	if why := excluded(*r, others); why != nil {
+		return why, nil
+	}
+	r.Twins = append(r.Twins, questions(*r, others)...)
+	return nil, nil
+}
+
+// Findings returns the reasons for review that the supplier, the bank account and the addressee of r give.
+func (b *Books) Findings(r doc.Record) []doc.ReviewReason {
+	return slices.Concat(b.SupplierReasons(r), b.AddresseeReasons(r))
+}
+
+// Reserve claims the number of an invoice that is about to be done. If another invoice has claimed the
+// number in the meantime, Reserve adds a duplicate question to r. Errors: Unavailable.
+func (b *Books) Reserve(ctx context.Context, r *doc.Record) error {
+	if r.Result.Type != doc.TypeBooked {
 		return nil
 	}
-	twins := questions(*next, others)
-	if len(twins) == 0 && next.State == doc.StateDone {
-		if twins, err = b.claim(ctx, *next); err != nil {
-			return err
-		}
-	}
-	if len(twins) > 0 {
-		next.State, next.Twins = doc.StateReview, append(next.Twins, twins...)
-	}
-	return nil
+	twins, err := b.claim(ctx, *r)
+	r.Twins = append(r.Twins, twins...)
+	return err
 }
 
 // before gives the documents that are done and seem to be the same paper, the likeliest first.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -111,10 +112,12 @@ func (invoices) Get(context.Context, string) (doc.Type, error) {
 
 func booksOf(s *shelf) (*Books, *member) {
 	m := &member{shelf: s}
-	b, err := New(Config{Records: m, Slots: s, Types: invoices{}, Logger: slog.New(slog.DiscardHandler)})
+	d := &decision.Decider{Types: invoices{}, Records: m}
+	b, err := New(Config{Records: m, Slots: s, Decider: d, Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		panic(err) // it has nothing that could be wrong
 	}
+	d.Ledger = b
 	return b, m
 }
 
@@ -156,11 +159,11 @@ func settle(t *testing.T, b *Books, m *member, r doc.Record) doc.Record {
 		m.log = append(m.log, r)
 	}
 	m.mu.Unlock()
-	next, err := r.Next(doc.StateDone, "worker", time.Now())
+	next, err := r.Next(doc.StateReview, "worker", time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := b.Settle(t.Context(), &next); err != nil {
+	if err := b.cfg.Decider.Decide(t.Context(), r, &next, decision.Request{}); err != nil {
 		t.Fatal(err)
 	}
 	seq, err := m.Append(t.Context(), next)
@@ -300,6 +303,9 @@ func TestAnswers(t *testing.T) {
 		}
 		back, _ := now.Next(doc.StateReview, "user:anna", time.Now())
 		back.Twins = second.Twins
+		if seq, err := m.Append(t.Context(), back); err != nil || m.Wait(t.Context(), seq) != nil {
+			t.Fatal(err)
+		}
 		if err := b.TakenBack(t.Context(), now, back); err != nil || state(t, m, first.ID) != doc.StateDone {
 			t.Errorf("the first is %s, error %v", state(t, m, first.ID), err)
 		}

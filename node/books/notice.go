@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -43,7 +44,7 @@ func (b *Books) file(next *doc.Record) error {
 	if len(next.Twins) > 0 || len(numbers) == 0 || kind == nil || kind.Value != paperReminder {
 		return nil
 	}
-	next.Twins, next.State = []doc.Twin{{Signs: []string{}}}, doc.StateReview
+	next.Twins = []doc.Twin{{Signs: []string{}}}
 	return nil
 }
 
@@ -103,7 +104,7 @@ func (b *Books) answerNotice(ctx context.Context, r doc.Record, a doc.TwinSaid, 
 	if !r.Doubled() {
 		return r, doc.Errorf(doc.Conflict, "nobody asks about document %s", r.ID)
 	}
-	to := doc.StateDone
+	to := doc.StateReview
 	switch a.Answer {
 	case doc.TwinBook:
 		to = doc.StateQueued
@@ -124,5 +125,5 @@ func (b *Books) answerNotice(ctx context.Context, r doc.Record, a doc.TwinSaid, 
 	case doc.TwinMissing:
 		next.Reason = rejected("the invoice that it is about never came: please send invoice %s", first(r.Result.Values(fieldAbout)))
 	}
-	return b.write(ctx, next)
+	return b.decideAndAppend(ctx, next, decision.Request{Dismiss: true})
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/site"
 )
@@ -83,9 +84,10 @@ func officeBooks(t *testing.T) (*Books, *member, *office) {
 	t.Helper()
 	o := &office{state: map[string][]byte{}, versions: map[string]uint64{}, objects: map[string][]byte{}}
 	m := &member{shelf: newShelf()}
-	b, err := New(Config{Records: m, Slots: m.shelf, Types: invoices{}, State: o, Objects: cellar{o}, Logger: slog.New(slog.DiscardHandler)})
+	d := &decision.Decider{Types: invoices{}, Records: m}
+	b, err := New(Config{Records: m, Slots: m.shelf, Decider: d, State: o, Objects: cellar{o}, Logger: slog.New(slog.DiscardHandler)})
 	if err == nil {
-		err = b.load(t.Context())
+		d.Ledger, err = b, b.load(t.Context())
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -149,9 +151,9 @@ func TestChangedAccountGoesToAPerson(t *testing.T) {
 	if d := cmp.Diff(want, b.Account(r)); d != "" {
 		t.Error(d)
 	}
-	approved, _ := r.Next(doc.StateDone, "user:anna", time.Now())
+	approved, _ := r.Next(doc.StateReview, "user:anna", time.Now())
 	approved.Result.Field("iban").Accepted = true
-	if err := b.Settle(t.Context(), &approved); err != nil || approved.State != doc.StateReview {
+	if err := b.cfg.Decider.Decide(t.Context(), r, &approved, decision.Request{Approve: true}); err != nil || approved.State != doc.StateReview {
 		t.Errorf("approved: %s, %v; approving doesn't answer the question", approved.State, err)
 	}
 	if _, err := b.AnswerAccount(t.Context(), r.ID, doc.AccountReply{Answer: doc.AccountRight}, "user:anna"); doc.CodeOf(err) != doc.Invalid {

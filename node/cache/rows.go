@@ -159,7 +159,7 @@ func summarize(r doc.Record) doc.Summary {
 	s := doc.Summary{
 		ID: r.ID, Name: r.Name, State: r.Listed(), Type: r.Type, Channel: r.Channel, Bucket: r.Bucket(), Size: r.Size,
 		ReceivedAt: r.ReceivedAt, UpdatedAt: r.UpdatedAt, Revision: r.Revision,
-		Reviewed: r.Review != nil, Priority: r.Priority, Parts: len(r.Children), Tags: r.Tags,
+		Reviewed: r.Review != nil, Priority: r.Priority, Parts: len(r.Children), Tags: r.Tags, ReviewReasons: r.ReviewReasons,
 	}
 	if r.Assigned != nil {
 		s.Assigned = r.Assigned.To

@@ -114,8 +114,11 @@ type Record struct {
 	// Replaced says that this is no document any more, since a person cut its file otherwise. It is kept as
 	// failed, and comes back when the file is cut as before.
 	Replaced bool `json:"replaced,omitempty"`
-	// ReviewReasons lists why the document waits for review. It is empty in every other state.
+	// ReviewReasons lists why the document waits for review, the most serious reason first. A document that
+	// is held for a language model's response has reasons too; in other states the list is empty.
 	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`
+	// Safeguards is nil unless the amount was lowered, the type was changed or a finding was acknowledged.
+	Safeguards *Safeguards `json:"safeguards,omitempty"`
 }
 
 // First makes revision 1 of the document that a delivers.
@@ -148,7 +151,7 @@ func (r Record) Next(to State, by string, at time.Time) (Record, error) {
 	r.Revision++
 	r.State, r.By, r.UpdatedAt, r.Reason, r.Once, r.Replaced = to, by, at, nil, "", false
 	if to != StateReview {
-		r.Assigned = nil
+		r.Assigned, r.ReviewReasons = nil, nil
 	}
 	return r, nil
 }

@@ -138,6 +138,9 @@ type Summary struct {
 	Parts      int       `json:"parts,omitempty"`     // documents that were found in it: it is none itself
 	Tags       []string  `json:"tags,omitempty"`      // that people gave it
 	Found      *Excerpt  `json:"found,omitempty"`     // where its pages say what was looked for, if its values do not
+
+	// ReviewReasons lists why the document waits for review.
+	ReviewReasons []ReviewReason `json:"review_reasons,omitempty"`
 }
 
 // Excerpt is a place on the pages of a document.

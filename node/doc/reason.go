@@ -1,5 +1,10 @@
 package doc
 
+import (
+	"slices"
+	"time"
+)
+
 // ReasonCode identifies why a document waits for review. Clients must accept codes that they do not know.
 type ReasonCode string
 
@@ -37,6 +42,15 @@ const (
 	ReasonSecondApproval ReasonCode = "second_approval"
 )
 
+// IsControl reports whether the reason comes from a payment control rather than from doubts about the extraction.
+func (c ReasonCode) IsControl() bool {
+	switch c {
+	case ReasonUnverifiedField, ReasonMissingField, ReasonUncertainType, ReasonPossibleSplit, ReasonWarning, ReasonApprovalRequired:
+		return false
+	}
+	return true
+}
+
 // ReviewReason is one reason why a document waits for review.
 type ReviewReason struct {
 	Code ReasonCode `json:"code"`
@@ -44,4 +58,34 @@ type ReviewReason struct {
 	Field string `json:"field,omitempty"`
 	// Value is the evidence: the bank account, the addressee, the text of a stamp, the ID of the other document.
 	Value string `json:"value,omitempty"`
+}
+
+// HasReason reports whether the document waits for review for a reason with the given code.
+func (r Record) HasReason(code ReasonCode) bool {
+	return slices.ContainsFunc(r.ReviewReasons, func(x ReviewReason) bool { return x.Code == code })
+}
+
+// Safeguards is what the approval decision remembers about a document, so that a correction, reprocessing
+// or a change of type cannot switch off a control.
+type Safeguards struct {
+	// LargestAmount is the largest total of any earlier revision, if it exceeds the current total.
+	LargestAmount string `json:"largest_amount,omitempty"`
+	// FormerTypes lists the other types that the document has had.
+	FormerTypes []FormerType `json:"former_types,omitempty"`
+	// Acknowledged lists the findings that reviewers have accepted.
+	Acknowledged []Acknowledgement `json:"acknowledged,omitempty"`
+}
+
+// FormerType is a type that a document has had, with the findings that were open when the type changed.
+type FormerType struct {
+	Type     string         `json:"type"`
+	Findings []ReviewReason `json:"findings,omitempty"`
+}
+
+// Acknowledgement records that a reviewer accepted a document despite a finding.
+type Acknowledgement struct {
+	Code  ReasonCode `json:"code"`
+	Value string     `json:"value,omitempty"` // the finding's value; a finding with another value is open again
+	By    string     `json:"by"`
+	At    time.Time  `json:"at"`
 }

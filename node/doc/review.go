@@ -20,6 +20,10 @@ type Correction struct {
 	Type string `json:"type,omitempty"`
 	// Approve says that everything not named is right as it stands.
 	Approve bool `json:"approve,omitempty"`
+	// Acknowledge lists the findings despite which the document is accepted, such as ReasonOtherCompany. If it
+	// is left out, a signed-in person's approval acknowledges the findings in the document's review reasons;
+	// an API key has to name them.
+	Acknowledge []ReasonCode `json:"acknowledge,omitempty"`
 	// Whole says that the file is one document, although another one may begin in it. That holds whenever it
 	// is read again.
 	Whole bool `json:"whole,omitempty"`

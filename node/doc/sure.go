@@ -26,25 +26,35 @@ func (t Type) Wants(s FieldSpec) bool {
 // accepted, or one that the type wants and that is missing. What a label names has been looked at.
 // A document of which nothing was read always does.
 func (t Type) Open(fs []Field, labels map[string]string) bool {
-	if len(fs) == 0 && len(labels) == 0 {
-		return true
-	}
+	return len(t.OpenFields(fs, labels)) > 0
+}
+
+// OpenFields returns a reason for each field that keeps a document from automatic approval: a required
+// field that is missing or not accepted, unless a reviewer's label covers it. A document without any
+// value always has a reason.
+func (t Type) OpenFields(fs []Field, labels map[string]string) []ReviewReason {
+	var reasons []ReviewReason
 	for _, s := range t.Fields {
 		if _, ok := labels[s.Name]; ok {
 			continue
 		}
-		found := false
+		found, unverified := false, false
 		for _, f := range fs {
-			if f.Name == s.Name && !f.Accepted && t.Needs(s.Name) {
-				return true
+			if f.Name == s.Name {
+				found, unverified = true, unverified || !f.Accepted
 			}
-			found = found || f.Name == s.Name
 		}
-		if t.Wants(s) && !found {
-			return true
+		switch {
+		case unverified && t.Needs(s.Name):
+			reasons = append(reasons, ReviewReason{Code: ReasonUnverifiedField, Field: s.Name})
+		case !found && t.Wants(s):
+			reasons = append(reasons, ReviewReason{Code: ReasonMissingField, Field: s.Name})
 		}
 	}
-	return false
+	if len(reasons) == 0 && len(fs) == 0 && len(labels) == 0 {
+		return []ReviewReason{{Code: ReasonMissingField}}
+	}
+	return reasons
 }
 
 // AcceptTables accepts tables whose rows add up to an amount of the document that is
@@ -122,21 +132,30 @@ func (t Type) ByTwo(r Result) bool {
 
 // Looked notes that this revision is a person's approval, if it is one, and says how many people have approved
 // the document as it stands.
+//
+// Deprecated: Use CountApprovals, which does not take every correction for an approval.
 func (r *Record) Looked() int {
-	values := r.Result.digest()
-	looks := slices.DeleteFunc(slices.Clone(r.Looks), func(l Look) bool { return l.Values != values || l.By == r.By })
-	for _, l := range r.Looks {
-		if l.Values == values && l.By == r.By { // said before
-			looks = append(looks, l)
-		}
-	}
-	approved := r.Review != nil && r.Review.By == r.By && r.Review.At.Equal(r.UpdatedAt)
-	if approved && strings.HasPrefix(r.By, "user:") && !slices.ContainsFunc(looks, func(l Look) bool { return l.By == r.By }) {
-		looks = append(looks, Look{By: r.By, At: r.UpdatedAt, Values: values})
-	}
-	r.Looks = looks
-	return len(looks)
+	return r.CountApprovals(r.Review != nil && r.Review.By == r.By && r.Review.At.Equal(r.UpdatedAt))
 }
+
+// CountApprovals drops the approvals that were given for other values, and returns how many people have
+// approved the current values. If approve is set and a person made this revision, that person is added first.
+func (r *Record) CountApprovals(approve bool) int {
+	values := r.Result.digest()
+	r.Looks = slices.DeleteFunc(slices.Clone(r.Looks), func(l Look) bool { return l.Values != values })
+	if approve && r.ByPerson() && !r.ApprovedBy(r.By) {
+		r.Looks = append(r.Looks, Look{By: r.By, At: r.UpdatedAt, Values: values})
+	}
+	return len(r.Looks)
+}
+
+// ApprovedBy reports whether a user has given one of the document's two approvals.
+func (r Record) ApprovedBy(user string) bool {
+	return slices.ContainsFunc(r.Looks, func(l Look) bool { return l.By == user })
+}
+
+// ByPerson reports whether a signed-in person made this revision, rather than an API key or the node.
+func (r Record) ByPerson() bool { return strings.HasPrefix(r.By, "user:") }
 
 // digest tells apart what documents say, not how sure it is.
 func (r *Result) digest() string {

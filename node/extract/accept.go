@@ -19,12 +19,18 @@ const exactAccept = 0.99
 func accept(t doc.Type, fs []doc.Field, k lesson.Knowledge) {
 	acceptValues(fs, k)
 	for i := range fs { // no promise is needed for what the page itself proves, whoever wrote the document
-		fs[i].Accepted = fs[i].Accepted || len(t.Needed) > 0 && proven(fs[i]) && len(fs[i].FailedChecks) == 0
+		fs[i].Accepted = fs[i].Accepted || ConfirmedByPage(t, fs[i])
 	}
 	t.AcceptTables(fs)
 	if len(t.Needed) > 0 {
 		acceptPaper(fs)
 	}
+}
+
+// ConfirmedByPage reports whether a value is accepted regardless of its confidence, because the page itself
+// confirms the value and no check contradicts it.
+func ConfirmedByPage(t doc.Type, f doc.Field) bool {
+	return len(t.Needed) > 0 && proven(f) && len(f.FailedChecks) == 0
 }
 
 func acceptValues(fs []doc.Field, k lesson.Knowledge) {

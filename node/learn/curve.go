@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/page"
 )
@@ -149,7 +150,7 @@ func wouldLook(t doc.Type, fields []doc.Field, k lesson.Knowledge) (looks int, o
 	for i := range fields {
 		switch f := &fields[i]; {
 		case f.Model != "" || k.Model == nil && (f.Source == doc.FromText || f.Source == doc.FromOCR):
-			f.Accepted = k.Accepts(*f) || len(t.Needed) > 0 && len(f.FailedChecks) == 0 && slices.Contains(f.Checks, page.Proven)
+			f.Accepted = k.Accepts(*f) || extract.ConfirmedByPage(t, *f)
 		case f.Type == doc.Table && f.Source != doc.FromXML:
 			f.Accepted = false // its rows may add up to what is accepted now
 		}

@@ -9,18 +9,8 @@ import (
 
 // Books knows what came before, and which accounts are right.
 type Books interface {
-	// Settle decides whether a revision that is about to be written may be done. Errors: Unavailable.
-	Settle(ctx context.Context, next *doc.Record) error
 	// TakenBack tells that a person's answer does not hold any more: now follows before.
 	TakenBack(ctx context.Context, before, now doc.Record) error
-}
-
-// settle asks the books about what a person decided.
-func (s *Service) settle(ctx context.Context, next *doc.Record) error {
-	if s.Books == nil {
-		return nil
-	}
-	return s.Books.Settle(ctx, next)
 }
 
 // takenBack is Books.TakenBack, where there are books.
@@ -33,7 +23,12 @@ func (s *Service) takenBack(ctx context.Context, before, now doc.Record) error {
 
 // unanswer takes back what a person said of a document as a whole: they are asked again.
 func unanswer(r *doc.Record) {
-	r.Paid, r.Twins = nil, slices.Clone(r.Twins)
+	r.Paid, r.Looks, r.Twins = nil, nil, slices.Clone(r.Twins)
+	if r.Safeguards != nil {
+		kept := *r.Safeguards
+		kept.Acknowledged = nil
+		r.Safeguards = &kept
+	}
 	for i := range r.Twins {
 		if r.Twins[i].Answer == doc.TwinBeside {
 			continue // nobody said that

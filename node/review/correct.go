@@ -21,7 +21,7 @@ const checkVendor = "vendor"
 
 // Correct makes the revision after rec that a person's correction asks for: rec
 // has been read as t, and these are its words. A value in any form is brought to
-// its canonical one. Errors: Conflict (not read yet, or another revision is newer
+// its canonical one. The revision is in review until its state is decided. Errors: Conflict (not read yet, or another revision is newer
 // than the one the person saw), Invalid (unknown field, a value of another form).
 func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, by string, at time.Time) (doc.Record, error) {
 	if rec.Result == nil || rec.State != doc.StateReview && rec.State != doc.StateDone && !rec.Reason.Answering() {
@@ -55,11 +55,7 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 	review.Unfound = unfound(result.Fields, review.Labels)
 	result.Warnings = warnings(result)
 	review.Vendor = vendorOf(t, review.Labels, reading)
-	to := doc.StateDone
-	if t.Open(result.Fields, review.Stands()) {
-		to = doc.StateReview
-	}
-	next, err := rec.Next(to, by, at)
+	next, err := rec.Next(doc.StateReview, by, at)
 	if err != nil {
 		return doc.Record{}, err
 	}
@@ -175,8 +171,7 @@ func warnings(r doc.Result) []string {
 }
 
 // keep puts what a person said of a document, and the tables a person made, over
-// what was read again since. A document of which nothing is left to look at is
-// done.
+// what was read again since.
 func keep(r *doc.Record, t doc.Type, reading doc.Reading, before []doc.Field) {
 	result := approved{r.Review.Approved, before}.confirm(*r.Result, t, r.Review.Labels, fields.NewFinder(reading, t))
 	for _, f := range before {
@@ -187,7 +182,4 @@ func keep(r *doc.Record, t doc.Type, reading doc.Reading, before []doc.Field) {
 	pointed(result.Fields, reading, r.Review.Places)
 	result.Warnings = warnings(result)
 	r.Result = &result
-	if !t.Open(result.Fields, r.Review.Stands()) {
-		r.State = doc.StateDone
-	}
 }

@@ -1,11 +1,13 @@
 package review
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/fields"
 )
@@ -48,7 +50,21 @@ func correct(t *testing.T, rec doc.Record, words doc.Reading, c doc.Correction) 
 	if err != nil {
 		t.Fatal(err)
 	}
+	decide(t, slipType, &next)
 	return next
+}
+
+// onlyType is a catalogue of one document type.
+type onlyType doc.Type
+
+func (o onlyType) Get(context.Context, string) (doc.Type, error) { return doc.Type(o), nil }
+
+// decide sets the state of a corrected revision, as Service.Review does.
+func decide(t *testing.T, typ doc.Type, next *doc.Record) {
+	t.Helper()
+	if err := (&decision.Decider{Types: onlyType(typ)}).Decide(t.Context(), *next, next, decision.Request{}); err != nil {
+		t.Fatal(err)
+	}
 }
 
 func TestCorrect_BringsValuesToTheirForm(t *testing.T) {
@@ -112,13 +128,14 @@ func TestCorrect_RepeatedFields(t *testing.T) {
 		t.Fatalf("read %q", got)
 	}
 	approved, err := Correct(rec, dealType, pages, doc.Correction{Approve: true}, "anna", time.Now())
-	if err != nil || approved.State != doc.StateDone || approved.Review.Labels["party"] != "Oak Works Ltd.\nElm Mill GmbH" || len(approved.Result.Values("party")) != 2 {
+	if decide(t, dealType, &approved); err != nil || approved.State != doc.StateDone || approved.Review.Labels["party"] != "Oak Works Ltd.\nElm Mill GmbH" || len(approved.Result.Values("party")) != 2 {
 		t.Fatalf("%v: %+v", err, approved.Review)
 	}
 	next, err := Correct(rec, dealType, pages, doc.Correction{Values: map[string][]string{"party": {"Elm Mill GmbH", "Ash  Field Ltd.", "Ash Field Ltd.", "Fir Inc."}}}, "anna", time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
+	decide(t, dealType, &next)
 	if got := next.Result.Values("party"); !slices.Equal(got, []string{"Elm Mill GmbH", "Ash Field Ltd.", "Fir Inc."}) || next.State != doc.StateReview {
 		t.Errorf("%q, %s: the date is open", got, next.State)
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
@@ -78,7 +79,11 @@ func (s *Service) whole(ctx context.Context, id doc.ID, m Move, documents []doc.
 			return now, err
 		}
 		next, err := now.Next(now.State, m.By, time.Now().UTC())
+		if err != nil {
+			return now, err
+		}
 		keepWhole(&next, m.By)
+		err = s.Decider.Decide(ctx, now, &next, decision.Request{Reopen: true})
 		return next, err
 	})
 }
@@ -233,18 +238,15 @@ func (s *Service) turn(ctx context.Context, id doc.ID, parent doc.Record, wanted
 	if now.State == doc.StateErased || gone != wanted || now.Parent != parent.ID || now.State == doc.StateFailed && !gone {
 		return nil
 	}
-	to := doc.StateFailed
+	var next doc.Record
 	if wanted {
-		if to, err = s.stood(ctx, now); err != nil {
-			return err
-		}
+		next, err = s.restorePart(ctx, now, parent.By)
+	} else {
+		next, err = now.Next(doc.StateFailed, parent.By, time.Now().UTC())
+		next.Replaced, next.Reason = true, &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: replaced}
 	}
-	next, err := now.Next(to, parent.By, time.Now().UTC())
 	if err != nil {
 		return err
-	}
-	if !wanted {
-		next.Replaced, next.Reason = true, &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: replaced}
 	}
 	seq, err := s.Records.Append(ctx, next)
 	if err != nil {
@@ -253,22 +255,22 @@ func (s *Service) turn(ctx context.Context, id doc.ID, parent doc.Record, wanted
 	return s.Records.Wait(ctx, seq)
 }
 
-// stood gives the state in which a document was before it was replaced.
-func (s *Service) stood(ctx context.Context, now doc.Record) (doc.State, error) {
+// restorePart returns the revision that brings back a replaced part. The part is done again only if it was
+// done before it was replaced and nothing speaks against it today.
+func (s *Service) restorePart(ctx context.Context, now doc.Record, by string) (doc.Record, error) {
 	if now.Result == nil {
-		return doc.StateQueued, nil
+		return now.Next(doc.StateQueued, by, time.Now().UTC())
 	}
 	revisions, err := s.Records.Revisions(ctx, now.ID)
 	if err != nil {
-		return "", err
+		return now, err
 	}
-	for _, r := range slices.Backward(revisions) {
-		if !isReplaced(r) {
-			if r.State == doc.StateDone {
-				return doc.StateDone, nil
-			}
-			break
-		}
+	revisions = slices.DeleteFunc(slices.Clone(revisions), isReplaced)
+	wasDone := len(revisions) > 0 && revisions[len(revisions)-1].State == doc.StateDone
+	next, err := now.Next(doc.StateReview, by, time.Now().UTC())
+	if err != nil {
+		return now, err
 	}
-	return doc.StateReview, nil
+	err = s.Decider.Decide(ctx, now, &next, decision.Request{Reopen: !wasDone})
+	return next, err
 }

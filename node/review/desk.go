@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -82,22 +83,19 @@ func (s *Service) Reopen(ctx context.Context, id doc.ID, m Move) (doc.Record, er
 		if err != nil {
 			return now, err
 		}
-		to, old := doc.StateReview, beforeDecision(revisions, now)
-		if old != nil && old.State == doc.StateDone {
-			to = doc.StateDone
-		}
-		next, err := now.Next(to, m.By, time.Now().UTC())
+		next, err := now.Next(doc.StateReview, m.By, time.Now().UTC())
 		if err != nil {
 			return now, err
 		}
 		unanswer(&next)
+		old := beforeDecision(revisions, now)
 		if old != nil {
-			next.Type, next.Result, next.Review, next.Cut, next.Twins, next.Paid, next.Looks = old.Type, old.Result, old.Review, old.Cut, old.Twins, old.Paid, old.Looks
-			if to == doc.StateReview {
-				next.Assigned = old.Assigned
-			}
+			next.Type, next.Result, next.Review, next.Cut, next.Assigned = old.Type, old.Result, old.Review, old.Cut, old.Assigned
+			next.Twins, next.Paid, next.Looks, next.Safeguards = old.Twins, old.Paid, old.Looks, old.Safeguards
 		}
-		return next, nil
+		// A document that was done before is done again only if nothing speaks against it today.
+		err = s.Decider.Decide(ctx, next, &next, decision.Request{Reopen: old == nil || old.State != doc.StateDone})
+		return next, err
 	})
 	if err == nil && before.Review != nil && (next.Review == nil || !next.Review.At.Equal(before.Review.At)) {
 		s.Learner.TakenBack(before)

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
 )
@@ -136,7 +137,7 @@ func openDesk(n int) (*Desk, *memory, []doc.ID) {
 		m.words, m.revisions[rec.ID] = words, []doc.Record{rec}
 		ids = append(ids, rec.ID)
 	}
-	return &Desk{Service: &Service{Records: m, Reader: m, Types: slips{}, Learner: m}, State: claims{m}}, m, ids
+	return &Desk{Service: &Service{Records: m, Reader: m, Types: slips{}, Learner: m, Decider: &decision.Decider{Types: slips{}, Records: m}}, State: claims{m}}, m, ids
 }
 
 // TestReview_OnlyWhatWasSeenTeaches: what was approved unseen stands, also when the document is read
@@ -157,6 +158,7 @@ func TestReview_OnlyWhatWasSeenTeaches(t *testing.T) {
 	again := got
 	again.State, again.Result = doc.StateReview, &doc.Result{Type: "slip", Fields: []doc.Field{{Name: "company", Value: "Other 12.50", Type: doc.Name}, {Name: "amount", Value: "1.00", Type: doc.Money}}}
 	d.KeepReview(t.Context(), got, &again)
+	decide(t, slipType, &again)
 	if again.State != doc.StateDone || again.Result.Field("company").Value != "Papier GmbH" || again.Result.Field("amount").Value != "12.50" {
 		t.Errorf("read again: %s %+v", again.State, again.Result.Fields)
 	}

@@ -74,6 +74,7 @@ func TestApprove_KeepsApartWhatNobodySaw(t *testing.T) {
 	again.State, again.Result = doc.StateReview, read.Result
 	again.Result.Field("note").Value = "thinks" // read otherwise this time
 	keep(&again, billType, doc.Reading{}, done.Result.Fields)
+	decide(t, billType, &again)
 	marks(again, map[string]bool{"gross": false, "note": true})
 	if f := again.Result.Field("note"); f.Value != "thanks" || f.Confidence != 0.4 || again.State != doc.StateDone {
 		t.Errorf("read again: %s %+v", again.State, f)

@@ -9,6 +9,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
 )
@@ -66,6 +67,7 @@ type Service struct {
 	Types   Types
 	Learner Learner
 	Books   Books // may be nil
+	Decider *decision.Decider
 
 	taught taught
 }
@@ -74,6 +76,11 @@ type Service struct {
 // NotFound, Conflict (not read yet, or changed since the reviewer looked), Invalid
 // (unknown field, a value that the field cannot hold).
 func (s *Service) Review(ctx context.Context, id doc.ID, c doc.Correction, by string) (doc.Record, error) {
+	return s.review(ctx, id, c, by, nil)
+}
+
+// review implements Review. If refuse is not nil and returns an error for the decided revision, nothing is stored.
+func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by string, refuse func(next doc.Record) error) (doc.Record, error) {
 	now, first, err := s.current(ctx, id, c.Revision, c.Once)
 	if err != nil || first != nil {
 		return given(first), err
@@ -89,6 +96,7 @@ func (s *Service) Review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if err != nil && doc.DetailOf(err) != doc.DetailPassword { // encrypted, and its password is forgotten by now: values get no place
 		return doc.Record{}, err
 	}
+	prev := now
 	if t.Name != now.Result.Type {
 		now.Type = t.Name
 		result, err := s.Reader.Answer(ctx, now)
@@ -102,8 +110,13 @@ func (s *Service) Review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	if err != nil {
 		return doc.Record{}, err
 	}
-	if err := s.settle(ctx, &next); err != nil {
+	if err := s.Decider.Decide(ctx, prev, &next, decision.Request{Approve: c.Approve, Acknowledge: c.Acknowledge}); err != nil {
 		return doc.Record{}, err
+	}
+	if refuse != nil {
+		if err := refuse(next); err != nil {
+			return doc.Record{}, err
+		}
 	}
 	defer s.Learner.Reviewing(id)()
 	seq, err := s.Records.Append(ctx, next)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/queue"
@@ -83,7 +84,7 @@ func (w *Worker) process(ctx context.Context, job queue.Job, prepare func(contex
 	if retry != nil {
 		return retry
 	}
-	if err := w.cfg.Books.Settle(ctx, &next); err != nil {
+	if err := w.cfg.Decider.Decide(ctx, reading, &next, decision.Request{}); err != nil {
 		return notAppended(err)
 	}
 	if wait != nil && next.State == doc.StateReview {
@@ -142,7 +143,7 @@ func (w *Worker) settle(ctx context.Context, rec doc.Record, out extract.Output,
 		return w.unpack(ctx, rec, out)
 	}
 	if err == nil {
-		next, err := rec.Next(settled(out.Result), byWorker, now)
+		next, err := rec.Next(doc.StateReview, byWorker, now)
 		next.Result = &out.Result
 		next.Children = nil // it may have been several documents when it was read before
 		w.cfg.Reviews.KeepReview(ctx, rec, &next)
@@ -177,7 +178,7 @@ const (
 // unpack delivers what an archive, e-mail, batch or PDF holds as documents of their
 // own, each durable before the parent is done.
 func (w *Worker) unpack(ctx context.Context, rec doc.Record, out extract.Output) (doc.Record, error) {
-	next, err := rec.Next(settled(out.Result), byWorker, time.Now().UTC())
+	next, err := rec.Next(doc.StateReview, byWorker, time.Now().UTC())
 	if err != nil {
 		return next, err
 	}
@@ -206,14 +207,6 @@ func (w *Worker) unpack(ctx context.Context, rec doc.Record, out extract.Output)
 	next.Result = &out.Result
 	w.cfg.Reviews.KeepReview(ctx, rec, &next)
 	return next, nil
-}
-
-// settled gives the state of a document that was read.
-func settled(r doc.Result) doc.State {
-	if r.Route == doc.RouteReview {
-		return doc.StateReview
-	}
-	return doc.StateDone
 }
 
 func (w *Worker) deliver(ctx context.Context, part extract.Part, d doc.Delivery) (doc.Receipt, error) {

@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/cache"
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/site"
@@ -61,10 +62,14 @@ type Reviews interface {
 	KeepReview(ctx context.Context, before doc.Record, next *doc.Record)
 }
 
-// Books knows what came before.
+// Decider decides whether a revision is done or waits for review.
+type Decider interface {
+	// Decide sets the state and the review reasons of next, the revision that follows prev.
+	Decide(ctx context.Context, prev doc.Record, next *doc.Record, req decision.Request) error
+}
+
+// Books knows the organisation's companies and suppliers.
 type Books interface {
-	// Settle decides whether a revision that is about to be written may be done. Errors: Unavailable.
-	Settle(ctx context.Context, next *doc.Record) error
 	// Site gives what is known of the site and its suppliers.
 	Site() *site.Site
 }
@@ -111,6 +116,7 @@ type Config struct {
 	Learner  Learner
 	Reviews  Reviews
 	Books    Books
+	Decider  Decider
 	Asker    Asker // nil: nobody is asked
 	Members  Members
 	Away     Away // nil: there are none

@@ -15,6 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/cache"
+	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/site"
@@ -82,7 +83,6 @@ func (s *surroundings) For(_ context.Context, r doc.Record) (map[string]lesson.K
 	return nil, nil
 }
 func (s *surroundings) KeepReview(context.Context, doc.Record, *doc.Record)         {}
-func (s *surroundings) Settle(context.Context, *doc.Record) error                   { return nil }
 func (s *surroundings) Site() *site.Site                                            { return s.known }
 func (s *surroundings) Up() []string                                                { return nil }
 func (s *surroundings) Idle() []string                                              { return nil }
@@ -108,7 +108,7 @@ func (s *surroundings) open(t *testing.T) *Worker {
 		t.Fatal(err)
 	}
 	w := New(Config{
-		Reader: r, Log: s, Store: s, Types: s, Learner: s, Reviews: s, Books: s, Members: s, Metrics: s, Pictures: db.Values(),
+		Reader: r, Log: s, Store: s, Types: s, Learner: s, Reviews: s, Books: s, Decider: &decision.Decider{Types: s}, Members: s, Metrics: s, Pictures: db.Values(),
 		Full: func() bool { return false }, Before: func(context.Context) {}, Slots: 1, FileTimeout: time.Minute, Logger: slog.New(slog.DiscardHandler),
 	})
 	t.Cleanup(func() {

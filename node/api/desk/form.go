@@ -45,7 +45,10 @@ func (w Workplace) form(r *api.Request) error {
 	default:
 		var rec doc.Record
 		if rec, err = w.Desk.Records.Get(r.Context(), id); err == nil && rec.Result != nil {
-			_, err = w.Desk.Review(r.Context(), id, correction(*rec.Result, v, m), by)
+			rec, err = w.Desk.Review(r.Context(), id, correction(*rec.Result, v, m), by)
+		}
+		if err == nil && rec.State == doc.StateReview && len(w.Desk.Decider.OpenFindings(rec)) > 0 {
+			return r.Redirect("/review/" + string(id) + asked(wishIn(v), ""))
 		}
 	}
 	if err != nil {
@@ -59,6 +62,10 @@ func (w Workplace) form(r *api.Request) error {
 // v.NAME, those of a repeated field as many times.
 func correction(r doc.Result, v url.Values, m review.Move) doc.Correction {
 	c := doc.Correction{Approve: true, Whole: v.Get("whole") != "", Revision: m.Revision, Once: m.Once, Fields: map[string]*string{}, Values: map[string][]string{}}
+	c.Acknowledge = []doc.ReasonCode{} // not nil: the approval alone acknowledges nothing
+	for _, code := range v["acknowledge"] {
+		c.Acknowledge = append(c.Acknowledge, doc.ReasonCode(code))
+	}
 	for key, typed := range v {
 		name, ok := strings.CutPrefix(key, "v.")
 		if !ok {

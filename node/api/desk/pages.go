@@ -165,6 +165,7 @@ func (w Workplace) reviewPage(r *api.Request) error {
 			v.Looks, v.LookedAt = append(v.Looks, person(l.By)), v.LookedAt || l.By == r.Who().String()
 		}
 	}
+	w.showFindings(&v, rec)
 	if held := w.Desk.Holder(id); held.By != "" && held.By != r.Who().String() {
 		v.Holder, v.Until = person(held.By), held.Until
 	}

@@ -78,9 +78,18 @@ func chosen(r *api.Request) (ids []doc.ID, value func(name string) string, err e
 
 // each does something to every document and tells how it went. do gets the form's other values.
 func (p pages) each(r *api.Request, done string, do func(ctx context.Context, id doc.ID, value func(string) string) error) error {
-	ids, value, err := chosen(r)
+	view, err := p.apply(r, done, do)
 	if err != nil {
 		return err
+	}
+	return r.Render(ui.PageMany, view)
+}
+
+// apply calls do for every selected document and returns the page that reports the outcome.
+func (p pages) apply(r *api.Request, done string, do func(ctx context.Context, id doc.ID, value func(string) string) error) (ui.Many, error) {
+	ids, value, err := chosen(r)
+	if err != nil {
+		return ui.Many{}, err
 	}
 	view := ui.Many{Frame: r.Frame("documents"), Done: done}
 	for _, id := range ids {
@@ -92,7 +101,7 @@ func (p pages) each(r *api.Request, done string, do func(ctx context.Context, id
 		}
 		view.Count++
 	}
-	return r.Render(ui.PageMany, view)
+	return view, nil
 }
 
 func (p pages) name(ctx context.Context, id doc.ID) string {
@@ -144,39 +153,22 @@ func (p pages) read(r *api.Request) error {
 	})
 }
 
-// approve takes the documents in which there is nothing to look at. Those of the random sample are looked at one by
-// one: they say how good reading is.
+// approve approves the documents that need no review of their values. It counts separately those that then
+// wait for a second approval.
 func (p pages) approve(r *api.Request) error {
-	return p.each(r, "approved", func(ctx context.Context, id doc.ID, _ func(string) string) error {
-		rec, err := p.Documents.Get(ctx, id)
-		if err != nil {
-			return err
-		}
-		if rec.State != doc.StateReview || rec.Result == nil {
-			return doc.Errorf(doc.Conflict, "it does not wait for a look")
-		}
-		t, err := p.Types.Get(ctx, rec.Result.Type)
-		if err != nil {
-			return err
-		}
-		labels := map[string]string{}
-		if rec.Review != nil {
-			labels = rec.Review.Labels
-		}
-		switch {
-		case rec.Doubled():
-			return doc.Errorf(doc.Conflict, "it may have come before: open it to answer")
-		case id.Sampled() && rec.Review == nil:
-			return doc.Errorf(doc.Conflict, "it is a sample: check its values one by one")
-		case t.Open(rec.Result.Fields, labels):
-			return doc.Errorf(doc.Conflict, "values are in doubt: open it to check them")
-		}
-		rec, err = p.Reviews.Review(ctx, id, doc.Correction{Approve: true, Revision: rec.Revision}, r.Who().String())
+	pending := 0
+	view, err := p.apply(r, "approved", func(ctx context.Context, id doc.ID, _ func(string) string) error {
+		rec, err := p.Desk.ApproveUnopened(ctx, id, r.Who().String())
 		if err == nil && rec.State == doc.StateReview {
-			return doc.Errorf(doc.Conflict, "a question about it is open: open it to answer")
+			pending++
 		}
 		return err
 	})
+	if err != nil {
+		return err
+	}
+	view.Pending = pending
+	return r.Render(ui.PageMany, view)
 }
 
 func (p pages) assign(r *api.Request) error {

@@ -8,6 +8,7 @@ import * as claims from './claims.js';
 import { choose, choosing, onChoosingKey } from './choose.js';
 import { answers, settle, signIn } from './dialogs.js';
 import * as drafts from './drafts.js';
+import { acknowledged } from './findings.js';
 import * as grid from './grid.js';
 import * as outbox from './outbox.js';
 import { lastOne, remember, takeBack } from './last.js';
@@ -100,7 +101,7 @@ function approveAll() {
     const now = grid.rowsOfTable(dock);
     if (now) rows[dock.dataset.dock] = now;
   }
-  decide('review', { approve: true, ...correction(desk), rows });
+  decide('review', { approve: true, ...correction(desk), rows, acknowledge: acknowledged(desk) });
 }
 
 // goNext shows the next document: at once when it is ready. While the node is away the page stays, and says why.
@@ -235,7 +236,7 @@ function onKey(e) {
   }
   if (cell) return grid.onGridKey(e, cell) && note();
   if (e.key === 'Enter' && e.target.matches?.('[data-table], [data-several]')) { confirm(e.target); return true; }
-  if (e.key === 'Enter' && e.target.matches?.('.before')) { goOn(); return true; }
+  if (e.key === 'Enter' && e.target.matches?.('.before, [name=acknowledge]')) { goOn(); return true; }
   const at = e.target.matches?.('[data-entry]') && rowAt(e.target);
   return Boolean(at && keys[e.key] && !e.altKey && !e.ctrlKey && !e.metaKey) && keys[e.key](e, at) !== false;
 }

@@ -1,5 +1,6 @@
 // What stands in the way of approving a document, said beside the button for it.
 import { text } from '../texts.js';
+import { openBox } from './findings.js';
 import * as grid from './grid.js';
 import { changed, mark, rowsOf, valueOf } from './rows.js';
 import * as several from './several.js';
@@ -30,7 +31,9 @@ export function objection(desk, { checks, focus }) {
   if (cell) { grid.open(desk, cell.closest('[data-dock]').dataset.dock); return true; }
   const unseen = 'sample' in desk.dataset && checks.find((row) => 'item' in row.dataset && !('seen' in row.dataset));
   if (unseen) { focus(unseen); sayAt(desk, text('js.sample_all', titleOf(unseen))); return true; }
-  const question = desk.querySelector('.before');
+  const box = openBox(desk);
+  if (box) { box.focus(); sayAt(desk, text('js.finding_open')); return true; }
+  const question = desk.querySelector('.before:not([data-finding])');
   if (question && once(desk, 'before')) { question.focus(); sayAt(desk, text('js.before_open')); return true; }
   const open = checks.find((row) => !('seen' in row.dataset) && 'item' in row.dataset && !changed(row) && (('required' in row.dataset && valueOf(row) === '') || row.querySelector('[data-failed]:not([hidden])')));
   if (open && once(desk, 'value')) { focus(open); sayAt(desk, text('js.open_still', titleOf(open))); return true; }

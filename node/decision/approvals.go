@@ -1,0 +1,78 @@
+package decision
+
+import (
+	"context"
+	"math/big"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// requiredApprovals is the number of people who approve a document at or above the two-person threshold.
+const requiredApprovals = 2
+
+// totalFields names the fields that state what a document is worth: gross totals, amounts due and net totals.
+var totalFields = slices.Concat(doc.FactFields("gross"), doc.FactFields("net"))
+
+// twoPersonThreshold returns the threshold that makes r need two approvals, or "" if r needs none. It compares
+// the largest amount that r has had with the threshold of every type that r has had.
+func (d *Decider) twoPersonThreshold(ctx context.Context, r doc.Record) (string, error) {
+	if isContainer(r) {
+		return "", nil
+	}
+	amount := larger(largestTotal(r), safeguardsOf(r).LargestAmount)
+	for _, name := range typesOf(r) {
+		t, err := d.Types.Get(ctx, name)
+		if doc.CodeOf(err) == doc.NotFound {
+			continue
+		}
+		if err != nil {
+			return "", err
+		}
+		// ByTwo also covers a document without a total, whose amount may be any.
+		if name == r.Result.Type && t.ByTwo(*r.Result) || t.TwoFrom != "" && larger(amount, t.TwoFrom) == amount {
+			return t.TwoFrom, nil
+		}
+	}
+	return "", nil
+}
+
+// largestTotal returns the largest total of r without its sign, or "" if r has no total. A corrected total
+// counts with the extracted value too.
+func largestTotal(r doc.Record) string {
+	if r.Result == nil {
+		return ""
+	}
+	largest := ""
+	for _, f := range r.Result.Fields {
+		if !slices.Contains(totalFields, f.Name) {
+			continue
+		}
+		largest = larger(largest, strings.TrimPrefix(f.Value, "-"))
+		if f.Source != doc.FromPerson || r.Review == nil {
+			continue
+		}
+		for _, extracted := range r.Review.Read {
+			if extracted.Field == f.Name {
+				largest = larger(largest, strings.TrimPrefix(extracted.Value, "-"))
+			}
+		}
+	}
+	return largest
+}
+
+// larger returns b if b is a number that exceeds a or a is no number. Otherwise it returns a.
+func larger(a, b string) string {
+	if !doc.IsDecimal(b) {
+		return a
+	}
+	y, ok := new(big.Rat).SetString(b)
+	if !ok {
+		return a
+	}
+	if x, ok := new(big.Rat).SetString(a); ok && x.Cmp(y) >= 0 {
+		return a
+	}
+	return b
+}

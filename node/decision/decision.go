@@ -1,0 +1,192 @@
+// Package decision decides whether a document is done or waits for review, and why.
+//
+// No other package sets a document's state to done. Extraction, language models and reviewers supply the
+// evidence: which values are accepted, what was found on the pages, who approved. Whoever writes a revision
+// with a result proposes it in the state review and calls Decide, which sets the state and the reasons.
+package decision
+
+import (
+	"context"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+)
+
+// Types looks up document types.
+type Types interface {
+	// Get returns a type, or a NotFound error.
+	Get(ctx context.Context, name string) (doc.Type, error)
+}
+
+// Records looks up documents.
+type Records interface {
+	// Get returns the newest revision of a document, or a NotFound error.
+	Get(ctx context.Context, id doc.ID) (doc.Record, error)
+}
+
+// Ledger compares a document with the organisation's companies, its suppliers and its finished invoices.
+type Ledger interface {
+	// Refresh updates the questions on r about duplicates and bank accounts. It returns a rejection if an
+	// earlier answer rules the document out.
+	Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Error, err error)
+	// Findings returns the reasons that the supplier, the bank account and the addressee of r give.
+	Findings(r doc.Record) []doc.ReviewReason
+	// Reserve claims the invoice number of a document that is about to be done. If another document has
+	// claimed the number in the meantime, Reserve adds a duplicate question to r.
+	Reserve(ctx context.Context, r *doc.Record) error
+}
+
+// Decider makes the decision. Its methods are safe for concurrent use.
+type Decider struct {
+	Types   Types
+	Records Records
+	Ledger  Ledger // nil: no checks against suppliers and other invoices
+}
+
+// Request describes what the author of a revision asks for. The zero value asks for nothing.
+type Request struct {
+	// Approve means that the author approves the document. Only a signed-in person's approval counts
+	// towards two-person approval.
+	Approve bool
+	// Acknowledge lists the findings that the author accepts. If it is nil, a signed-in person's approval
+	// acknowledges the findings of the previous revision.
+	Acknowledge []doc.ReasonCode
+	// Dismiss means that the author files the document as it is: doubts about its values do not hold it.
+	Dismiss bool
+	// Reopen keeps the document in review even if no other reason applies.
+	Reopen bool
+}
+
+// Decide sets the state and the review reasons of next, the revision that follows prev. The state becomes
+// done if no reason is left, and failed if a reviewer's earlier answer rules the document out. Decide ignores
+// revisions that are not in the state review or have no result. Errors: Unavailable.
+func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record, req Request) error {
+	if next.State != doc.StateReview || next.Result == nil {
+		return nil
+	}
+	ctx = sight.Whole(ctx) // a duplicate outside the author's access scope counts too
+	if err := d.remember(ctx, prev, next); err != nil {
+		return err
+	}
+	if d.Ledger != nil {
+		rejection, err := d.Ledger.Refresh(ctx, next)
+		if err != nil {
+			return err
+		}
+		if rejection != nil {
+			next.State, next.Reason, next.Assigned, next.ReviewReasons = doc.StateFailed, rejection, nil, nil
+			return nil
+		}
+	}
+	d.acknowledge(prev, next, req)
+	reasons, err := d.reasons(ctx, next, req)
+	if err != nil {
+		return err
+	}
+	if len(reasons) == 0 && req.Reopen {
+		reasons = []doc.ReviewReason{{Code: doc.ReasonApprovalRequired}}
+	}
+	if len(reasons) == 0 && d.Ledger != nil {
+		if err := d.Ledger.Reserve(ctx, next); err != nil {
+			return err
+		}
+		reasons = duplicateReasons(*next)
+	}
+	if next.ReviewReasons = reasons; len(reasons) == 0 {
+		next.State, next.Assigned, next.ReviewReasons = doc.StateDone, nil, nil
+	}
+	return nil
+}
+
+// reasons returns every reason that holds r for review, the most serious first, and updates the approvals of r.
+func (d *Decider) reasons(ctx context.Context, r *doc.Record, req Request) ([]doc.ReviewReason, error) {
+	reasons := slices.Concat(d.questions(*r), d.OpenFindings(*r))
+	if !req.Dismiss {
+		doubts, err := d.extractionReasons(ctx, *r)
+		if err != nil {
+			return nil, err
+		}
+		for _, doubt := range doubts {
+			if !explained(doubt, reasons) {
+				reasons = append(reasons, doubt)
+			}
+		}
+	}
+	threshold, err := d.twoPersonThreshold(ctx, *r)
+	if err != nil {
+		return nil, err
+	}
+	if threshold == "" {
+		r.Looks = nil
+		return reasons, nil
+	}
+	// An approval counts only once every other question is answered, so both approvers see the final document.
+	if r.CountApprovals(req.Approve && len(reasons) == 0) < requiredApprovals {
+		reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonSecondApproval, Value: threshold})
+	}
+	return reasons, nil
+}
+
+// explained reports whether one of the other reasons is the cause of doubt, which then adds nothing.
+func explained(doubt doc.ReviewReason, others []doc.ReviewReason) bool {
+	if doubt.Code == doc.ReasonApprovalRequired {
+		return len(others) > 0
+	}
+	return doubt.Code == doc.ReasonUnverifiedField && slices.ContainsFunc(others, func(r doc.ReviewReason) bool {
+		return isQuestion(r.Code) && r.Field == doubt.Field
+	})
+}
+
+// extractionReasons returns the reasons that lie in the extracted values and in the warnings of extraction.
+func (d *Decider) extractionReasons(ctx context.Context, r doc.Record) ([]doc.ReviewReason, error) {
+	result := r.Result
+	reviewed := r.Review != nil && r.Review.Type == result.Type
+	if !reviewed && result.Route != doc.RouteReview {
+		return nil, nil
+	}
+	t, err := d.Types.Get(ctx, result.Type)
+	if doc.CodeOf(err) == doc.NotFound { // the type was deleted after processing
+		return []doc.ReviewReason{{Code: doc.ReasonUncertainType, Value: result.Type}}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	if reviewed {
+		return t.OpenFields(result.Fields, r.Review.Stands()), nil
+	}
+	reasons := warningReasons(*result)
+	if !isContainer(r) {
+		reasons = append(reasons, t.OpenFields(result.Fields, nil)...)
+	}
+	// Extraction asked for a review. Only the answer about a new bank account can replace that review.
+	if len(reasons) == 0 && (r.Paid == nil || len(result.Warnings) > 0) {
+		reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonApprovalRequired})
+	}
+	return reasons, nil
+}
+
+// warningReasons returns the reasons that the warnings of extraction give.
+func warningReasons(r doc.Result) []doc.ReviewReason {
+	var reasons []doc.ReviewReason
+	if r.TypeInDoubt() {
+		reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonUncertainType, Value: r.Type})
+	}
+	if r.Split != nil && len(r.Split.Proposed) > 0 {
+		reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonPossibleSplit})
+	}
+	for _, n := range r.Notices() {
+		if n.Asks && !n.Question {
+			reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonWarning, Value: n.Text})
+		}
+	}
+	return reasons
+}
+
+// containerType is the type of archives, emails and batches.
+const containerType = "generic"
+
+// isContainer reports whether r is an archive, an email or a batch. Its parts are decided separately.
+func isContainer(r doc.Record) bool {
+	return len(r.Children) > 0 && len(r.Result.Fields) == 0 && r.Result.Type == containerType
+}

@@ -1,0 +1,92 @@
+package decision
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// A finding holds a document although its values may all be right. Most findings end when a reviewer
+// acknowledges them. Duplicates and bank accounts are questions instead: each has several answers and a
+// route of its own.
+
+// isQuestion reports whether a finding needs an answer rather than an acknowledgement.
+func isQuestion(code doc.ReasonCode) bool {
+	switch code {
+	case doc.ReasonDuplicate, doc.ReasonMissingInvoice, doc.ReasonNewAccount, doc.ReasonExpiredAccount:
+		return true
+	}
+	return false
+}
+
+// findings returns the findings about r as its current type, acknowledged or not.
+func (d *Decider) findings(r doc.Record) []doc.ReviewReason {
+	if isContainer(r) {
+		return nil
+	}
+	var parties []doc.ReviewReason
+	if d.Ledger != nil {
+		parties = d.Ledger.Findings(r)
+	}
+	return slices.Concat(parties, duplicateReasons(r), r.Result.Flags)
+}
+
+// duplicateReasons returns a reason for each unanswered question about another document.
+func duplicateReasons(r doc.Record) []doc.ReviewReason {
+	var reasons []doc.ReviewReason
+	for _, t := range r.Twins {
+		switch {
+		case t.Answer != "":
+		case t.ID == "":
+			reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonMissingInvoice})
+		default:
+			reasons = append(reasons, doc.ReviewReason{Code: doc.ReasonDuplicate, Value: string(t.ID)})
+		}
+	}
+	return reasons
+}
+
+// questions returns the findings about r that wait for an answer.
+func (d *Decider) questions(r doc.Record) []doc.ReviewReason {
+	return slices.DeleteFunc(d.findings(r), func(f doc.ReviewReason) bool { return !isQuestion(f.Code) })
+}
+
+// OpenFindings returns the findings about r that a reviewer has yet to acknowledge. They include the
+// questions that were open when the type of r changed, which cannot be answered under the new type.
+func (d *Decider) OpenFindings(r doc.Record) []doc.ReviewReason {
+	if r.Result == nil || isContainer(r) {
+		return nil
+	}
+	current := d.findings(r)
+	open := slices.DeleteFunc(slices.Clone(current), func(f doc.ReviewReason) bool { return isQuestion(f.Code) })
+	s := safeguardsOf(r)
+	for _, former := range s.FormerTypes {
+		for _, f := range former.Findings {
+			if !containsFinding(current, f) && !containsFinding(open, f) {
+				open = append(open, f)
+			}
+		}
+	}
+	return slices.DeleteFunc(open, func(f doc.ReviewReason) bool {
+		return slices.ContainsFunc(s.Acknowledged, func(a doc.Acknowledgement) bool { return a.Code == f.Code && a.Value == f.Value })
+	})
+}
+
+func containsFinding(all []doc.ReviewReason, f doc.ReviewReason) bool {
+	return slices.ContainsFunc(all, func(x doc.ReviewReason) bool { return x.Code == f.Code && x.Value == f.Value })
+}
+
+// acknowledge records on next the findings that its author accepts.
+func (d *Decider) acknowledge(prev doc.Record, next *doc.Record, req Request) {
+	shown := req.Acknowledge == nil && req.Approve && next.ByPerson()
+	if !shown && len(req.Acknowledge) == 0 {
+		return
+	}
+	s := safeguardsOf(*next)
+	for _, f := range d.OpenFindings(*next) {
+		if slices.Contains(req.Acknowledge, f.Code) || shown && containsFinding(prev.ReviewReasons, f) {
+			s.Acknowledged = append(s.Acknowledged, doc.Acknowledgement{Code: f.Code, Value: f.Value, By: next.By, At: next.UpdatedAt})
+		}
+	}
+	setSafeguards(next, s)
+}

@@ -1,0 +1,99 @@
+package decision
+
+import (
+	"context"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// safeguardsOf returns a copy of what is remembered about r.
+func safeguardsOf(r doc.Record) doc.Safeguards {
+	if r.Safeguards == nil {
+		return doc.Safeguards{}
+	}
+	s := *r.Safeguards
+	s.FormerTypes, s.Acknowledged = slices.Clone(s.FormerTypes), slices.Clone(s.Acknowledged)
+	return s
+}
+
+func setSafeguards(r *doc.Record, s doc.Safeguards) {
+	r.Safeguards = &s
+	if s.LargestAmount == "" && len(s.FormerTypes) == 0 && len(s.Acknowledged) == 0 {
+		r.Safeguards = nil
+	}
+}
+
+// remember stores on next what the controls must not lose sight of when next replaces prev: a larger amount,
+// and a former type with its findings.
+func (d *Decider) remember(ctx context.Context, prev doc.Record, next *doc.Record) error {
+	s := safeguardsOf(*next)
+	s.LargestAmount = larger(s.LargestAmount, largestTotal(prev))
+	if current := largestTotal(*next); larger(current, s.LargestAmount) == current {
+		s.LargestAmount = ""
+	}
+	if prev.Result != nil && prev.Result.Type != next.Result.Type && !isContainer(prev) {
+		// A reminder that is booked as an invoice has answered the question about the missing invoice.
+		findings := slices.DeleteFunc(d.findings(prev), func(f doc.ReviewReason) bool { return f.Code == doc.ReasonMissingInvoice })
+		s.FormerTypes = append(withoutType(s.FormerTypes, prev.Result.Type), doc.FormerType{Type: prev.Result.Type, Findings: findings})
+	}
+	inherited, err := d.typesBeforeSplit(ctx, prev, *next)
+	if err != nil {
+		return err
+	}
+	for _, name := range inherited {
+		if !slices.ContainsFunc(s.FormerTypes, func(f doc.FormerType) bool { return f.Type == name }) {
+			s.FormerTypes = append(s.FormerTypes, doc.FormerType{Type: name})
+		}
+	}
+	s.FormerTypes = withoutType(s.FormerTypes, next.Result.Type)
+	setSafeguards(next, s)
+	return nil
+}
+
+func withoutType(all []doc.FormerType, name string) []doc.FormerType {
+	return slices.DeleteFunc(all, func(f doc.FormerType) bool { return f.Type == name })
+}
+
+// typesBeforeSplit returns the types that the pages of next had before a reviewer split or joined their file.
+// A reviewer can name a type for each new part, which is a change of type under a new document ID.
+func (d *Decider) typesBeforeSplit(ctx context.Context, prev, next doc.Record) ([]string, error) {
+	file := prev
+	if prev.Result == nil && next.Parent != "" && next.Type != "" {
+		var err error
+		if file, err = d.Records.Get(ctx, next.Parent); doc.CodeOf(err) == doc.NotFound {
+			return nil, nil
+		} else if err != nil {
+			return nil, err
+		}
+	} else if prev.State != doc.StateReading {
+		return nil, nil
+	}
+	if file.Cut == nil {
+		return nil, nil
+	}
+	types := typesOf(file)
+	for _, id := range file.Children {
+		part, err := d.Records.Get(ctx, id)
+		if doc.CodeOf(err) == doc.NotFound {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		types = append(types, typesOf(part)...)
+	}
+	return types, nil
+}
+
+// typesOf returns the current type of r, unless r is a container, and its former types.
+func typesOf(r doc.Record) []string {
+	var types []string
+	if r.Result != nil && !isContainer(r) {
+		types = append(types, r.Result.Type)
+	}
+	for _, f := range safeguardsOf(r).FormerTypes {
+		types = append(types, f.Type)
+	}
+	return types
+}

@@ -1,0 +1,48 @@
+package review
+
+import (
+	"context"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// ApproveUnopened approves a document from the list, where the approver sees neither its pages nor its
+// findings. The approval either finishes the document or is the first of two; otherwise it is refused and
+// nothing changes. Errors: NotFound, Conflict, Unavailable.
+func (s *Service) ApproveUnopened(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
+	rec, err := s.Records.Get(ctx, id)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	if rec.State != doc.StateReview || rec.Result == nil {
+		return doc.Record{}, doc.Errorf(doc.Conflict, "it does not wait for a look")
+	}
+	t, err := s.Types.Get(ctx, rec.Result.Type)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	var labels map[string]string
+	if rec.Review != nil && rec.Review.Type == t.Name {
+		labels = rec.Review.Stands()
+	}
+	switch {
+	case rec.Doubled():
+		return doc.Record{}, doc.Errorf(doc.Conflict, "it may have come before: open it to answer")
+	case id.Sampled() && rec.Review == nil: // spot checks measure accuracy
+		return doc.Record{}, doc.Errorf(doc.Conflict, "it is a sample: check its values one by one")
+	case t.Open(rec.Result.Fields, labels):
+		return doc.Record{}, doc.Errorf(doc.Conflict, "values are in doubt: open it to check them")
+	}
+	approval := doc.Correction{Approve: true, Revision: rec.Revision, Seen: []string{}, Acknowledge: []doc.ReasonCode{}}
+	return s.review(ctx, id, approval, by, func(next doc.Record) error {
+		switch {
+		case next.State == doc.StateDone:
+			return nil
+		case len(next.ReviewReasons) != 1 || !next.HasReason(doc.ReasonSecondApproval):
+			return doc.Errorf(doc.Conflict, "a question about it is open: open it to answer")
+		case rec.ApprovedBy(by) || !next.ApprovedBy(by):
+			return doc.Errorf(doc.Conflict, "the document needs two approvals: another signed-in person has to approve it")
+		}
+		return nil
+	})
+}

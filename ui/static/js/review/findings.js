@@ -1,0 +1,14 @@
+// Findings that a reviewer has to acknowledge before approving a document, such as a stamp that cancels it.
+import { changed, rowsOf } from './rows.js';
+
+// acknowledged returns the codes of the findings whose boxes are ticked.
+export function acknowledged(desk) {
+  return [...desk.querySelectorAll('[name=acknowledge]:checked')].map((box) => box.value);
+}
+
+// openBox returns the checkbox of the first finding that is not acknowledged. It skips a finding whose field
+// was corrected: the server checks the new value.
+export function openBox(desk) {
+  const corrected = (field) => rowsOf(desk).some((row) => row.dataset.item === field && changed(row));
+  return [...desk.querySelectorAll('[name=acknowledge]:not(:checked)')].find((box) => !corrected(box.closest('[data-finding]').dataset.finding));
+}
