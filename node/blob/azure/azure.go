@@ -235,13 +235,14 @@ func (s *Store) List(ctx context.Context, prefix, after string, fn func(blob.Inf
 		return err
 	}
 	whole := s.pre + prefix
-	for pager := s.c.NewListBlobsFlatPager(&container.ListBlobsFlatOptions{Prefix: &whole}); pager.More(); {
+	options := &container.ListBlobsFlatOptions{Prefix: &whole, Include: container.ListBlobsInclude{Metadata: true}}
+	for pager := s.c.NewListBlobsFlatPager(options); pager.More(); {
 		page, err := pager.NextPage(ctx)
 		if err != nil {
 			return fmt.Errorf("list objects: %w", s.coded("", err))
 		}
 		for _, b := range page.Segment.BlobItems {
-			if b.Name == nil || b.Properties == nil {
+			if b.Name == nil || b.Properties == nil || isFolder(b) {
 				continue
 			}
 			key := strings.TrimPrefix(*b.Name, s.pre)
@@ -256,6 +257,17 @@ func (s *Store) List(ctx context.Context, prefix, after string, fn func(blob.Inf
 		}
 	}
 	return ctx.Err()
+}
+
+// isFolder reports whether a listed blob stands for a folder, as in accounts
+// with a hierarchical namespace (Data Lake Storage).
+func isFolder(b *container.BlobItem) bool {
+	for name, value := range b.Metadata {
+		if strings.EqualFold(name, "hdi_isfolder") && value != nil && strings.EqualFold(*value, "true") {
+			return true
+		}
+	}
+	return b.Properties.ResourceType != nil && *b.Properties.ResourceType == "directory"
 }
 
 // moving calls moved whenever bytes went.

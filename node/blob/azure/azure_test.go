@@ -88,3 +88,28 @@ func TestDelete_OfVersions(t *testing.T) {
 		blobtest.WantInText(t, err, "earlier versions", key)
 	}
 }
+
+// Accounts with a hierarchical namespace list folders as empty blobs. The emulator has no such accounts.
+func TestList_OmitsDataLakeFolders(t *testing.T) {
+	t.Parallel()
+	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		var metadata string
+		if strings.Contains(r.URL.Query().Get("include"), "metadata") {
+			metadata = "<Metadata><hdi_isfolder>true</hdi_isfolder></Metadata>"
+		}
+		_, _ = fmt.Fprintf(w, `<?xml version="1.0" encoding="utf-8"?><EnumerationResults><Blobs>
+<Blob><Name>audit</Name><Properties><Content-Length>0</Content-Length></Properties>%s</Blob>
+<Blob><Name>audit/2026-12-21</Name><Properties><ResourceType>directory</ResourceType></Properties></Blob>
+<Blob><Name>audit/2026-12-21/1.jsonl</Name><Properties><Content-Length>9</Content-Length><ResourceType>file</ResourceType></Properties></Blob>
+</Blobs><NextMarker/></EnumerationResults>`, metadata)
+	}))
+	defer srv.Close()
+	var keys []string
+	err := open(t, azure.Config{URL: srv.URL + "/account/papers", Key: "d3Jvbmc="}).List(t.Context(), "", "", func(i blob.Info) error {
+		keys = append(keys, i.Key)
+		return nil
+	})
+	if err != nil || len(keys) != 1 || keys[0] != "audit/2026-12-21/1.jsonl" {
+		t.Errorf("listed %q: %v", keys, err)
+	}
+}
