@@ -18,6 +18,11 @@ type Guest struct {
 	Role Role
 	From string // that system, by kind and name: ldap:house
 	Sees sight.Sight
+
+	// Issuer and Subject identify the user whatever the name. If Subject is empty, the name does.
+	Issuer, Subject string
+	// LegacyName is the name under which an earlier release stored the user, if that may differ from Name.
+	LegacyName string
 }
 
 // Outside is the way to other systems that prove people.
@@ -86,11 +91,11 @@ func (a *Auth) Enter(ctx context.Context, g Guest) (Session, error) {
 
 // admit gives the account of a guest, and makes it the first time. A role that has changed ends their sessions.
 func (a *Auth) admit(ctx context.Context, g Guest) (account, error) {
-	name := cleanName(g.Name)
-	if err := checkName(name); err != nil {
+	if err := g.Role.Validate(); err != nil {
 		return account{}, err
 	}
-	if err := g.Role.Validate(); err != nil {
+	name, err := a.reserveName(ctx, g)
+	if err != nil {
 		return account{}, err
 	}
 	for {
@@ -100,15 +105,15 @@ func (a *Auth) admit(ctx context.Context, g Guest) (account, error) {
 			if err := a.canLimit(g.Sees); err != nil {
 				return account{}, err
 			}
-			_, err = a.add(ctx, User{Name: name, Role: g.Role, From: g.From}, "")
+			_, err = a.insert(ctx, User{Name: name, Role: g.Role, From: g.From}, "")
 		case err != nil:
 			return account{}, err
-		case acc.From != g.From:
+		case acc.From == "": // created in this moment
 			return account{}, doc.Errorf(doc.Conflict, "there is another user %q here: an admin has to remove that one first", name)
-		case acc.Role == g.Role:
+		case acc.Role == g.Role && acc.From == g.From:
 			return acc, a.keepSight(ctx, string(ByPassword)+":"+name, g.Sees)
 		default:
-			acc.Role, acc.ChangedAt = g.Role, a.cfg.Clock().UTC()
+			acc.Role, acc.From, acc.ChangedAt = g.Role, g.From, a.cfg.Clock().UTC()
 			acc.Epoch++
 			err = a.save(ctx, KindUser, name, acc, version)
 		}
@@ -124,14 +129,21 @@ func (a *Auth) Guests(from string) ([]User, error) {
 	return slices.DeleteFunc(users, func(u User) bool { return u.From != from }), err
 }
 
-// Expel removes a guest whom their system knows no more, and ends all their sessions. Others stay.
+// Expel ends the sessions of an external user and removes the account. The user
+// name and the saved views stay reserved for the user's next sign-in.
 func (a *Auth) Expel(ctx context.Context, g Guest) error {
 	acc, _, err := a.account(g.Name)
 	if doc.CodeOf(err) == doc.NotFound || err == nil && acc.From != g.From {
 		return nil
 	}
+	if _, _, reserved := a.store.Get(KindOwner, acc.Name); err == nil && !reserved {
+		err = a.save(ctx, KindOwner, acc.Name, owner{From: acc.From}, 0)
+	}
 	if err == nil {
-		err = errors.Join(a.DropSecond(ctx, acc.Name), a.store.Delete(ctx, KindUser, acc.Name), a.forgetUser(ctx, acc.Name))
+		err = a.store.Delete(ctx, KindUser, acc.Name)
+	}
+	if err == nil { // only now, or a remaining session would see everything
+		err = errors.Join(a.DropSecond(ctx, acc.Name), a.forget(ctx, KindSight, string(ByPassword)+":"+acc.Name))
 	}
 	if err != nil {
 		return fmt.Errorf("end the sessions of %q: %w", g.Name, err)

@@ -62,8 +62,8 @@ func (a *Auth) Login(ctx context.Context, name, password, addr string) (Session,
 // exist cost as much time as those that do.
 func (a *Auth) check(ctx context.Context, name, password, addr string) (account, error) {
 	name = cleanName(name)
-	if len(name) > 63 {
-		name = name[:63]
+	if runes := []rune(name); len(runes) > maxNameLength {
+		name = string(runes[:maxNameLength])
 	}
 	if err := a.throttle.enter(name, addr); err != nil {
 		return account{}, err

@@ -186,5 +186,5 @@ func (u User) Same(g Guest) bool {
 
 // forgetUser removes what stands beside the account of somebody who is not there any more.
 func (a *Auth) forgetUser(ctx context.Context, name string) error {
-	return errors.Join(a.forget(ctx, KindSight, string(ByPassword)+":"+name), a.forget(ctx, KindPasskey, name), a.forget(ctx, KindView, name))
+	return errors.Join(a.forget(ctx, KindSight, string(ByPassword)+":"+name), a.forget(ctx, KindPasskey, name), a.forget(ctx, KindView, name), a.forget(ctx, KindOwner, name))
 }

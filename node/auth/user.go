@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/text/unicode/norm"
+
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
 )
@@ -38,11 +40,17 @@ type account struct {
 	Language string      `json:"language,omitempty"` // of the pages; empty: as the browser says
 }
 
-var userForm = regexp.MustCompile(`^[a-z0-9][a-z0-9._@+-]{0,62}$`)
+// maxNameLength is the longest user name, in characters.
+const maxNameLength = 63
+
+var (
+	userForm  = regexp.MustCompile(`^[\pL\p{Nd}][\pL\pM\p{Nd}._@+'-]{0,62}$`)
+	notInName = regexp.MustCompile(`[^\pL\pM\p{Nd}._@+'-]+`)
+)
 
 // cleanName is the form under which a user is stored: e-mail addresses and
 // names are compared without regard to case.
-func cleanName(name string) string { return strings.ToLower(strings.TrimSpace(name)) }
+func cleanName(name string) string { return norm.NFC.String(strings.ToLower(strings.TrimSpace(name))) }
 
 func checkName(name string) error {
 	if !userForm.MatchString(name) {
@@ -94,16 +102,23 @@ func (a *Auth) CreateUser(ctx context.Context, name, password string, role Role)
 	return a.add(ctx, User{Name: name, Role: role}, hash)
 }
 
-// add stores a new user.
+// add stores a new local user, who inherits nothing from an earlier user of the same name.
 func (a *Auth) add(ctx context.Context, u User, hash string) (User, error) {
+	if _, _, taken := a.store.Get(KindUser, u.Name); !taken {
+		if err := a.forgetUser(ctx, u.Name); err != nil {
+			return User{}, err
+		}
+	}
+	return a.insert(ctx, u, hash)
+}
+
+// insert stores a new account, or returns Conflict if the name is taken.
+func (a *Auth) insert(ctx context.Context, u User, hash string) (User, error) {
 	epoch, err := a.firstEpoch()
 	if err != nil {
 		return User{}, err
 	}
 	name, now := u.Name, a.cfg.Clock().UTC()
-	if err := a.forgetUser(ctx, name); err != nil {
-		return User{}, err
-	}
 	u.CreatedAt, u.ChangedAt = now, now
 	acc := account{User: u, Hash: hash, Epoch: epoch}
 	if err := a.save(ctx, KindUser, name, acc, 0); err != nil {
@@ -194,6 +209,9 @@ func (a *Auth) DeleteUser(ctx context.Context, name string) error {
 	a.admins.Lock()
 	defer a.admins.Unlock()
 	acc, _, err := a.account(name)
+	if _, _, reserved := a.store.Get(KindOwner, cleanName(name)); reserved && doc.CodeOf(err) == doc.NotFound {
+		return a.forgetUser(ctx, cleanName(name)) // of an external user who was signed out
+	}
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@
 package directory
 
 import (
+	"cmp"
 	"context"
 	"embed"
 	"errors"
@@ -33,6 +34,7 @@ var Kind = connect.Named[Directory]{
 		{Name: "user", Example: "cn=recto,ou=services,dc=site,dc=example", Form: connect.Text, About: "account that looks people up"},
 		{Name: "password", Form: connect.Secret, About: "its password"},
 		{Name: "base", Example: "dc=site,dc=example", Form: connect.Text, About: "where people are"},
+		{Name: "group_base", Example: "ou=groups,dc=site,dc=example", Form: connect.Text, About: "where groups are (default: the whole directory)"},
 		{Name: "admins", Example: "Recto Admins", Form: connect.Text, About: "groups whose members are admins, with semicolons between; * is everybody"},
 		{Name: "operators", Form: connect.Text, About: "groups of operators"},
 		{Name: "reviewers", Example: "Accounting; Mail room", Form: connect.Text, About: "groups of reviewers"},
@@ -56,6 +58,8 @@ type Directory struct {
 	User     string `json:"user,omitempty"`
 	Password string `json:"password,omitempty"`
 	Base     string `json:"base"`
+	// GroupBase is where groups are searched; empty for the naming context of Base.
+	GroupBase string `json:"group_base,omitempty"`
 	auth.Groups
 	Private []string `json:"private,omitempty"`
 	Trust   string   `json:"trust,omitempty"`
@@ -75,6 +79,9 @@ func (d Directory) Check() error {
 	if _, err := ldap.ParseDN(d.Base); err != nil || d.Base == "" {
 		return doc.Errorf(doc.Invalid, "say where people are, in the form dc=site,dc=example")
 	}
+	if _, err := ldap.ParseDN(d.GroupBase); err != nil {
+		return doc.Errorf(doc.Invalid, "invalid group base: use the form ou=groups,dc=site,dc=example")
+	}
 	if err := d.Groups.Check(); err != nil {
 		return err
 	}
@@ -89,13 +96,13 @@ func (d Directory) Test(ctx context.Context) error {
 	}
 	defer c.Close()
 	found, err := c.Search(ldap.NewSearchRequest(d.Base, ldap.ScopeWholeSubtree, ldap.NeverDerefAliases, 1, int(patience.Seconds()), false, people, []string{"1.1"}, nil))
-	if ldap.IsErrorWithCode(err, ldap.LDAPResultSizeLimitExceeded) { // there is more than one
-		return nil
+	if err != nil && !ldap.IsErrorWithCode(err, ldap.LDAPResultSizeLimitExceeded) { // which means that there is more than one
+		return explain(err)
 	}
 	if err == nil && len(found.Entries) == 0 {
 		return doc.NewCause("nobody_found", "the directory shows nobody", "check where people are, and what the account may read")
 	}
-	return explain(err)
+	return d.checkGroups(c)
 }
 
 // Run implements connect.System: it looks up those who signed in, and expels who is gone.
@@ -122,24 +129,29 @@ func (d Directory) look(ctx context.Context, people *auth.Auth, guests []auth.Us
 		return err
 	}
 	defer c.Close()
-	for _, u := range guests {
-		g, err := d.known(c, u.Name)
-		if doc.CodeOf(err) == doc.NotFound || err == nil && !u.Same(g) {
+	var trouble error
+	for _, u := range guests { // an error about one user must not keep the others signed in
+		valid, err := d.stillValid(ctx, c, people, u)
+		if doc.CodeOf(err) == doc.NotFound || err == nil && !valid {
 			err = people.Expel(ctx, auth.Guest{Name: u.Name, From: u.From}) // with other rights they come back at once
 		}
-		if err != nil {
-			return err
-		}
+		trouble = cmp.Or(trouble, err)
 	}
-	return nil
+	return trouble
 }
 
-func (d Directory) known(c *ldap.Conn, person string) (auth.Guest, error) {
-	who, err := d.find(c, person)
-	if err != nil {
-		return auth.Guest{}, err
+// stillValid reports whether the directory has a user with the same identity, role and scope as at sign-in.
+func (d Directory) stillValid(ctx context.Context, c *ldap.Conn, people *auth.Auth, u auth.User) (bool, error) {
+	login, _ := people.ExternalLogin(u.Name)
+	who, err := d.find(c, login)
+	if err != nil || hasLockTime(who) { // the sign-in removed any earlier lock time
+		return false, err
 	}
-	return d.guest(c, who)
+	g, err := d.guest(c, who, login)
+	if err != nil {
+		return false, err
+	}
+	return people.Reconfirm(ctx, u, g)
 }
 
 // prove signs somebody in.
@@ -153,7 +165,7 @@ func (d Directory) prove(ctx context.Context, which, person, password string) (a
 	if err != nil {
 		return auth.Guest{}, unavailable(err)
 	}
-	g, err := d.guest(c, who)
+	g, err := d.guest(c, who, person)
 	if err != nil {
 		return auth.Guest{}, unavailable(err)
 	}
@@ -163,8 +175,28 @@ func (d Directory) prove(ctx context.Context, which, person, password string) (a
 		}
 		return auth.Guest{}, unavailable(explain(err))
 	}
-	g.Name, g.From = called(who, person), name+":"+which
+	if hasLockTime(who) {
+		if err := d.checkUnlocked(ctx, person); err != nil {
+			return auth.Guest{}, unavailable(err)
+		}
+	}
+	g.From = name + ":" + which
 	return g, nil
+}
+
+// checkUnlocked returns NotFound if an account still has a lock time after a
+// successful bind, as on a server that records locks without enforcing them.
+func (d Directory) checkUnlocked(ctx context.Context, person string) error {
+	c, err := d.open(ctx)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	who, err := d.find(c, person)
+	if err == nil && hasLockTime(who) {
+		return doc.Errorf(doc.NotFound, "the account is locked in the directory")
+	}
+	return err
 }
 
 func unavailable(err error) error {

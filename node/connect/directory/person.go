@@ -1,10 +1,11 @@
 package directory
 
 import (
+	"encoding/hex"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/go-ldap/ldap/v3"
 
@@ -18,40 +19,75 @@ const (
 	one    = "(|(uid=%[1]s)(sAMAccountName=%[1]s)(userPrincipalName=%[1]s)(mail=%[1]s))"
 )
 
-var asked = []string{"uid", "sAMAccountName", "memberOf", "userAccountControl", "pwdAccountLockedTime", "nsAccountLock", "loginDisabled"}
+// idAttributes hold the identifier that survives a rename: in Active Directory, OpenLDAP, 389 and eDirectory.
+var idAttributes = []string{"objectGUID", "entryUUID", "nsUniqueId", "GUID"}
 
-// find gives the one person whom a name means. Errors: NotFound, also for who is locked out.
+var asked = append([]string{
+	"uid", "sAMAccountName", "memberOf", "objectSid", "primaryGroupID", "gidNumber",
+	"userAccountControl", "accountExpires", "pwdAccountLockedTime", "nsAccountLock", "loginDisabled",
+}, idAttributes...)
+
+// find gives the one person whom a name means. Errors: NotFound, also for a disabled account.
 func (d Directory) find(c *ldap.Conn, person string) (*ldap.Entry, error) {
 	unknown := doc.Errorf(doc.NotFound, "the directory does not know this name")
 	if person == "" {
 		return nil, unknown
 	}
-	found, err := d.search(c, fmt.Sprintf(one, ldap.EscapeFilter(person)), asked)
+	found, err := search(c, d.Base, fmt.Sprintf(one, ldap.EscapeFilter(person)), asked)
 	if err != nil {
 		return nil, err
 	}
-	if len(found) != 1 || locked(found[0]) {
+	if len(found) != 1 || disabled(found[0], time.Now()) {
 		return nil, unknown
 	}
 	return found[0], nil
 }
 
-func (d Directory) search(c *ldap.Conn, filter string, attributes []string) ([]*ldap.Entry, error) {
-	found, err := c.Search(ldap.NewSearchRequest(d.Base, ldap.ScopeWholeSubtree, ldap.NeverDerefAliases, 0, int(patience.Seconds()), false, filter, attributes, nil))
+func search(c *ldap.Conn, base, filter string, attributes []string) ([]*ldap.Entry, error) {
+	found, err := c.Search(ldap.NewSearchRequest(base, ldap.ScopeWholeSubtree, ldap.NeverDerefAliases, 0, int(patience.Seconds()), false, filter, attributes, nil))
 	if err != nil {
 		return nil, explain(err)
 	}
 	return found.Entries, nil
 }
 
-// disabled is the bit of Active Directory's userAccountControl for an account that is switched off.
-const disabled = 2
+const (
+	// accountDisable is the bit for a disabled account in Active Directory's userAccountControl.
+	accountDisable = 2
+	// permanentLock is OpenLDAP's pwdAccountLockedTime for a lock that only an admin can remove.
+	permanentLock = "000001010000Z"
 
-// locked says whether an account is switched off, as Active Directory, OpenLDAP, 389 and eDirectory say it.
-func locked(who *ldap.Entry) bool {
-	control, err := strconv.ParseInt(who.GetAttributeValue("userAccountControl"), 10, 64)
-	return err == nil && control&disabled != 0 || who.GetAttributeValue("pwdAccountLockedTime") != "" ||
-		strings.EqualFold(who.GetAttributeValue("nsAccountLock"), "true") || strings.EqualFold(who.GetAttributeValue("loginDisabled"), "true")
+	// Active Directory counts time in ticks of 100 ns since 1601.
+	ticksPerSecond  = 10_000_000
+	secondsTill1970 = 11_644_473_600
+)
+
+// disabled reports whether an account is disabled or expired in Active Directory, OpenLDAP, 389 or eDirectory.
+func disabled(who *ldap.Entry, now time.Time) bool {
+	if control, err := strconv.ParseInt(who.GetEqualFoldAttributeValue("userAccountControl"), 10, 64); err == nil && control&accountDisable != 0 {
+		return true
+	}
+	if expires, err := strconv.ParseInt(who.GetEqualFoldAttributeValue("accountExpires"), 10, 64); err == nil && expires > 0 && expires/ticksPerSecond-secondsTill1970 <= now.Unix() {
+		return true
+	}
+	return who.GetEqualFoldAttributeValue("pwdAccountLockedTime") == permanentLock ||
+		strings.EqualFold(who.GetEqualFoldAttributeValue("nsAccountLock"), "true") || strings.EqualFold(who.GetEqualFoldAttributeValue("loginDisabled"), "true")
+}
+
+// hasLockTime reports whether OpenLDAP has locked an account. The lock may have
+// ended: the server removes the attribute only at the next successful bind.
+func hasLockTime(who *ldap.Entry) bool {
+	return who.GetEqualFoldAttributeValue("pwdAccountLockedTime") != ""
+}
+
+// subjectOf returns the permanent identifier of an entry, or "" if the directory shows none.
+func subjectOf(who *ldap.Entry) string {
+	for _, attribute := range idAttributes {
+		if id := who.GetEqualFoldRawAttributeValue(attribute); len(id) > 0 {
+			return hex.EncodeToString(id)
+		}
+	}
+	return ""
 }
 
 // called is the name that somebody has here, however they typed it.
@@ -64,26 +100,16 @@ func called(who *ldap.Entry, typed string) string {
 	return typed
 }
 
-// nested is the rule by which Active Directory finds groups in groups.
-const nested = "1.2.840.113556.1.4.1941"
-
-// guest gives somebody with the role and the sight that their groups give. Errors: NotFound when none gives a role.
-func (d Directory) guest(c *ldap.Conn, who *ldap.Entry) (auth.Guest, error) {
-	groups := slices.Clone(who.GetAttributeValues("memberOf"))
-	dn, uid := ldap.EscapeFilter(who.DN), ldap.EscapeFilter(called(who, ""))
-	filter := fmt.Sprintf("(|(member=%[1]s)(uniqueMember=%[1]s)(memberUid=%[2]s))", dn, uid)
-	if who.GetAttributeValue("sAMAccountName") != "" {
-		filter = fmt.Sprintf("(member:%s:=%s)", nested, dn)
-	}
-	found, err := d.search(c, filter, []string{"1.1"})
+// guest returns a user with the role and scope that the user's groups grant. Errors: NotFound if none grants a role.
+func (d Directory) guest(c *ldap.Conn, who *ldap.Entry, typed string) (auth.Guest, error) {
+	groups, err := d.groupsOf(c, who)
 	if err != nil {
 		return auth.Guest{}, err
 	}
-	for _, g := range found {
-		groups = append(groups, g.DN)
+	role, ok := d.Role(groups)
+	if !ok {
+		return auth.Guest{}, doc.Errorf(doc.NotFound, "no group of this person has a role here")
 	}
-	if role, ok := d.Role(groups); ok {
-		return auth.Guest{Role: role, Sees: d.Sight(groups)}, nil
-	}
-	return auth.Guest{}, doc.Errorf(doc.NotFound, "no group of this person has a role here")
+	// The identifiers are globally unique, so the issuer need not name the server, whose address may change.
+	return auth.Guest{Name: called(who, typed), Role: role, Sees: d.Sight(groups), Issuer: name, Subject: subjectOf(who)}, nil
 }

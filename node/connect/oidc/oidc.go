@@ -42,6 +42,7 @@ var Kind = connect.Named[Provider]{
 		{Name: "auditors", Form: connect.Text, About: "groups of auditors"},
 		{Name: "readers", Form: connect.Text, About: "groups of readers"},
 		{Name: "sees", Example: "personnel = contract, identity", Form: connect.Text, About: "groups that see only some documents: types, and sources such as key:ID"},
+		{Name: "domains", Example: "site.example", Form: connect.Text, About: "domains whose accounts may sign in, with commas between; required for * at a public provider such as Google"},
 		{Name: "claim", Example: "groups", Form: connect.Text, About: "claim that has the groups (default groups)"},
 		{Name: "scopes", Example: "email profile", Form: connect.Text, About: "what is asked for (default: name, email, and to be asked later)"},
 		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "addresses inside your network that it may use, with commas between"},
@@ -56,6 +57,7 @@ type Provider struct {
 	Client       string `json:"client"`
 	ClientSecret string `json:"client_secret,omitempty"`
 	auth.Groups
+	Domains string   `json:"domains,omitempty"`
 	Claim   string   `json:"claim,omitempty"`
 	Scopes  string   `json:"scopes,omitempty"`
 	Private []string `json:"private,omitempty"`
@@ -76,7 +78,7 @@ func (p Provider) Check() error {
 	if p.Client == "" {
 		return doc.Errorf(doc.Invalid, "enter the client ID that the provider gave this site")
 	}
-	if err := p.Groups.Check(); err != nil {
+	if err := cmp.Or(p.Groups.Check(), p.checkWildcard()); err != nil {
 		return err
 	}
 	return reach.To{Private: p.Private, CA: p.Trust, Plain: p.plain()}.Check()
@@ -84,6 +86,9 @@ func (p Provider) Check() error {
 
 // Test implements connect.System.
 func (p Provider) Test(ctx context.Context) error {
+	if err := p.checkWildcard(); err != nil {
+		return err
+	}
 	_, _, err := p.learn(ctx, "")
 	return err
 }
@@ -106,7 +111,7 @@ func (p Provider) learn(ctx context.Context, back string) (context.Context, clie
 	if err := found.Claims(&can); err == nil && p.Scopes == "" && slices.Contains(can.Scopes, oidc.ScopeOfflineAccess) {
 		scopes = append(scopes, oidc.ScopeOfflineAccess) // it can then be asked later whether it still knows somebody
 	}
-	return ctx, client{p, found, oauth2.Config{ClientID: p.Client, ClientSecret: p.ClientSecret, Endpoint: found.Endpoint(), RedirectURL: back, Scopes: scopes}}, nil
+	return ctx, client{Provider: p, found: found, Config: oauth2.Config{ClientID: p.Client, ClientSecret: p.ClientSecret, Endpoint: found.Endpoint(), RedirectURL: back, Scopes: scopes}}, nil
 }
 
 // client speaks with a provider that was learned.
@@ -114,6 +119,7 @@ type client struct {
 	Provider
 	found *oidc.Provider
 	oauth2.Config
+	rejected error // set once the provider has refused the client ID or secret
 }
 
 // who gives the person that a token names. nonce is empty for a token that came without a browser.
@@ -129,42 +135,20 @@ func (c client) who(ctx context.Context, t *oauth2.Token, nonce, from string) (a
 	if nonce != "" && id.Nonce != nonce {
 		return auth.Guest{}, refused("wrong_nonce", "the provider's answer belongs to another sign-in: try again", nil)
 	}
-	var said struct {
-		Name     string `json:"preferred_username"`
-		Email    string `json:"email"`
-		Verified *bool  `json:"email_verified"`
+	var token claims
+	if err := id.Claims(&token); err != nil || id.Subject == "" {
+		return auth.Guest{}, refused("no_token", "the provider did not say who signed in", err)
 	}
-	all := map[string]any{}
-	if err := errors.Join(id.Claims(&said), id.Claims(&all)); err != nil {
-		return auth.Guest{}, err
+	all, infoErr := c.addUserInfo(ctx, t, token)
+	// The configured issuer, because Google spells the claim in two ways.
+	g := auth.Guest{Name: cmp.Or(all.userName(), id.Subject), LegacyName: cmp.Or(token.userName(), id.Subject), From: from, Issuer: c.Address, Subject: id.Subject}
+	if err := c.authorize(&g, all); err != nil {
+		return g, cmp.Or(infoErr, err)
 	}
-	if said.Verified != nil && !*said.Verified {
-		said.Email = ""
+	if doc.CodeOf(infoErr) == doc.Forbidden {
+		return g, infoErr
 	}
-	g := auth.Guest{Name: cmp.Or(said.Name, said.Email, id.Subject), From: from}
-	groups := words(all[cmp.Or(c.Claim, "groups")])
-	g.Sees = c.Sight(groups)
-	if g.Role, ok = c.Role(groups); !ok {
-		return g, refused(noRole, g.Name+" has no role here: an admin has to add one of your groups", nil)
-	}
-	return g, nil
-}
-
-// words gives the groups of a claim, which is a list or a single one.
-func words(claim any) []string {
-	switch v := claim.(type) {
-	case string:
-		return []string{v}
-	case []any:
-		var out []string
-		for _, x := range v {
-			if s, ok := x.(string); ok {
-				out = append(out, s)
-			}
-		}
-		return out
-	}
-	return nil
+	return g, nil // if UserInfo is unreachable, the ID token alone was sufficient
 }
 
 // explain says what went wrong, and what to do.

@@ -13,9 +13,6 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// noRole is the detail of somebody whose groups have none.
-const noRole = "no_role"
-
 // refused says to a person why they cannot enter; detail is the word by which an admin finds it in the log.
 func refused(detail, message string, err error) error {
 	return &doc.Error{Code: doc.Forbidden, Detail: detail, Message: message, Err: err}

@@ -144,12 +144,16 @@ func (s signIn) enter(r *api.Request) error {
 	token, err := c.Exchange(ctx, r.Query("code"), oauth2.VerifierOption(f.Verifier))
 	var said *oauth2.RetrieveError
 	var g auth.Guest
+	var sess auth.Session
 	switch {
 	case err == nil:
 		if g, err = c.who(ctx, token, f.Nonce, name+":"+f.Provider); err == nil {
 			err = once(ctx, s.site.State, f.Nonce)
 		}
-	case errors.As(err, &said) && slices.Contains([]string{"invalid_client", "unauthorized_client"}, said.ErrorCode):
+		if err == nil {
+			sess, err = s.site.Deliver.Auth.Enter(ctx, g)
+		}
+	case errors.As(err, &said) && clientRejected(err):
 		err = refused("wrong_secret", "the provider does not accept the client ID and secret: an admin has to check them", err)
 	case said != nil && f.Later:
 		return s.again(r, f)
@@ -161,10 +165,6 @@ func (s signIn) enter(r *api.Request) error {
 	if err != nil {
 		r.About(f.Provider + ": " + doc.DetailOf(err)) // the audit log tells an admin what the person may not know
 		s.site.Logger.Warn("a sign-on was refused", "provider", f.Provider, "why", doc.DetailOf(err), "error", err)
-		return err
-	}
-	sess, err := s.site.Deliver.Auth.Enter(ctx, g)
-	if err != nil {
 		return err
 	}
 	if err := remember(ctx, s.site.State, f.Provider, sess.Principal.Name, ticket{Refresh: token.RefreshToken, Since: time.Now().UTC()}); err != nil {

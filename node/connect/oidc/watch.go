@@ -1,6 +1,7 @@
 package oidc
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -52,13 +53,15 @@ func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 		if err != nil {
 			return err
 		}
-		for _, u := range guests {
-			if err := c.ask(way, t, u); err != nil {
-				return err
-			}
+		trouble := p.checkWildcard()
+		for _, u := range guests { // an error about one user must not keep the others signed in
+			trouble = cmp.Or(trouble, c.recheck(way, t.State(), t.People(), t.Name(), u))
 		}
 		if err := tidy(ctx, t.State(), time.Now()); err != nil {
 			return err
+		}
+		if trouble != nil {
+			return trouble
 		}
 		t.Answered(ctx)
 		if !background.Pause(ctx, period) {
@@ -67,16 +70,24 @@ func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 	}
 }
 
-// ask keeps a guest whom the provider still knows in the same role.
-func (c client) ask(ctx context.Context, t *connect.Task, u auth.User) error {
-	key := t.Name() + "/" + u.Name
-	raw, _, ok := t.State().Get(tickets, key)
+// recheck signs a user out unless the provider confirms the same role and scope.
+// An account of an earlier release is tied to the subject of its refresh token.
+func (c *client) recheck(ctx context.Context, state connect.State, people *auth.Auth, provider string, u auth.User) error {
+	key := provider + "/" + u.Name
+	raw, _, ok := state.Get(tickets, key)
 	var held ticket
-	if !ok || json.Unmarshal(raw, &held) != nil || time.Since(held.Since) > session {
+	if !ok || json.Unmarshal(raw, &held) != nil {
+		return nil
+	}
+	ended := time.Since(held.Since) > session
+	if _, identified := people.ExternalLogin(u.Name); ended && (identified || held.Refresh == "") {
 		return nil // not signed in
 	}
 	expel := func() error {
-		return errors.Join(t.People().Expel(ctx, auth.Guest{Name: u.Name, From: u.From}), t.State().Delete(ctx, tickets, key))
+		if err := people.Expel(ctx, auth.Guest{Name: u.Name, From: u.From}); err != nil {
+			return err
+		}
+		return state.Delete(ctx, tickets, key)
 	}
 	if held.Refresh == "" {
 		if time.Since(held.Since) > longest {
@@ -84,26 +95,61 @@ func (c client) ask(ctx context.Context, t *connect.Task, u auth.User) error {
 		}
 		return nil
 	}
-	token, err := c.TokenSource(ctx, &oauth2.Token{RefreshToken: held.Refresh}).Token()
-	var refusal *oauth2.RetrieveError
-	if errors.As(err, &refusal) && refusal.Response != nil && slices.Contains([]int{http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden}, refusal.Response.StatusCode) {
-		return expel()
+	if c.rejected != nil {
+		return c.rejected
 	}
-	if err != nil {
+	token, err := c.refresh(ctx, held.Refresh)
+	var refusal *oauth2.RetrieveError
+	switch {
+	case clientRejected(err):
+		c.rejected = doc.NewCause("wrong_secret", "the provider does not accept the client ID and secret", "an admin has to check them")
+		return c.rejected
+	case errors.As(err, &refusal) && refusal.Response != nil && slices.Contains([]int{http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden}, refusal.Response.StatusCode):
+		return expel()
+	case err != nil:
 		return explain(err)
 	}
 	if token.RefreshToken != "" && token.RefreshToken != held.Refresh {
 		held.Refresh = token.RefreshToken
-		if err := remember(ctx, t.State(), t.Name(), u.Name, held); err != nil {
+		if err := remember(ctx, state, provider, u.Name, held); err != nil {
 			return err
 		}
 	}
 	if _, tells := token.Extra("id_token").(string); !tells {
+		if ended {
+			return state.Delete(ctx, tickets, key) // the token will never reveal the subject
+		}
 		return nil
 	}
-	g, err := c.who(ctx, token, "", u.From)
-	if doc.DetailOf(err) == noRole || err == nil && !u.Same(g) { // with other rights they come back at once
+	g, denied := c.who(ctx, token, "", u.From)
+	if denied != nil && (g.Subject == "" || doc.CodeOf(denied) != doc.Forbidden) {
+		return denied // a fault of the provider, not of the user
+	}
+	same, err := people.Reconfirm(ctx, u, g)
+	if err == nil && (denied != nil || !same) { // a user with other rights can sign in again at once
 		return expel()
 	}
 	return err
+}
+
+// refresh redeems a refresh token. It tries both ways of client authentication
+// itself, because oauth2 would report a revoked token as the error of its second
+// attempt: invalid_client, at a provider that accepts only the first way.
+func (c client) refresh(ctx context.Context, refreshToken string) (token *oauth2.Token, err error) {
+	for _, style := range []oauth2.AuthStyle{oauth2.AuthStyleInHeader, oauth2.AuthStyleInParams} {
+		cfg := oauth2.Config{ClientID: c.ClientID, ClientSecret: c.Config.ClientSecret, Endpoint: c.Endpoint}
+		cfg.Endpoint.AuthStyle = style
+		token, err = cfg.TokenSource(ctx, &oauth2.Token{RefreshToken: refreshToken}).Token()
+		var refusal *oauth2.RetrieveError
+		if !errors.As(err, &refusal) || refusal.ErrorCode == "invalid_grant" {
+			break
+		}
+	}
+	return token, err
+}
+
+// clientRejected reports whether the provider refused this site's client ID or secret.
+func clientRejected(err error) bool {
+	var refusal *oauth2.RetrieveError
+	return errors.As(err, &refusal) && slices.Contains([]string{"invalid_client", "unauthorized_client"}, refusal.ErrorCode)
 }

@@ -1,0 +1,175 @@
+package auth
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Kinds in the control state that tie external users to accounts. They are
+// separate from the account, which is removed when the user loses access and
+// which a node of an earlier release rewrites without unknown fields.
+const (
+	// KindIdentity maps an identity to its user name. Entries are never deleted:
+	// records name approvers by user name, so one person must never get a second.
+	KindIdentity = "external_identity"
+	// KindOwner maps a user name to the external user for whom it is reserved.
+	KindOwner = "external_owner"
+)
+
+// owner is the external user for whom a user name is reserved.
+type owner struct {
+	Identity string `json:"identity,omitempty"` // empty until the provider has reported a subject
+	From     string `json:"from"`
+	Login    string `json:"login,omitempty"` // current name at the provider
+}
+
+// identity returns a digest of issuer and subject, or "" if there is no subject.
+func (g Guest) identity() string {
+	if g.Subject == "" {
+		return ""
+	}
+	return digest(g.Issuer + "\x00" + g.Subject)
+}
+
+// admits reports whether g may use the name. A name without an identity, as
+// earlier releases stored it, goes to the first user of the same connection.
+func (o owner) admits(g Guest) bool {
+	if o.Identity != "" {
+		return o.Identity == g.identity()
+	}
+	return o.From == g.From
+}
+
+// ownerOf returns the owner of a user name. found is false if the name is free.
+// A local user has an owner that admits no external user.
+func (a *Auth) ownerOf(name string) (o owner, version uint64, found bool, err error) {
+	if version, found, err = a.load(KindOwner, name, &o); err != nil {
+		return o, 0, false, err
+	}
+	acc, _, err := a.account(name)
+	switch {
+	case doc.CodeOf(err) == doc.NotFound:
+		return o, version, found, nil
+	case err == nil && (!found || acc.From == ""):
+		o = owner{From: acc.From}
+	}
+	return o, version, true, err
+}
+
+// nameFor returns the user name of an external user: the name of the first
+// sign-in, however the provider has renamed the user since.
+func (a *Auth) nameFor(g Guest) (name string, known bool, err error) {
+	if _, known, err = a.load(KindIdentity, g.identity(), &name); known || err != nil {
+		return name, known, err
+	}
+	if g.LegacyName != "" {
+		name = cleanName(g.LegacyName)
+		if o, _, found, err := a.ownerOf(name); err != nil || found && o.Identity == "" && o.admits(g) {
+			return name, false, err
+		}
+	}
+	if name = cleanName(g.Name); g.Subject != "" && checkName(name) != nil {
+		name = substituteName(name, g.identity())
+	}
+	return name, false, checkName(name)
+}
+
+// substituteName derives a valid, unique user name from one that is not valid,
+// since external users cannot choose their names.
+func substituteName(name, identity string) string {
+	const suffixLength = 6
+	valid := []rune(strings.TrimLeft(notInName.ReplaceAllString(name, "-"), "._@+'-"))
+	name = string(valid[:min(len(valid), maxNameLength-suffixLength-1)]) + "-" + identity[:suffixLength]
+	if checkName(name) != nil {
+		return "user-" + identity[:suffixLength]
+	}
+	return name
+}
+
+// errNameTaken is the cause of a Conflict that retrying does not resolve.
+var errNameTaken = errors.New("user name is taken")
+
+// reserveName returns the user name of an external user and reserves the name
+// for that user. It returns Conflict if the name belongs to somebody else.
+func (a *Auth) reserveName(ctx context.Context, g Guest) (string, error) {
+	for {
+		name, known, err := a.nameFor(g)
+		if err == nil {
+			err = a.reserve(ctx, name, known, g)
+		}
+		if doc.CodeOf(err) != doc.Conflict || errors.Is(err, errNameTaken) || ctx.Err() != nil {
+			return name, err
+		}
+	}
+}
+
+func (a *Auth) reserve(ctx context.Context, name string, known bool, g Guest) error {
+	old, version, found, err := a.ownerOf(name)
+	if err != nil {
+		return err
+	}
+	if found && !old.admits(g) {
+		message := fmt.Sprintf("the user name %q belongs to another account: an admin has to remove that account first, with recto users delete", name)
+		return &doc.Error{Code: doc.Conflict, Detail: "name_taken", Message: message, Err: errNameTaken}
+	}
+	next := owner{Identity: g.identity(), From: g.From, Login: g.Name}
+	if !known && next.Identity != "" {
+		if err := a.save(ctx, KindIdentity, next.Identity, name, 0); err != nil {
+			return err
+		}
+	}
+	if next == old {
+		return nil
+	}
+	if err := a.save(ctx, KindOwner, name, next, version); err != nil || found {
+		return err
+	}
+	return errors.Join(a.forget(ctx, KindPasskey, name), a.forget(ctx, KindView, name)) // left by an earlier user of this name
+}
+
+// ExternalLogin returns the name under which the provider last reported a user,
+// and whether the account is tied to an issuer and subject.
+func (a *Auth) ExternalLogin(name string) (login string, identified bool) {
+	o, _, _, err := a.ownerOf(name)
+	return cmp.Or(o.Login, name), err == nil && o.Identity != ""
+}
+
+// Reconfirm reports whether g, as the provider reports the user now, is still
+// the owner of the account u with the same role and scope. It ties an account
+// of an earlier release to g's identity.
+func (a *Auth) Reconfirm(ctx context.Context, u User, g Guest) (bool, error) {
+	g.From, g.LegacyName = u.From, u.Name
+	name, known, err := a.nameFor(g)
+	if doc.CodeOf(err) == doc.Invalid || err == nil && name != u.Name {
+		return false, nil
+	}
+	if err == nil {
+		err = a.reserve(ctx, name, known, g)
+	}
+	if errors.Is(err, errNameTaken) {
+		return false, nil
+	}
+	return u.Same(g), err
+}
+
+// AccountOf returns the kind and key of the user or API key that an entry of
+// the control state is part of. Any other entry is returned unchanged.
+func AccountOf(kind, key string) (accountKind, accountKey string) {
+	switch kind {
+	case KindSecond, KindPasskey, KindOwner:
+		return KindUser, key
+	case KindSight:
+		if name, ok := strings.CutPrefix(key, string(ByPassword)+":"); ok {
+			return KindUser, name
+		}
+		if id, ok := strings.CutPrefix(key, string(ByKey)+":"); ok {
+			return KindKey, id
+		}
+	}
+	return kind, key
+}

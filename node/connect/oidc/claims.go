@@ -1,0 +1,157 @@
+package oidc
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+
+	"golang.org/x/oauth2"
+
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// claims are those of an ID token or a UserInfo response.
+type claims map[string]any
+
+func (c claims) text(name string) string {
+	s, _ := c[name].(string)
+	return s
+}
+
+// flag reports whether a claim is true. Some providers send booleans as strings.
+func (c claims) flag(name string) bool {
+	b, _ := c[name].(bool)
+	return b || strings.EqualFold(c.text(name), "true")
+}
+
+// userName returns the name that the claims propose for an account, or "".
+func (c claims) userName() string {
+	if c["email_verified"] != nil && !c.flag("email_verified") {
+		return c.text("preferred_username")
+	}
+	return cmp.Or(c.text("preferred_username"), c.text("email"))
+}
+
+// overage reports whether the provider left out the groups because there are
+// too many, as Entra does above 200.
+func (c claims) overage(groupsClaim string) bool {
+	elsewhere, _ := c["_claim_names"].(map[string]any)
+	return c[groupsClaim] == nil && (elsewhere[groupsClaim] != nil || groupsClaim == "groups" && c.flag("hasgroups"))
+}
+
+const googleHost = "accounts.google.com"
+
+// publicIssuers are providers at which anybody can create an account, by host
+// and path. The one at microsoftonline.com is the tenant of personal accounts.
+var publicIssuers = []string{
+	googleHost, "login.microsoftonline.com/9188040d-6c67-4c5b-b112-36a304b66dad", "login.live.com", "appleid.apple.com", "gitlab.com", "codeberg.org",
+	"www.linkedin.com", "www.facebook.com", "api.login.yahoo.com", "slack.com", "login.salesforce.com", "orcid.org",
+}
+
+// isAt reports whether the issuer is at or below a host and path.
+func (p Provider) isAt(place string) bool {
+	u, err := url.Parse(strings.ToLower(p.Address))
+	return err == nil && strings.HasPrefix(u.Hostname()+u.Path+"/", place+"/")
+}
+
+func (p Provider) domains() []string {
+	return strings.FieldsFunc(strings.ToLower(p.Domains), func(r rune) bool { return strings.ContainsRune(",; @", r) })
+}
+
+// checkWildcard returns an error if the wildcard would admit anybody on the Internet.
+func (p Provider) checkWildcard() error {
+	if p.HasWildcard() && len(p.domains()) == 0 && slices.ContainsFunc(publicIssuers, p.isAt) {
+		return doc.Errorf(doc.Invalid, "anybody can create an account at this provider, so * needs a restriction: an admin has to enter the allowed domains (--domains)")
+	}
+	return nil
+}
+
+// allowsDomain reports whether the account belongs to an allowed domain. At
+// Google only the claim hd counts, since private accounts can have any address.
+func (p Provider) allowsDomain(c claims) bool {
+	domain := c.text("hd")
+	if email := c.text("email"); domain == "" && !p.isAt(googleHost) && c.flag("email_verified") {
+		domain = email[strings.LastIndex(email, "@")+1:]
+	}
+	return len(p.domains()) == 0 || slices.Contains(p.domains(), strings.ToLower(domain))
+}
+
+func (p Provider) groupsClaim() string { return cmp.Or(p.Claim, "groups") }
+
+func (p Provider) usesGroups() bool { return len(p.RoleGroups())+len(p.ScopeGroups()) > 0 }
+
+// authorize sets the role and scope that the claims grant. It fails closed: a
+// user whose groups are unknown is refused unless no group could restrict the user.
+func (p Provider) authorize(g *auth.Guest, c claims) error {
+	if !p.allowsDomain(c) {
+		return refused("wrong_domain", g.Name+" is not in an allowed domain: sign in with the account of your organisation", nil)
+	}
+	if p.usesGroups() && c.overage(p.groupsClaim()) {
+		return refused("group_overage", g.Name+" is in too many groups for the provider to send (group overage): an admin has to send only the groups assigned to Recto, or use app roles", nil)
+	}
+	rules, unrestricted := p.Groups, p.checkWildcard()
+	if unrestricted != nil {
+		rules = rules.WithoutWildcard()
+	}
+	groups := words(c[p.groupsClaim()])
+	role, ok := rules.Role(groups)
+	switch {
+	case !ok && unrestricted != nil:
+		return refused("domain_required", unrestricted.Error(), nil)
+	case groups == nil && (!ok || role != auth.Admin && len(p.ScopeGroups()) > 0):
+		return refused("groups_missing", "the provider sent no groups for "+g.Name+": an admin has to add you to a group, or have the provider send the claim "+p.groupsClaim(), nil)
+	case !ok:
+		return refused("no_role", g.Name+" has no role here: an admin has to add one of your groups", nil)
+	}
+	g.Role, g.Sees = role, rules.Sight(groups)
+	return nil
+}
+
+// addUserInfo completes the claims of an ID token from the UserInfo endpoint,
+// if the token lacks a claim that is needed. The token's own claims take precedence.
+func (c client) addUserInfo(ctx context.Context, t *oauth2.Token, token claims) (claims, error) {
+	complete := token.userName() != "" && c.allowsDomain(token) && (token[c.groupsClaim()] != nil || !c.usesGroups())
+	if complete || token.overage(c.groupsClaim()) || c.found.UserInfoEndpoint() == "" {
+		return token, nil
+	}
+	var all claims
+	info, err := c.found.UserInfo(ctx, oauth2.StaticTokenSource(t))
+	if err == nil {
+		err = info.Claims(&all)
+	}
+	if err != nil {
+		return token, &doc.Error{Code: doc.Unavailable, Detail: "userinfo_failed", Err: err, Message: "the provider's UserInfo endpoint does not answer: try again, or have an admin check the provider"}
+	}
+	if info.Subject != token.text("sub") {
+		return token, refused("wrong_subject", "the provider's answer belongs to another sign-in: try again", nil)
+	}
+	if email := token.text("email"); email != "" && email != all.text("email") {
+		delete(all, "email_verified") // it is about another address
+	}
+	maps.Copy(all, token)
+	return all, nil
+}
+
+// words returns the groups of a claim, which is a list or a single group. It
+// returns nil, as opposed to an empty list, if the claim is missing or malformed.
+func words(claim any) []string {
+	switch v := claim.(type) {
+	case string:
+		return []string{v}
+	case []any:
+		out := []string{}
+		for _, x := range v {
+			s, ok := x.(string)
+			if !ok {
+				return nil
+			}
+			out = append(out, s)
+		}
+		return out
+	}
+	return nil
+}
