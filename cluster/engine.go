@@ -135,6 +135,17 @@ func (c *Cluster) Backup(w io.Writer) error {
 // authority and tokens stay as they are. A damaged backup changes nothing. The
 // epoch and the versions go on from the higher of both. Only the leader can.
 func (c *Cluster) Restore(r io.Reader) error {
+	return c.RestoreMerged(r, func(_, backup []Entry) ([]Entry, error) { return backup, nil })
+}
+
+// MergeFunc returns the entries that a restore results in. Both arguments are
+// ordered by kind and key, and omit what belongs to the cluster itself. It must
+// not call the Cluster.
+type MergeFunc func(present, backup []Entry) ([]Entry, error)
+
+// RestoreMerged is like Restore, but merge decides on the resulting entries.
+// No command is applied between the call of merge and the restore.
+func (c *Cluster) RestoreMerged(r io.Reader, merge MergeFunc) error {
 	backup, err := ReadState(r)
 	if err != nil {
 		return fmt.Errorf("restore: %w", err)
@@ -145,7 +156,7 @@ func (c *Cluster) Restore(r io.Reader) error {
 	// No command is under way meanwhile: what is merged here is what there is.
 	c.change.Lock()
 	defer c.change.Unlock()
-	floor, err := c.restore(backup)
+	floor, err := c.restore(backup, merge)
 	if err == nil {
 		_, _, err = c.apply(c.life, floor)
 	}
@@ -156,7 +167,7 @@ func (c *Cluster) Restore(r io.Reader) error {
 }
 
 // restore brings a state in, and gives the command that begins an epoch above both.
-func (c *Cluster) restore(backup *State) (Command, error) {
+func (c *Cluster) restore(backup *State, merge MergeFunc) (Command, error) {
 	floor := Command{Op: OpEpoch}
 	err := c.askRaft(context.Background(), func() error {
 		if err := c.raft.Barrier(c.cfg.timing.propose).Error(); err != nil {
@@ -164,8 +175,14 @@ func (c *Cluster) restore(backup *State) (Command, error) {
 		}
 		c.fsm.mu.RLock()
 		floor.Epoch, floor.Version = c.fsm.state.epoch, c.fsm.state.version
+		present := c.fsm.state.public()
 		backup.adopt(c.fsm.state)
 		c.fsm.mu.RUnlock()
+		merged, err := merge(present.Entries(), backup.public().Entries())
+		if err != nil {
+			return err
+		}
+		backup.replacePublic(merged, present)
 		var b bytes.Buffer
 		if err := backup.Write(&b); err != nil {
 			return err

@@ -1,10 +1,12 @@
 package cluster
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 )
 
@@ -24,18 +26,21 @@ type snapshot struct {
 	Recent  []answered `json:"recent,omitempty"`
 }
 
+// Entries returns all entries, ordered by kind and key. The caller must not modify their values.
+func (s *State) Entries() []Entry {
+	entries := slices.AppendSeq([]Entry{}, maps.Values(s.entries))
+	slices.SortFunc(entries, func(a, b Entry) int {
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Key, b.Key))
+	})
+	return entries
+}
+
 // Write writes the state; equal states give equal bytes.
 func (s *State) Write(w io.Writer) error {
-	snap := snapshot{Format: firstFormat, Epoch: s.epoch, Version: s.version, Entries: []Entry{}, Recent: s.recent}
+	snap := snapshot{Format: firstFormat, Epoch: s.epoch, Version: s.version, Entries: s.Entries(), Recent: s.recent}
 	if len(s.recent) > 0 {
 		snap.Format = latestFormat
 	}
-	for _, e := range s.entries {
-		snap.Entries = append(snap.Entries, e)
-	}
-	slices.SortFunc(snap.Entries, func(a, b Entry) int {
-		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Key, b.Key))
-	})
 	enc := json.NewEncoder(w)
 	enc.SetIndent("", " ")
 	if err := enc.Encode(snap); err != nil {
@@ -89,6 +94,23 @@ func (s *State) public() *State {
 		}
 	}
 	return out
+}
+
+// replacePublic replaces the entries that do not belong to the cluster itself.
+// An entry keeps its version in present if its value is the same, and otherwise
+// gets a new one, so that a write based on the earlier value fails.
+func (s *State) replacePublic(entries []Entry, present *State) {
+	maps.DeleteFunc(s.entries, func(at place, _ Entry) bool { return !own(at.kind) })
+	for _, e := range entries {
+		at := place{e.Kind, e.Key}
+		if old, ok := present.entries[at]; ok && bytes.Equal(old.Value, e.Value) {
+			e = old
+		} else {
+			s.version++
+			e.Version = s.version
+		}
+		s.entries[at] = e
+	}
 }
 
 // adopt puts what belongs to the cluster itself in from into s.

@@ -1,14 +1,14 @@
 package node
 
 import (
-	"bytes"
 	"context"
-	"fmt"
 	"io"
 	"time"
 
 	"github.com/recto-edge/recto/node/backup"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/recovery"
+	"github.com/recto-edge/recto/node/restore"
 )
 
 // Backup writes everything the node keeps to w, or what came since a backup of then.
@@ -21,11 +21,13 @@ type Restored struct {
 	Objects   int `json:"objects"`   // in the backup
 	Documents int `json:"documents"` // in the blob store now
 	Returned  int `json:"returned"`  // documents the log did not know
+
+	Report *recovery.RestoreReport `json:"report,omitempty"`
 }
 
 // Restore brings a backup into the running node: objects first, then the control
 // state, then the log. When more backups follow, it is the last one that does the rest.
-func (n *Node) Restore(ctx context.Context, r io.Reader, more bool) (Restored, error) {
+func (n *Node) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOptions) (Restored, error) {
 	var out Restored
 	if !n.members.Control().Leads() {
 		where := n.members.Control().Status().Leader
@@ -34,24 +36,20 @@ func (n *Node) Restore(ctx context.Context, r io.Reader, more bool) (Restored, e
 		}
 		return out, doc.Errorf(doc.Conflict, "a backup is restored by the member that leads: send it to %s", where)
 	}
-	objects, control, err := backup.Read(ctx, r, n.store)
-	if err != nil {
+	target := restore.Target{
+		Store: n.store, State: n.members.State(), Control: n.members.Control(), CanDecrypt: n.secrets.CanDecrypt,
+		Erased: func(id doc.ID) bool { r, ok := n.db.Index().Get(id); return ok && r.State == doc.StateErased },
+		Dir:    n.cfg.Data, MinFree: n.cfg.Limits.MinFree,
+	}
+	for _, k := range n.kinds {
+		target.Connections = append(target.Connections, k.Name)
+	}
+	objects, report, err := target.Restore(ctx, r, opts)
+	out.Objects, out.Report = objects, &report
+	if err != nil || opts.More {
 		return out, err
 	}
-	out.Objects = objects
-	if more {
-		return out, nil
-	}
-	stopped := n.gate.Settings().Stopped()
-	if err := n.members.Control().Restore(bytes.NewReader(control)); err != nil {
-		return out, fmt.Errorf("restore control state: %w", err)
-	}
-	if stopped != nil { // a backup from before a stop must not end it
-		if err := n.gate.Settings().Stop(ctx, stopped.By); err != nil {
-			return out, fmt.Errorf("stop again what may leave the site: %w", err)
-		}
-	}
-	// The control state is the backup's now, and with it the keys.
+	// The backup may record that this node's command line key was deleted.
 	if err := n.grantAccess(ctx, n.server.URL(), n.server.Fingerprint()); err != nil {
 		return out, err
 	}

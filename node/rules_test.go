@@ -21,7 +21,7 @@ const module = "github.com/recto-edge/recto/"
 // layers says which of our own packages a package may import. The longest
 // prefix of the importing package decides; "" allows nothing of ours.
 var layers = map[string][]string{
-	"cmd":                   {"node", "node/config", "node/client", "node/doctor", "node/doc", "node/reader", "node/training", "node/connect", "node/telemetry", "node/bundle"},
+	"cmd":                   {"node", "node/config", "node/client", "node/doctor", "node/doc", "node/reader", "node/training", "node/connect", "node/telemetry", "node/bundle", "node/backup"},
 	"cluster":               {},
 	"embedded":              {"embedded/durable", "embedded/wasmcode"},
 	"embedded/precompile":   {"embedded/pdfium", "embedded/zxing"},
@@ -59,6 +59,7 @@ var layers = map[string][]string{
 	"node/audit":            {"node/doc", "node/blob", "node/background", "node/chain"},
 	"node/bundle":           {"node/doc"},
 	"node/backup":           {"node/doc", "node/blob"},
+	"node/restore":          {"node/doc", "node/backup", "node/blob", "node/auth", "node/keep", "cluster", "embedded/durable"},
 	"node/record":           {"node/doc", "node/intake", "node/queue", "node/blob", "node/cache", "node/background", "embedded/durable"},
 	"node/queue":            {"node/doc"},
 	"node/blob":             {"node/doc", "embedded/durable", "node/blob"},

@@ -10,6 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/doc/recovery"
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/members"
@@ -41,8 +42,8 @@ func (m maintenance) Backup(ctx context.Context, w io.Writer, after time.Time) e
 	return m.n.Backup(ctx, w, after)
 }
 
-func (m maintenance) Restore(ctx context.Context, r io.Reader, more bool) (api.Restored, error) {
-	out, err := m.n.Restore(ctx, r, more)
+func (m maintenance) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOptions) (api.Restored, error) {
+	out, err := m.n.Restore(ctx, r, opts)
 	return api.Restored(out), err
 }
 

@@ -1,18 +1,15 @@
 package main
 
 import (
-	"archive/tar"
 	"context"
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
-	"time"
 
-	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/backup"
 )
 
 func runBackup(ctx context.Context, s streams, args []string) error {
@@ -35,13 +32,13 @@ func runBackup(ctx context.Context, s streams, args []string) error {
 		}
 		return err
 	}
-	var then time.Time
+	var base backup.Manifest
 	if earlier != "" {
-		if then, err = begunAt(earlier, identity); err != nil {
+		if base, err = readManifest(earlier, identity); err != nil {
 			return fmt.Errorf("%s: %w", earlier, err)
 		}
 	}
-	body, err := c.BackupAfter(ctx, then)
+	body, err := c.BackupAfter(ctx, base.At)
 	if err != nil {
 		return err
 	}
@@ -86,72 +83,12 @@ type open struct{ io.Writer }
 
 func (open) Close() error { return nil }
 
-// begunAt gives when a backup was begun; its last entry says so, and the others are
-// passed over without being read.
-func begunAt(path, identity string) (time.Time, error) {
+// readManifest returns the manifest of a backup file.
+func readManifest(path, identity string) (backup.Manifest, error) {
 	f, err := openBackup(path, identity)
 	if err != nil {
-		return time.Time{}, err
+		return backup.Manifest{}, err
 	}
 	defer f.Close()
-	for r := tar.NewReader(f); ; {
-		h, err := r.Next()
-		if errors.Is(err, io.EOF) {
-			return time.Time{}, errors.New("this backup was cut, or is none: its end is missing")
-		}
-		if err != nil {
-			return time.Time{}, fmt.Errorf("this is not a whole backup: %w", err)
-		}
-		if h.Name != "end.json" {
-			continue
-		}
-		var end struct {
-			At time.Time `json:"at"`
-		}
-		if err := json.NewDecoder(r).Decode(&end); err != nil || end.At.IsZero() {
-			return time.Time{}, errors.New("this is not a whole backup: its end does not say when it was begun")
-		}
-		return end.At, nil
-	}
-}
-
-func runRestore(ctx context.Context, s streams, args []string) error {
-	var identity string
-	c, files, err := talk(s, "restore", args, 1, -1, func(fs *flag.FlagSet) {
-		fs.StringVar(&identity, "identity", "", "file with the key that opens encrypted backups")
-	})
-	if err != nil {
-		return err
-	}
-	defer c.Close()
-	for i, file := range files {
-		if err := restore(ctx, s, c, file, identity, i < len(files)-1); err != nil {
-			return fmt.Errorf("%s: %w", file, err)
-		}
-	}
-	return nil
-}
-
-func restore(ctx context.Context, s streams, c *client.Client, file, identity string, more bool) error {
-	f, err := openBackup(file, identity)
-	if err != nil {
-		return err
-	}
-	defer f.Close()
-	p := progress(s.err)
-	send := c.Restore
-	if more {
-		send = c.RestorePart
-	}
-	r, err := send(ctx, &counted{f, func(n int64) { p.show(filepath.Base(file), int(n>>20), int(f.size>>20)) }, 0}, f.size)
-	p.done()
-	if err != nil {
-		return err
-	}
-	if more {
-		_, err = fmt.Fprintf(s.out, "%d objects read\n", r.Objects)
-		return err
-	}
-	_, err = fmt.Fprintf(s.out, "%d objects read, %d documents there now, %d of them were new to this node\n", r.Objects, r.Documents, r.Returned)
-	return err
+	return backup.ReadManifest(f)
 }

@@ -48,7 +48,7 @@ func encryptTo(w io.Writer, to string) (io.WriteCloser, error) {
 
 // opened is a backup as it was before it was encrypted.
 type opened struct {
-	io.Reader
+	io.ReadSeeker
 	io.Closer
 	size int64
 }

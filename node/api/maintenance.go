@@ -3,12 +3,14 @@ package api
 import (
 	"context"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/getkin/kin-openapi/openapi3"
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/recovery"
 )
 
 // Maintenance is the way to copies of everything the node keeps.
@@ -16,8 +18,8 @@ type Maintenance interface {
 	// Backup writes a backup to w; with after, of what came since one that was begun then.
 	Backup(ctx context.Context, w io.Writer, after time.Time) error
 	// Restore brings a backup into the running node. A backup that was cut, or is
-	// none, is Invalid. With more, another one follows, whose settings count.
-	Restore(ctx context.Context, r io.Reader, more bool) (Restored, error)
+	// none, is Invalid. An incremental backup whose base is missing is a Conflict.
+	Restore(ctx context.Context, r io.Reader, opts recovery.RestoreOptions) (Restored, error)
 }
 
 // Restored says what a restore brought back.
@@ -25,6 +27,8 @@ type Restored struct {
 	Objects   int `json:"objects"`   // in the backup
 	Documents int `json:"documents"` // in the blob store now
 	Returned  int `json:"returned"`  // documents the log did not know
+
+	Report *recovery.RestoreReport `json:"report,omitempty"` // what the node kept, and what must be set up again
 }
 
 const tarMedia = "application/x-tar"
@@ -39,7 +43,10 @@ func (s *Server) maintenanceRoutes() []route {
 		{
 			method: "POST", path: prefix + "/restore", perm: auth.Maintain, handler: s.restore, long: true, action: "restore",
 			summary: "bring a backup into the running node", upload: tarMedia, answer: Restored{},
-			params: []param{query("more", "what was saved after this one follows: leave settings and lists as they are until then", openapi3.NewBoolSchema())},
+			params: []param{
+				query("more", "what was saved after this one follows: leave settings and lists as they are until then", openapi3.NewBoolSchema()),
+				query("without_base", "accept an incremental backup whose base has not been restored", openapi3.NewBoolSchema()),
+			},
 		},
 	}
 }
@@ -58,7 +65,14 @@ func (s *Server) backup(c *call) error {
 }
 
 func (s *Server) restore(c *call) error {
-	out, err := s.ports.Maintenance.Restore(c.ctx, c.in, c.QueryBool("more"))
+	opts := recovery.RestoreOptions{More: c.QueryBool("more"), WithoutBase: c.QueryBool("without_base")}
+	out, err := s.ports.Maintenance.Restore(c.ctx, c.in, opts)
+	if out.Report != nil {
+		c.detail = out.Report.Summary()
+	}
+	if opts.WithoutBase {
+		c.detail = strings.TrimSuffix("without base; "+c.detail, "; ")
+	}
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/recovery"
 )
 
 type fakeMaintenance struct{ *fakeNode }
@@ -26,7 +27,7 @@ func (f fakeMaintenance) Backup(_ context.Context, w io.Writer, after time.Time)
 	return f.fails()
 }
 
-func (f fakeMaintenance) Restore(_ context.Context, r io.Reader, _ bool) (Restored, error) {
+func (f fakeMaintenance) Restore(_ context.Context, r io.Reader, _ recovery.RestoreOptions) (Restored, error) {
 	b, err := io.ReadAll(r)
 	if err == nil && !strings.HasPrefix(string(b), "all of it") {
 		err = doc.Errorf(doc.Invalid, "this is not a whole backup")

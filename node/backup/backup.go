@@ -13,6 +13,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path"
 	"strings"
 	"time"
 
@@ -27,16 +28,6 @@ const (
 	endName       = "end.json"
 	maxControl    = 256 << 20 // bytes; the control state is kilobytes
 )
-
-// end is the last entry: without it, or with another count, the backup was cut.
-type end struct {
-	Format  int       `json:"format"`
-	Version string    `json:"version"`
-	Node    string    `json:"node"`
-	At      time.Time `json:"at"`
-	Objects int       `json:"objects"`
-	After   time.Time `json:"after,omitzero"` // it goes on from a backup of then
-}
 
 // clocks is by how much the clocks of members may differ: what a backup from then on holds
 // begins so much earlier, and what is in both does no harm.
@@ -53,7 +44,7 @@ type Source struct {
 // objects that came since a backup that was begun then.
 func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, after time.Time) error {
 	tw := tar.NewWriter(w)
-	mark := end{Format: 1, Version: from.Version, Node: from.Node, At: time.Now().UTC(), After: after}
+	mark := Manifest{Format: 1, Version: from.Version, Node: from.Node, At: time.Now().UTC(), After: after}
 	since := after
 	if !after.IsZero() {
 		since = after.Add(-clocks)
@@ -107,8 +98,13 @@ type Objects interface {
 
 // Check says whether a backup could be restored: it does all that Read does, and keeps nothing.
 func Check(ctx context.Context, r io.Reader) error {
-	_, _, err := Read(ctx, r, nothing{})
+	_, err := Verify(ctx, r)
 	return err
+}
+
+// Verify reads a whole backup and checks its objects against their digests without storing them.
+func Verify(ctx context.Context, r io.Reader) (Contents, error) {
+	return Scan(ctx, r, into(nothing{}))
 }
 
 // nothing are objects that are compared with their names, and dropped.
@@ -133,46 +129,80 @@ func (nothing) Put(ctx context.Context, key string, r io.Reader, size int64) err
 // stay, and gives the control state. A backup that was cut is refused at its end;
 // objects it brought by then stay and do no harm.
 func Read(ctx context.Context, r io.Reader, store Objects) (objects int, control []byte, err error) {
+	contents, err := Scan(ctx, r, into(store))
+	return contents.Objects, contents.Control, err
+}
+
+// Contents is what a backup holds besides its objects.
+type Contents struct {
+	Manifest
+	Control []byte // snapshot of the control state
+}
+
+// ObjectFunc receives one object of a backup. It need not read r.
+type ObjectFunc func(ctx context.Context, key string, size int64, r io.Reader) error
+
+func into(store Objects) ObjectFunc {
+	return func(ctx context.Context, key string, size int64, r io.Reader) error {
+		return StoreObject(ctx, store, key, size, r)
+	}
+}
+
+// Scan calls fn for each object of a backup. A truncated backup is Invalid,
+// which shows only after fn has received the objects before the cut.
+func Scan(ctx context.Context, r io.Reader, fn ObjectFunc) (Contents, error) {
 	tr := tar.NewReader(r)
-	var mark *end
+	var out Contents
+	objects, ended := 0, false
 	for {
 		h, err := tr.Next()
 		if errors.Is(err, io.EOF) {
 			break
 		}
 		if err != nil {
-			return objects, nil, doc.Errorf(doc.Invalid, "this is not a whole backup: %w", err)
+			return Contents{}, doc.Errorf(doc.Invalid, "this is not a whole backup: %w", err)
 		}
 		switch key, isObject := strings.CutPrefix(h.Name, objectsPrefix); {
+		case isObject && isFolder(key, h.Size):
+			objects++
 		case isObject:
-			err := restoreObject(ctx, store, key, h.Size, tr)
+			err := fn(ctx, key, h.Size, tr)
 			if errors.Is(err, io.ErrUnexpectedEOF) {
-				return objects, nil, doc.Errorf(doc.Invalid, "the backup was cut: it ends in the middle of %s", key)
+				return Contents{}, doc.Errorf(doc.Invalid, "the backup was cut: it ends in the middle of %s", key)
 			}
 			if err != nil {
-				return objects, nil, fmt.Errorf("restore %s: %w", key, err)
+				return Contents{}, fmt.Errorf("restore %s: %w", key, err)
 			}
 			objects++
 		case h.Name == controlName && h.Size <= maxControl:
-			if control, err = io.ReadAll(tr); err != nil {
-				return objects, nil, doc.Errorf(doc.Invalid, "this is not a whole backup: %w", err)
+			if out.Control, err = io.ReadAll(tr); err != nil {
+				return Contents{}, doc.Errorf(doc.Invalid, "this is not a whole backup: %w", err)
 			}
 		case h.Name == endName:
-			mark = &end{}
-			if err := json.NewDecoder(tr).Decode(mark); err != nil {
-				return objects, nil, doc.Errorf(doc.Invalid, "this is not a whole backup: %w", err)
+			ended = true
+			if err := json.NewDecoder(tr).Decode(&out.Manifest); err != nil {
+				return Contents{}, doc.Errorf(doc.Invalid, "this is not a whole backup: %w", err)
 			}
 		default:
-			return objects, nil, doc.Errorf(doc.Invalid, "this is not a backup of Recto: it holds %q", h.Name)
+			return Contents{}, doc.Errorf(doc.Invalid, "this is not a backup of Recto: it holds %q", h.Name)
 		}
 	}
-	if mark == nil || control == nil || mark.Objects != objects {
-		return objects, nil, doc.Errorf(doc.Invalid, "the backup was cut: its end is missing; nothing but %d originals and records was brought in", objects)
+	if !ended || out.Control == nil || out.Objects != objects {
+		return Contents{}, doc.Errorf(doc.Invalid, "the backup was cut: its end is missing after %d originals and records", objects)
 	}
-	return objects, control, nil
+	return out, nil
 }
 
-func restoreObject(ctx context.Context, store Objects, key string, size int64, r io.Reader) error {
+// isFolder reports whether an entry stands for a folder. Earlier releases backed
+// up the folders of Azure Data Lake accounts as empty objects. The key of a real
+// object has an extension or is a digest.
+func isFolder(key string, size int64) bool {
+	_, hasDigest := blob.DigestOf(key)
+	return size == 0 && !hasDigest && path.Ext(key) == ""
+}
+
+// StoreObject stores one object of a backup. An object that the store already has stays as it is.
+func StoreObject(ctx context.Context, store Objects, key string, size int64, r io.Reader) error {
 	if !strings.HasPrefix(key, "originals/") {
 		return store.Put(ctx, key, r, size)
 	}

@@ -6,6 +6,8 @@ import (
 	"net/http"
 	"net/url"
 	"time"
+
+	"github.com/recto-edge/recto/node/doc/recovery"
 )
 
 // Restored says what a restore brought back.
@@ -13,6 +15,9 @@ type Restored struct {
 	Objects   int `json:"objects"`   // in the backup
 	Documents int `json:"documents"` // in the node's blob store now
 	Returned  int `json:"returned"`  // documents the log did not know
+
+	// Report lists what the node kept and what must be set up again. It is nil if the node runs an earlier release.
+	Report *recovery.RestoreReport `json:"report,omitempty"`
 }
 
 // Backup opens a stream of everything the node keeps; the caller closes it. A
@@ -36,16 +41,27 @@ func (c *Client) BackupAfter(ctx context.Context, then time.Time) (io.ReadCloser
 
 // Restore brings a backup of size bytes into the running node.
 func (c *Client) Restore(ctx context.Context, r io.Reader, size int64) (Restored, error) {
-	return c.restore(ctx, r, size, "")
+	return c.RestoreWith(ctx, r, size, recovery.RestoreOptions{})
 }
 
 // RestorePart is Restore when what was saved after this backup follows.
 func (c *Client) RestorePart(ctx context.Context, r io.Reader, size int64) (Restored, error) {
-	return c.restore(ctx, r, size, "?more=true")
+	return c.RestoreWith(ctx, r, size, recovery.RestoreOptions{More: true})
 }
 
-func (c *Client) restore(ctx context.Context, r io.Reader, size int64, query string) (Restored, error) {
+// RestoreWith is Restore with options.
+func (c *Client) RestoreWith(ctx context.Context, r io.Reader, size int64, opts recovery.RestoreOptions) (Restored, error) {
+	path, query := prefix+"/restore", url.Values{}
+	if opts.More {
+		query.Set("more", "true")
+	}
+	if opts.WithoutBase {
+		query.Set("without_base", "true")
+	}
+	if len(query) > 0 {
+		path += "?" + query.Encode()
+	}
 	var out Restored
-	err := c.call(ctx, request{method: http.MethodPost, path: prefix + "/restore" + query, body: func() io.Reader { return r }, once: true, size: size, media: "application/x-tar"}, &out)
+	err := c.call(ctx, request{method: http.MethodPost, path: path, body: func() io.Reader { return r }, once: true, size: size, media: "application/x-tar"}, &out)
 	return out, err
 }

@@ -2,6 +2,8 @@ package seal
 
 import (
 	"context"
+	"errors"
+	"strings"
 	"time"
 )
 
@@ -88,6 +90,24 @@ func (s Settings) opened(kind, key string, raw []byte) []byte {
 		return raw
 	}
 	return plain
+}
+
+// CanDecrypt reports whether a stored value can be decrypted, if necessary with
+// a key that it fetches from another member.
+func (s Settings) CanDecrypt(ctx context.Context, kind, key string) bool {
+	raw, _, _ := s.b.state.Get(kind, key)
+	_, err := s.b.open(place(kind, key), raw)
+	if !errors.Is(err, errSealed) {
+		return err == nil
+	}
+	name, _, _ := strings.Cut(strings.TrimPrefix(string(raw), mark), ":")
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	if s.b.fetch(ctx, name) != nil {
+		return false
+	}
+	s.b.tell()
+	return true
 }
 
 // List gives all values of a kind by key.

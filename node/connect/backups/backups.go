@@ -242,7 +242,8 @@ func (s Schedule) named(there []string, good, now time.Time) (name string, full 
 			break
 		}
 	}
-	full = good.IsZero() || since == 0 || since >= number(s.Full, 7)
+	hasBase := slices.ContainsFunc(there, func(n string) bool { return strings.HasPrefix(n, prefix+good.UTC().Format(stamp)) })
+	full = !hasBase || since == 0 || since >= number(s.Full, 7)
 	name = prefix + now.UTC().Format(stamp) + map[bool]string{true: whole, false: rest}[full]
 	if s.To != "" {
 		name += locked
