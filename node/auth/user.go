@@ -64,6 +64,9 @@ func (a *Auth) ListUsers() ([]User, error) {
 	out := []User{}
 	for name := range a.store.List(KindUser) {
 		acc, _, err := a.account(name)
+		if doc.CodeOf(err) == doc.NotFound {
+			continue // removed since the listing
+		}
 		if err != nil {
 			return nil, err
 		}
