@@ -97,15 +97,13 @@ func (s *State) public() *State {
 }
 
 // replacePublic replaces the entries that do not belong to the cluster itself.
-// An entry keeps its version in present if its value is the same, and otherwise
-// gets a new one, so that a write based on the earlier value fails.
+// An entry gets a new version if it has none, or if present has another value
+// under the same version, so that a write based on that value fails.
 func (s *State) replacePublic(entries []Entry, present *State) {
 	maps.DeleteFunc(s.entries, func(at place, _ Entry) bool { return !own(at.kind) })
 	for _, e := range entries {
 		at := place{e.Kind, e.Key}
-		if old, ok := present.entries[at]; ok && bytes.Equal(old.Value, e.Value) {
-			e = old
-		} else {
+		if old := present.entries[at]; e.Version == 0 || old.Version == e.Version && !bytes.Equal(old.Value, e.Value) {
 			s.version++
 			e.Version = s.version
 		}
