@@ -130,3 +130,19 @@ func TestSettings(t *testing.T) {
 		t.Errorf("%d, %+v, %v", n, left, err)
 	}
 }
+
+func TestTextIsNoFormula(t *testing.T) {
+	t.Parallel()
+	for _, start := range []string{"=", "+", "-", "@", " \x00="} {
+		vendor := start + "1+1 GmbH" + strings.Repeat("x", 60)
+		set := doc.Datev{Consultant: 1001, Client: 1, Year: "2026-01-01", Expense: "3400", Vendors: []doc.DatevVendor{{Name: vendor, Account: "70001"}}}
+		raw, err := Batch(t.Context(), shelf{invoice(vendor, start+"7-1", "2026-02-01", "100.00", "19.00", "119.00")}, doc.Query{}, set)
+		if err != nil {
+			t.Fatal(err)
+		}
+		row := strings.Split(strings.Split(string(raw), "\r\n")[2], ";")
+		if text := strings.Trim(row[colText], `"`); row[colNumber] != `"7-1"` || !strings.HasPrefix(text, "'"+start[len(start)-1:]+"1+1 GmbH") || len(text) != 60 {
+			t.Errorf("%q: number %s, text %s", start, row[colNumber], row[colText])
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -67,19 +68,28 @@ func date(day, layout string) string {
 	return t.Format(layout)
 }
 
-// reference keeps what the number of a document may have.
+// reference returns an invoice number with the characters that DATEV allows in Belegfeld 1. The apostrophe is not
+// among them, so leading formula characters are dropped instead of escaped.
 func reference(s string) string {
-	return strings.Map(func(r rune) rune {
+	allowed := strings.Map(func(r rune) rune {
 		if r < 128 && (r >= '0' && r <= '9' || r >= 'A' && r <= 'Z' || r >= 'a' && r <= 'z' || strings.ContainsRune("$&%*+-/", r)) {
 			return r
 		}
 		return -1
 	}, s)
+	return strings.TrimLeft(allowed, formulaStarts)
 }
 
-// quoted gives a text of at most so many characters.
+// formulaStarts are the characters with which a spreadsheet formula begins.
+const formulaStarts = "=+-@"
+
+// quoted returns a text cell of at most the given length. Control characters become spaces, and a text that a
+// spreadsheet would evaluate gets a leading apostrophe.
 func quoted(s string, most int) string {
-	s = strings.Join(strings.Fields(s), " ")
+	s = strings.Join(strings.FieldsFunc(s, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }), " ")
+	if s != "" && strings.ContainsAny(s[:1], formulaStarts) {
+		s = "'" + s
+	}
 	if r := []rune(s); len(r) > most {
 		s = string(r[:most])
 	}
