@@ -61,6 +61,9 @@ func (t Type) Validate() error {
 	if !nameForm.MatchString(t.Name) {
 		return Errorf(Invalid, "type name %q: use lower-case letters, digits and _, starting with a letter", t.Name)
 	}
+	if err := t.checkLimits(); err != nil {
+		return err
+	}
 	if len(t.Fields) == 0 && !t.OpenKeys {
 		return Errorf(Invalid, "type %s: has no fields", t.Name)
 	}

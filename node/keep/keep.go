@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/doc"
@@ -99,6 +100,12 @@ func (k *Keeper) rules() (s stored, version uint64, err error) {
 	}
 	return s, version, nil
 }
+
+// Limits of a legal hold in characters: one reason, and all reasons of a document.
+const (
+	maxHoldReason  = 1000
+	maxHoldReasons = 10_000
+)
 
 // mostYears bounds a time: longer than anybody asks for.
 const mostYears = 100
@@ -287,6 +294,9 @@ func (k *Keeper) Hold(ctx context.Context, id doc.ID, reason, by string) error {
 	if reason = strings.TrimSpace(reason); reason == "" {
 		return doc.Errorf(doc.Invalid, "say why: somebody will want to know in ten years")
 	}
+	if utf8.RuneCountInString(reason) > maxHoldReason {
+		return doc.Errorf(doc.Invalid, "the reason is longer than %d characters: shorten it", maxHoldReason)
+	}
 	if r, err := k.cfg.Documents.Get(ctx, id); err != nil || r.State == doc.StateErased {
 		return cmp.Or(err, error(doc.Errorf(doc.NotFound, "there is no document %s", id)))
 	}
@@ -296,7 +306,9 @@ func (k *Keeper) Hold(ctx context.Context, id doc.ID, reason, by string) error {
 	case !held:
 		h = doc.Hold{Document: id, Reason: reason, By: by, At: time.Now().UTC()}
 	case !strings.Contains("; "+h.Reason+"; ", "; "+reason+"; "): // who ends it has to know of both
-		h.Reason += "; " + reason
+		if h.Reason += "; " + reason; utf8.RuneCountInString(h.Reason) > maxHoldReasons {
+			return doc.Errorf(doc.Invalid, "the document stays on hold, but the reason was not added: its reasons would exceed %d characters", maxHoldReasons)
+		}
 	}
 	return k.put(ctx, kindHold, string(id), h, version)
 }

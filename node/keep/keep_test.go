@@ -265,3 +265,17 @@ func TestCountries(t *testing.T) {
 		}
 	}
 }
+
+func TestHoldReasonIsLimited(t *testing.T) {
+	t.Parallel()
+	k, _, _ := site(t)
+	if err := k.Hold(t.Context(), "held", strings.Repeat("ä", maxHoldReason+1), "user:anna"); doc.CodeOf(err) != doc.Invalid || len(k.Holds(t.Context())) > 0 {
+		t.Errorf("a reason over the limit: %v", err)
+	}
+	for i := range 10 {
+		err := k.Hold(t.Context(), "held", strings.Repeat(string(rune('a'+i)), maxHoldReason), "user:anna")
+		if (err != nil) != (i == 9) || len(k.Holds(t.Context())) != 1 {
+			t.Errorf("reason %d: %v", i+1, err)
+		}
+	}
+}

@@ -16,6 +16,9 @@ const (
 	longTag  = 40
 )
 
+// maxRequestTags bounds the tags that one request adds or removes, including repeated and empty ones.
+const maxRequestTags = 200
+
 // Tag gives a document that was read some tags and takes others away. Errors: NotFound, Conflict, Invalid.
 func (s *Service) Tag(ctx context.Context, id doc.ID, m Move, add, remove []string) (doc.Record, error) {
 	return s.move(ctx, id, m, func(now doc.Record) (doc.Record, error) {
@@ -35,6 +38,9 @@ func (s *Service) Tag(ctx context.Context, id doc.ID, m Move, add, remove []stri
 
 // tagged gives the tags in the order in which they came; upper and lower case are alike.
 func tagged(tags, add, remove []string) ([]string, error) {
+	if len(add) > maxRequestTags || len(remove) > maxRequestTags { // before the loop, whose cost is quadratic
+		return nil, doc.Errorf(doc.Invalid, "a document has at most %d tags", mostTags)
+	}
 	same := func(a string) func(string) bool { return func(b string) bool { return strings.EqualFold(a, b) } }
 	var out []string
 	for _, tag := range slices.Concat(tags, add) {

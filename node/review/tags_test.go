@@ -26,3 +26,13 @@ func TestTagged(t *testing.T) {
 		}
 	}
 }
+
+func TestTaggedRefusesLongLists(t *testing.T) {
+	t.Parallel()
+	long := slices.Repeat([]string{"a"}, maxRequestTags+1)
+	for _, lists := range [][2][]string{{long, nil}, {nil, long}} {
+		if _, err := tagged(nil, lists[0], lists[1]); doc.CodeOf(err) != doc.Invalid {
+			t.Errorf("adding %d and removing %d tags: %v", len(lists[0]), len(lists[1]), err)
+		}
+	}
+}

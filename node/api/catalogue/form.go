@@ -82,8 +82,9 @@ func read(v url.Values, base doc.Type) doc.Type {
 	return t
 }
 
-// maxFields bounds what one form may send.
-const maxFields = 200
+// maxFields bounds the fields that are read from a form. It exceeds the limit of a type, so that a form with too many
+// fields is refused by validation and not cut short.
+const maxFields = 1000
 
 func readFields(v url.Values, under string, base []doc.FieldSpec) (out []doc.FieldSpec, needed []string) {
 	taken := map[string]bool{}
