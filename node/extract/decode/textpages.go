@@ -68,6 +68,9 @@ func (f *File) openOffice(z *zip.Reader, kind flow.Format) error {
 }
 
 func officeFault(err error) error {
+	if limit, ok := errors.AsType[*flow.LimitError](err); ok {
+		return &doc.Error{Code: doc.TooLarge, Message: limit.Error(), Err: err}
+	}
 	switch {
 	case errors.Is(err, flow.ErrLocked):
 		return doc.Unreadable(doc.DetailPassword, "the document is protected by a password: save it without one, or as PDF", err)
@@ -86,6 +89,9 @@ func (f *File) openLetter(l letter) (is bool, err error) {
 		return false, nil
 	}
 	said, err := flow.HTML(string(l.html))
+	if errors.Is(err, flow.ErrLarge) && !amount.Match(l.plain) {
+		return true, officeFault(err)
+	}
 	if err != nil || flow.Empty(said) || !amount.Match(l.html) {
 		said = flow.Plain(string(bytes.TrimSpace(l.plain)))
 	}

@@ -37,8 +37,11 @@ func wordParts(p *pack, links []relation, kind string) (out []Block, err error) 
 			names = append(names, partName(f))
 		}
 	}
+	if len(names) > mostParts {
+		return nil, errHeaders
+	}
 	seen := map[string]bool{}
-	for _, name := range names[:min(len(names), mostParts)] {
+	for _, name := range names {
 		t, err := p.tree(name)
 		if err != nil {
 			return nil, err

@@ -9,7 +9,10 @@
 // so many words. What the program that wrote the file would show is only resembled.
 package flow
 
-import "errors"
+import (
+	"errors"
+	"fmt"
+)
 
 // Block is a paragraph or a table.
 type Block struct {
@@ -21,6 +24,8 @@ type Block struct {
 	Rows  []Row   // of a table; then there is no text
 	// Widths of a table's columns, in any unit; none: what is in them decides.
 	Widths []float64
+
+	exceeded *LimitError // set on a placeholder for content that is over a limit
 }
 
 // Stop is where a tab leads, in points from the paragraph's left edge.
@@ -59,10 +64,31 @@ var (
 const (
 	maxText    = 4 << 20 // bytes of all its text
 	maxDepth   = 30      // tables in tables
-	mostParts  = 20      // heads or feet
+	mostParts  = 200     // heads or feet
 	maxRows    = 5_000   // of a table
 	maxColumns = 60
+	maxNesting = 400 // HTML elements in elements
 )
+
+// LimitError reports which limit a document exceeds. It matches ErrLarge.
+type LimitError struct{ message string }
+
+// Error implements error.
+func (e *LimitError) Error() string { return e.message }
+
+// Unwrap returns ErrLarge.
+func (e *LimitError) Unwrap() error { return ErrLarge }
+
+var (
+	errRows    = &LimitError{fmt.Sprintf("a sheet or table has more than %d rows: save the document as PDF, or split it", maxRows)}
+	errColumns = &LimitError{fmt.Sprintf("a sheet or table has content beyond column %d: remove these columns, or save the document as PDF", maxColumns)}
+	errNesting = &LimitError{"tables or other elements are nested too deeply: save the document as PDF"}
+	errHeaders = &LimitError{fmt.Sprintf("the document has more than %d headers or footers: save it as PDF", mostParts)}
+	errText    = &LimitError{fmt.Sprintf("the message has more than %d MB of text: send the document as an attachment", maxText>>20)}
+)
+
+// overLimit returns the placeholder for content that is over a limit. Pages refuses a document that has a placeholder.
+func overLimit(err *LimitError) Block { return Block{Text: err.message, exceeded: err} }
 
 // text gives all that is written in blocks, in order.
 func text(blocks []Block, add func(string)) {

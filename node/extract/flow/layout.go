@@ -44,6 +44,9 @@ type Word struct {
 func Pages(blocks []Block) ([]Page, error) {
 	l := &layout{}
 	l.blocks(blocks, margin, paperWidth-margin, 0, 0)
+	if l.exceeded != nil {
+		return nil, l.exceeded
+	}
 	if len(l.words) >= mostWords {
 		return nil, ErrLarge
 	}
@@ -54,18 +57,22 @@ func Pages(blocks []Block) ([]Page, error) {
 type layout struct {
 	words  []Word
 	breaks []float64 // heights at which no line is cut through
+
+	exceeded *LimitError
 }
 
 // blocks puts blocks between from and to, from the height y on, and gives where they end.
 func (l *layout) blocks(blocks []Block, from, to, y float64, depth int) float64 {
 	for _, b := range blocks {
 		switch {
-		case len(l.words) >= mostWords:
+		case len(l.words) >= mostWords || l.exceeded != nil:
 			return y
+		case b.exceeded != nil:
+			l.exceeded = b.exceeded
+		case len(b.Rows) > 0 && depth >= maxDepth:
+			l.exceeded = errNesting
 		case len(b.Rows) > 0:
-			if depth < maxDepth {
-				y = l.table(b, from, to, y, depth)
-			}
+			y = l.table(b, from, to, y, depth)
 		default:
 			y = l.paragraph(b, from, to, y)
 		}

@@ -12,7 +12,10 @@ import (
 // Plain gives a text whose lines stand as they were written: columns are made of
 // blanks there.
 func Plain(s string) []Block {
-	s = strings.ReplaceAll(strings.ReplaceAll(s[:min(len(s), maxText)], "\r\n", "\n"), "\u00a0", " ")
+	if len(s) > maxText {
+		return []Block{overLimit(errText)}
+	}
+	s = strings.ReplaceAll(strings.ReplaceAll(s, "\r\n", "\n"), "\u00a0", " ")
 	var out []Block
 	for line := range strings.SplitSeq(s, "\n") {
 		line = strings.TrimRight(line, " \t\r")
@@ -33,7 +36,7 @@ func expand(line string) string {
 // HTML reads a web page as e-mails have them: nested tables, and little else.
 func HTML(s string) ([]Block, error) {
 	if len(s) > maxText {
-		return nil, ErrLarge
+		return nil, errText
 	}
 	root, err := html.Parse(strings.NewReader(s))
 	if err != nil {
@@ -71,7 +74,8 @@ func (w *webPage) end() {
 }
 
 func (w *webPage) inside(n *html.Node, depth int) {
-	if depth > 400 {
+	if depth > maxNesting {
+		w.out = append(w.out, overLimit(errNesting))
 		return
 	}
 	for k := range n.ChildNodes() {
@@ -83,7 +87,7 @@ func (w *webPage) inside(n *html.Node, depth int) {
 			w.line.WriteByte('\n')
 		case k.Data == "table":
 			w.end()
-			if t := webTable(k, depth+1); len(t.Rows) > 0 {
+			if t := webTable(k, depth+1); len(t.Rows) > 0 || t.exceeded != nil {
 				w.out = append(w.out, t)
 			}
 		case breaks[k.Data]:
@@ -136,7 +140,7 @@ func webTable(n *html.Node, depth int) (t Block) {
 			case k.Type != html.ElementNode || unseen(k):
 			case k.Data == "thead" || k.Data == "tbody" || k.Data == "tfoot":
 				rows(k)
-			case k.Data == "tr" && len(t.Rows) < maxRows:
+			case k.Data == "tr":
 				var row Row
 				for c := range k.ChildNodes() {
 					if c.Type != html.ElementNode || c.Data != "td" && c.Data != "th" || unseen(c) {
@@ -151,7 +155,9 @@ func webTable(n *html.Node, depth int) (t Block) {
 			}
 		}
 	}
-	rows(n)
+	if rows(n); len(t.Rows) > maxRows {
+		return overLimit(errRows)
+	}
 	return t
 }
 

@@ -76,15 +76,29 @@ var onOneLine = strings.NewReplacer("\n", " ", "\t", " ")
 
 func openTable(n *markup.Node) (t Block) {
 	for _, r := range within(n, "table-row", "table-header-rows|table-rows|table-row-group") {
-		if row := openRow(r); len(row) > 0 && len(t.Rows) < maxRows && r.Attr("visibility") != "collapse" {
-			t.Rows = append(t.Rows, row)
+		row, fits := openRow(r)
+		repeated := max(r.Int("number-rows-repeated"), 1)
+		switch {
+		case r.Attr("visibility") == "collapse", fits && len(row) == 0:
+		case !fits:
+			return overLimit(errColumns)
+		case repeated > maxRows-len(t.Rows):
+			return overLimit(errRows)
+		case repeated > 1 && slices.ContainsFunc(row, hasTable): // nested repetitions would multiply
+			return overLimit(errNesting)
+		default:
+			t.Rows = append(t.Rows, slices.Repeat([]Row{row}, repeated)...)
 		}
 	}
 	return t
 }
 
-// openRow reads a row without the empty cells at its end; nil when all are empty.
-func openRow(n *markup.Node) (row Row) {
+func hasTable(c Cell) bool {
+	return slices.ContainsFunc(c.Blocks, func(b Block) bool { return len(b.Rows) > 0 })
+}
+
+// openRow reads a row without the empty cells at its end. fits is false if the row has content beyond maxColumns.
+func openRow(n *markup.Node) (row Row, fits bool) {
 	used := 0
 	for c := range n.At("table-cell") {
 		cell := Cell{Blocks: openBlocks(c), Span: c.Int("number-columns-spanned")}
@@ -93,12 +107,16 @@ func openRow(n *markup.Node) (row Row) {
 				cell.Blocks[i].Align = Right
 			}
 		}
-		for range min(max(c.Int("number-columns-repeated"), 1), maxColumns-len(row)) {
+		repeated := max(c.Int("number-columns-repeated"), 1)
+		if repeated > maxColumns-len(row) && !Empty(cell.Blocks) {
+			return nil, false
+		}
+		for range min(repeated, maxColumns-len(row)) {
 			row = append(row, cell)
 			if !Empty(cell.Blocks) {
 				used = len(row)
 			}
 		}
 	}
-	return row[:used]
+	return row[:used], true
 }

@@ -33,7 +33,7 @@ func xlsx(p *pack) (out []Block, err error) {
 		if err != nil {
 			return nil, err
 		}
-		if t := b.table(lines, rest.All("worksheet/cols/col")); len(t.Rows) > 0 {
+		if t := b.table(lines, rest.All("worksheet/cols/col")); !Empty([]Block{t}) {
 			out = append(out, t)
 		}
 	}
@@ -45,11 +45,14 @@ func (b *Workbook) table(lines []Line, cols []*markup.Node) (t Block) {
 	widths, hidden := columnWidths(cols)
 	last := 0
 	for _, l := range lines {
-		if l.Hidden || len(t.Rows) >= maxRows {
+		if l.Hidden {
 			continue
 		}
 		var row Row
 		for _, v := range l.Values {
+			if v.Column >= maxColumns && v.Text != "" && !hidden[min(v.Column, lastColumn)] {
+				return overLimit(errColumns)
+			}
 			if v.Column >= maxColumns || v.Column < len(row) {
 				continue
 			}
@@ -60,6 +63,9 @@ func (b *Workbook) table(lines []Line, cols []*markup.Node) (t Block) {
 		}
 		if !emptyRow(row) {
 			t.Rows = append(t.Rows, spread(row))
+		}
+		if len(t.Rows) > maxRows {
+			return overLimit(errRows)
 		}
 	}
 	if len(cols) > 0 {
@@ -95,8 +101,9 @@ func spread(row Row) Row {
 	return out
 }
 
-func columnWidths(cols []*markup.Node) (widths []float64, hidden [maxColumns]bool) {
-	widths = slices.Repeat([]float64{usualWidth}, maxColumns)
+func columnWidths(cols []*markup.Node) (widths []float64, hidden []bool) {
+	widths, hidden = slices.Repeat([]float64{usualWidth}, maxColumns), make([]bool, lastColumn+1)
+	next := 1 // ranges of columns are in ascending order
 	for _, c := range cols {
 		wide, err := strconv.ParseFloat(c.Attr("width"), 64)
 		if err != nil || on(c.Attr("hidden")) {
@@ -104,6 +111,9 @@ func columnWidths(cols []*markup.Node) (widths []float64, hidden [maxColumns]boo
 		}
 		for i := max(c.Int("min"), 1); i <= min(c.Int("max"), maxColumns); i++ {
 			widths[i-1], hidden[i-1] = min(wide, widest), on(c.Attr("hidden"))
+		}
+		for next = max(next, c.Int("min")); next <= min(c.Int("max"), lastColumn); next++ {
+			hidden[next-1] = on(c.Attr("hidden"))
 		}
 	}
 	return widths, hidden
