@@ -90,7 +90,7 @@ func (w *Worker) process(ctx context.Context, job queue.Job, prepare func(contex
 	if wait != nil && next.State == doc.StateReview {
 		next.State, next.Reason = doc.StateHeld, wait
 	}
-	if _, err := w.cfg.Log.Append(ctx, next); err != nil {
+	if next, err = w.appendOutcome(ctx, reading, next); err != nil {
 		w.cfg.Log.DropIfErased(rec)
 		return notAppended(err)
 	}
@@ -187,6 +187,7 @@ func (w *Worker) unpack(ctx context.Context, rec doc.Record, out extract.Output)
 	if out.Result.Split != nil {
 		channel = fromBatch
 	}
+	var refused *doc.Error
 	for _, part := range out.Parts {
 		receipt, err := w.deliver(ctx, part, doc.Delivery{
 			Name: part.Name, Channel: channel, Sender: rec.Sender, Type: cmp.Or(part.Type, rec.Type),
@@ -196,6 +197,10 @@ func (w *Worker) unpack(ctx context.Context, rec doc.Record, out extract.Output)
 			w.log.Warn("cannot store what the document holds; trying again later", "id", rec.ID, "error", err)
 			return doc.Record{}, queue.Snooze(storePause)
 		}
+		if final(doc.CodeOf(err)) { // the other files are still delivered
+			refused = cmp.Or(refused, partRefused(part, err))
+			continue
+		}
 		if err != nil {
 			return doc.Record{}, fmt.Errorf("unpack: %w", err)
 		}
@@ -203,6 +208,11 @@ func (w *Worker) unpack(ctx context.Context, rec doc.Record, out extract.Output)
 			w.cfg.Reader.Remember(receipt.SHA256, *part.Reading)
 		}
 		next.Children = append(next.Children, receipt.ID)
+	}
+	if refused != nil {
+		failed, err := failedRevision(rec, refused)
+		failed.Children = next.Children
+		return failed, err
 	}
 	next.Result = &out.Result
 	w.cfg.Reviews.KeepReview(ctx, rec, &next)

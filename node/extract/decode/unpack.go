@@ -3,6 +3,7 @@ package decode
 import (
 	"archive/zip"
 	"bytes"
+	"compress/flate"
 	"context"
 	"errors"
 	"fmt"
@@ -188,6 +189,15 @@ func (u *unpacker) office(b []byte, kind flow.Format, name string) {
 type limited struct {
 	io.Reader
 	io.Closer
+}
+
+// Read reports a wrong checksum or broken compression as a damaged file, which a retry cannot fix.
+func (l limited) Read(p []byte) (int, error) {
+	n, err := l.Reader.Read(p)
+	if _, corrupt := errors.AsType[flate.CorruptInputError](err); corrupt || errors.Is(err, zip.ErrChecksum) || errors.Is(err, zip.ErrFormat) {
+		err = damaged(err)
+	}
+	return n, err
 }
 
 // clean makes a label of a name: slashes, no way up, no control characters.
