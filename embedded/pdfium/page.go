@@ -35,6 +35,7 @@ type Picture struct {
 	Box           Rect
 	Width, Height int  // native pixels, turned as the page shows them
 	Bits          int  // per pixel as stored: 1 for fax, 8 for grey, 24 for colour; 0 when unknown
+	OnTop         bool // painted after all text of the page, as a stamp is
 	order         int  // in painting order, among all objects
 	clear         bool // lets what is below shine through
 }
@@ -46,6 +47,8 @@ type Page struct {
 	Words         []Word
 	Objects       int    // painted objects seen; 0 means an empty page
 	InkedBlanks   []Rect // where the text says a blank, and its font draws something
+	Annotations   []Annotation
+	Truncated     bool // the page has more than 200,000 characters, and Words lacks the rest
 }
 
 // geometry turns PDF user space into the upright page: the visible box, the
@@ -147,7 +150,14 @@ func (d *Document) Page(ctx context.Context, i int) (*Page, error) {
 			return err
 		}
 		p.Pictures, p.Objects = s.pictures, s.seen
+		for i := range p.Pictures {
+			p.Pictures[i].OnTop = p.Pictures[i].order > s.lastText
+		}
+		if p.Annotations, err = d.annotations(ctx, in, g); err != nil {
+			return err
+		}
 		p.Words, p.InkedBlanks, err = d.words(ctx, in, g, s)
+		p.Truncated = s.truncated
 		return err
 	})
 	if err != nil {
@@ -179,6 +189,9 @@ type survey struct {
 	order    map[uint32]int // text objects by handle
 	pictures []Picture
 	seen     int
+
+	lastText  int  // position of the last text object in painting order
+	truncated bool // the text layer has more than maxChars characters
 }
 
 // matrix is a PDF transformation: x' = a x + c y + e, y' = b x + d y + f.
@@ -226,7 +239,7 @@ func (s *survey) walk(get string, parent uint32, n int, m matrix, depth int) err
 		s.seen++
 		switch kind {
 		case objText:
-			s.order[uint32(obj)] = s.seen
+			s.order[uint32(obj)], s.lastText = s.seen, s.seen
 		case objImage:
 			err = s.picture(obj, m)
 		case objForm:

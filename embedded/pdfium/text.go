@@ -27,6 +27,7 @@ type Word struct {
 	Baseline float64 // y of the baseline (for sideways text: of its origin), points from the top
 	Size     float64 // font size as painted, points
 	Angle    int     // direction of the text on the upright page: 0, 90, 180, 270 degrees clockwise
+	Slanted  bool    // the true direction differs from Angle by more than 4 degrees
 	Luma     uint8   // brightness of the paint, 0 black to 255 white
 	Hidden   Hidden  // 0: nothing speaks against it being seen
 	Broken   int     // characters whose meaning the font does not tell
@@ -81,6 +82,7 @@ func (r *textReader) read(ctx context.Context) error {
 	if err != nil || int32(n) <= 0 {
 		return err
 	}
+	r.s.truncated = int32(n) > maxChars
 	chars, err := r.chars(ctx, min(int(int32(n)), maxChars))
 	if err != nil {
 		return err
@@ -361,7 +363,9 @@ func (r *textReader) direction(w *Word, i uint64) error {
 	}
 	a, b, c, d := in.float32At(0), in.float32At(1), in.float32At(2), in.float32At(3)
 	w.Size *= math.Hypot(c, d) * r.g.unit
-	quarter := int(math.Round(-math.Atan2(b, a)/(math.Pi/2))) + turn
+	quarters := -math.Atan2(b, a) / (math.Pi / 2)
+	w.Slanted = math.Abs(quarters-math.Round(quarters))*90 > 4
+	quarter := int(math.Round(quarters)) + turn
 	w.Angle = ((quarter%4 + 4) % 4) * 90
 	return nil
 }

@@ -82,6 +82,8 @@ type Page struct {
 	Ticks    []Tick   `json:"ticks,omitempty"`
 	Form     []Field  `json:"form,omitempty"` // filled-in form fields
 	Warnings []string `json:"warnings,omitempty"`
+	// Overlays are the texts of stamps, watermarks and PDF annotations. Field values are not taken from them.
+	Overlays []string `json:"overlays,omitempty"`
 }
 
 // Reading is everything read from a document before fields are picked: derived

@@ -67,10 +67,18 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		learned = q.knowledge().Of(t.Name)
 	}
 	fs, notes, sender := pick(t, known, w.Reading.Pages, learned, q.Site)
+	flags := flagsOf(t, fs, known.xml, w.Reading.Pages)
+	if requestsAdvance(flags) {
+		fs = asPaymentRequest(t, fs, q, w.Reading.Pages)
+	}
+	if t.OpenKeys && len(fs) > maxOpen {
+		notes = append(notes, fmt.Sprintf("only the first %d of %d values were kept; others may be missing", maxOpen, len(fs)))
+		fs, w.incomplete = fs[:maxOpen], true
+	}
 	res := doc.Result{Fields: check.Fields(t, fs), Warnings: append(warnings, notes...)}
 	AtSite(t, &res, q.Site, sender)
 	accept(t, res.Fields, learned)
-	res.Fields = withPaper(t, res.Fields, w.Reading.Pages)
+	res.Fields = withPaper(t, res.Fields, w.Reading.Pages, requestsAdvance(flags))
 	way, warnings := route(t, res.Fields), res.Warnings
 	if way == doc.RouteLocal && verdict.Confidence < kind.Sure && provesKind(t, res.Fields, w.Reading) {
 		verdict.Confidence = kind.Sure
@@ -79,11 +87,14 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	for _, doubt := range slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), notToPost(q, t, res.Fields, w.Reading.Pages)) {
 		way, warnings = doc.RouteReview, append(warnings, doubt)
 	}
+	if len(flags) > 0 || w.incomplete || hasUnreadablePage(w.Reading.Pages) {
+		way = doc.RouteReview
+	}
 	stop()
 	return Output{Reading: w.Reading, Parts: w.Parts, Result: doc.Result{
 		Type: t.Name, TypeRevision: t.Revision(), TypeConfidence: verdict.Confidence, Pages: w.pages,
 		Fields: orEmpty(res.Fields), Route: way, TimingsMS: sw.milliseconds(w.spent), Supplier: res.Supplier, Company: res.Company,
-		Warnings: orEmpty(warnings), Models: append(r.used(w.Reading), q.knowledge().Models(t.Name)...), Split: proposed(w.plan),
+		Warnings: orEmpty(warnings), Models: append(r.used(w.Reading), q.knowledge().Models(t.Name)...), Split: proposed(w.plan), Flags: flags,
 	}}, nil
 }
 
@@ -168,7 +179,6 @@ func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.Si
 	}
 	if t.OpenKeys {
 		fs = append(open(reading, f, fs), fs...)
-		fs = fs[:min(len(fs), maxOpen)]
 	}
 	return fs, warnings, sender
 }

@@ -27,11 +27,19 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 	out := doc.Page{
 		Number: page.Number, Width: page.Width, Height: page.Height, DPI: page.DPI, Rotation: page.Rotation,
 		Blank: page.Blank, Source: doc.FromText, Words: page.Words, Ticks: page.Ticks, Warnings: page.Warnings, Form: formOf(page),
+		Overlays: page.Overlays,
 	}
 	if page.Dropped > 0 {
 		out.Warnings = append(out.Warnings, fmt.Sprintf("%d words of the text layer cannot be seen on the page and were left out", page.Dropped))
 	}
 	useText := page.TextOK && !in.PictureOnly
+	if useText {
+		stop := sw.stage("stamps")
+		err := r.readStamps(ctx, page.Stamps(), &out)
+		if stop(); err != nil {
+			return out, err
+		}
+	}
 	// A separator sheet is made of bars and few words, drawn or scanned.
 	sheet := useText && in.batch && len(page.Words) <= split.SheetWords && page.Marks()
 	paint := page.Image
@@ -177,6 +185,9 @@ func (r *Reader) recognise(ctx context.Context, img image.Image, out *doc.Page, 
 		out.Ticks = ticks.Apart(ticks.Find(upright, ticks.High(words)), words, false)
 	}
 	out.Warnings = append(out.Warnings, legible.Wrong(upright, words)...)
+	if err := r.readStamps(ctx, scannedStamps(upright, words), out); err != nil {
+		return err
+	}
 	return r.lookCloser(ctx, upright, out)
 }
 

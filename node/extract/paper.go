@@ -29,13 +29,16 @@ func noticed(v kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
 }
 
 // withPaper puts what a notice calls itself among its fields.
-func withPaper(t doc.Type, fs []doc.Field, pages []doc.Page) []doc.Field {
+func withPaper(t doc.Type, fs []doc.Field, pages []doc.Page, advance bool) []doc.Field {
 	if !kind.Files(t) {
 		return fs
 	}
 	p, ok := kind.PaperOf(pages)
 	if !ok {
 		return fs
+	}
+	if advance && p.Name == kind.Reminder { // "Výzva k úhradě" heads both
+		p.Name = kind.Proforma
 	}
 	f := doc.Field{Name: paperField, Value: p.Name, Raw: p.Raw, Type: doc.Text, Confidence: headed, Accepted: true, Page: p.Page, Box: &p.Box, Source: doc.FromText, Method: "heading"}
 	return append([]doc.Field{f}, slices.DeleteFunc(fs, func(x doc.Field) bool { return x.Name == paperField })...)

@@ -44,9 +44,9 @@ func (r *Reader) Words(ctx context.Context, in Input) (Words, error) {
 	if err != nil {
 		return Words{}, err
 	}
-	w := Words{pages: f.NumPages, warnings: slices.Clone(f.Warnings)}
+	w := Words{pages: f.NumPages, warnings: slices.Clone(f.Warnings), incomplete: f.Incomplete}
 	if f.NumPages == 0 && len(f.Parts) > 0 {
-		w.Parts, w.unpacked, w.incomplete = f.Parts, true, f.Incomplete // they read from in.R, which outlives f
+		w.Parts, w.unpacked = f.Parts, true // they read from in.R, which outlives f
 	} else {
 		err = r.words(ctx, in, f, sw, &w)
 	}

@@ -38,9 +38,12 @@ func (p pdfDocument) Page(ctx context.Context, i int) (*decode.PDFPage, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &decode.PDFPage{Width: page.Width, Height: page.Height, Objects: page.Objects}
+	out := &decode.PDFPage{Width: page.Width, Height: page.Height, Objects: page.Objects, Truncated: page.Truncated}
+	for _, a := range page.Annotations {
+		out.Annotations = append(out.Annotations, decode.PDFAnnotation{Box: decode.PDFRect(a.Box), Texts: a.Texts})
+	}
 	for _, pic := range page.Pictures {
-		out.Pictures = append(out.Pictures, decode.PDFPicture{Box: decode.PDFRect(pic.Box), Width: pic.Width, Height: pic.Height, Bits: pic.Bits})
+		out.Pictures = append(out.Pictures, decode.PDFPicture{Box: decode.PDFRect(pic.Box), Width: pic.Width, Height: pic.Height, Bits: pic.Bits, OnTop: pic.OnTop})
 	}
 	for _, b := range page.InkedBlanks {
 		out.InkedBlanks = append(out.InkedBlanks, decode.PDFRect(b))
@@ -51,7 +54,7 @@ func (p pdfDocument) Page(ctx context.Context, i int) (*decode.PDFPage, error) {
 			digits[i] = decode.PDFDigit{Says: d.Says, Box: decode.PDFRect(d.Box)}
 		}
 		out.Words = append(out.Words, decode.PDFWord{
-			Text: w.Text, Box: decode.PDFRect(w.Box), Baseline: w.Baseline, Size: w.Size, Angle: w.Angle, Luma: w.Luma,
+			Text: w.Text, Box: decode.PDFRect(w.Box), Baseline: w.Baseline, Size: w.Size, Angle: w.Angle, Slanted: w.Slanted, Luma: w.Luma,
 			Invisible: w.Hidden&(pdfium.Invisible|pdfium.Covered) != 0,
 			Misplaced: w.Hidden&(pdfium.Tiny|pdfium.OffPage) != 0,
 			Broken:    w.Broken, Digits: digits,

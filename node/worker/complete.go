@@ -47,6 +47,9 @@ func (w *Worker) complete(ctx context.Context, rec doc.Record, read doc.Result, 
 		return w.Words(ctx, rec)
 	}, rest)
 	extract.Completed(&out, w.cfg.Books.Site())
+	if len(out.Flags) > 0 { // an LLM response settles values, not findings
+		out.Route = doc.RouteReview
+	}
 	if out.Usage.Questions > 0 {
 		out.TimingsMS = maps.Clone(out.TimingsMS)
 		if out.TimingsMS == nil {

@@ -121,3 +121,15 @@ func TestJob_ComparesTheAccountOfAModel(t *testing.T) {
 		}
 	}
 }
+
+func TestFlagsSurviveTheLLMStep(t *testing.T) {
+	t.Parallel()
+	s := &surroundings{}
+	w, rec := s.open(t), s.keep([]byte("%PDF-1.4"))
+	w.cfg.Asker = &completer{}
+	flags := []doc.ReviewReason{{Code: doc.ReasonCancelled, Value: "VOID"}}
+	got, _ := w.complete(t.Context(), rec, doc.Result{Route: doc.RouteReview, Flags: flags}, nil)
+	if got.Route != doc.RouteReview || !slices.Equal(got.Flags, flags) {
+		t.Errorf("route %s, flags %v", got.Route, got.Flags)
+	}
+}

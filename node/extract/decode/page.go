@@ -5,6 +5,7 @@ import (
 	"image"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/stamp"
 )
 
 // Page is a decoded page. Its words and boxes are in pixels of the upright
@@ -36,7 +37,10 @@ type Page struct {
 	Fields   []FormField
 	Ticks    []doc.Tick // boxes to tick, on a page whose text is good
 	Warnings []string
+	// Overlays are the texts of annotations, and of stamps and watermarks in the text layer.
+	Overlays []string
 
+	stamps func() []stamp.Mark
 	marks  func() bool
 	shaded func(doc.Box) bool
 	image  image.Image
@@ -76,3 +80,11 @@ func (p *Page) Marks() bool { return p.marks != nil && p.marks() }
 // Shaded says whether a good part of a place on a page whose text is good is evenly of
 // a middle brightness, as on logos and photographs and on no printed code. It paints nothing.
 func (p *Page) Shaded(b doc.Box) bool { return p.shaded != nil && p.shaded(b) }
+
+// Stamps returns the marks that may be stamps on a page whose text is good. It paints nothing.
+func (p *Page) Stamps() []stamp.Mark {
+	if p.stamps == nil {
+		return nil
+	}
+	return p.stamps()
+}

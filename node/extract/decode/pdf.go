@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/stamp"
 	"github.com/recto-edge/recto/node/extract/ticks"
 )
 
@@ -55,7 +56,7 @@ func (f *File) openPDF(ctx context.Context, in Input, engine PDF) error {
 	if omitted > 0 {
 		f.Warnings = append(f.Warnings, fmt.Sprintf("%d attached files are too large or damaged and were left out", omitted))
 	}
-	f.Attachments = files
+	f.Attachments, f.Incomplete = files, err != nil || omitted > 0
 	for _, a := range files {
 		f.enclose(a)
 	}
@@ -69,10 +70,8 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, pic := range src.Pictures {
-		if most := hugeImage * p.limits.MaxPixels; pic.Width > most || pic.Height > most || pic.Width*pic.Height > most {
-			return nil, tooManyPixels(pic.Width, pic.Height, most)
-		}
+	if err := p.checkLimits(src); err != nil {
+		return nil, err
 	}
 	pg := &Page{}
 	dpi, gray := p.resolution(src, pg)
@@ -102,7 +101,7 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	if err != nil {
 		return nil, err
 	}
-	pg.Dropped, pg.Blank, pg.TextOK = layer.dropped, layer.blank, layer.ok
+	pg.Dropped, pg.Blank, pg.TextOK, pg.Overlays = layer.dropped, layer.blank, layer.ok, overlays(src, layer)
 	if layer.warning != "" {
 		pg.Warnings = append(pg.Warnings, layer.warning)
 	}
@@ -115,6 +114,7 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 		place := placer{scale: dpi / 72, width: float64(width), height: float64(height), turn: turned}
 		pg.Words = lines(layer.words, place)
 		pg.marks = func() bool { return layer.small.marks(layer.words) }
+		pg.stamps = func() []stamp.Mark { return layer.small.stamps(src, layer.words) }
 		if layer.small != nil && turned == 0 {
 			pg.shaded = func(b doc.Box) bool { return layer.small.shaded(b, 72/dpi) }
 		}
@@ -141,6 +141,19 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	}
 	fill(pg, n, fields, placer{scale: dpi / 72, width: float64(width), height: float64(height), turn: turned})
 	return pg, nil
+}
+
+// checkLimits returns an error if a page has too much text or too large an image.
+func (p *pdfPages) checkLimits(src *PDFPage) error {
+	if src.Truncated {
+		return doc.Errorf(doc.TooLarge, "the page has more than 200,000 characters: save the document with smaller pages")
+	}
+	for _, pic := range src.Pictures {
+		if most := hugeImage * p.limits.MaxPixels; pic.Width > most || pic.Height > most || pic.Width*pic.Height > most {
+			return tooManyPixels(pic.Width, pic.Height, most)
+		}
+	}
+	return nil
 }
 
 // fill notes what was filled into the form on the page.

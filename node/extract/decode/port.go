@@ -42,13 +42,22 @@ type PDFPage struct {
 	Words         []PDFWord
 	Objects       int       // painted objects; 0 means an empty page
 	InkedBlanks   []PDFRect // where the text says a blank, and its font draws something
+	Annotations   []PDFAnnotation
+	Truncated     bool // the text layer is too long, and Words lacks its end
+}
+
+// PDFAnnotation is a comment, stamp or other markup that was added to a page.
+type PDFAnnotation struct {
+	Box   PDFRect
+	Texts []string
 }
 
 // PDFPicture is an image painted on a page.
 type PDFPicture struct {
 	Box           PDFRect
-	Width, Height int // native pixels, turned as the page shows them
-	Bits          int // per pixel: 1 for fax; 0 when unknown
+	Width, Height int  // native pixels, turned as the page shows them
+	Bits          int  // per pixel: 1 for fax; 0 when unknown
+	OnTop         bool // painted after all text of the page
 }
 
 // PDFWord is a run of characters without blanks in a text layer.
@@ -58,6 +67,7 @@ type PDFWord struct {
 	Baseline  float64 // y, points from the top; for upright text
 	Size      float64 // font size as painted, points
 	Angle     int     // direction of the text: 0, 90, 180, 270 degrees clockwise
+	Slanted   bool    // neither horizontal nor vertical
 	Luma      uint8   // brightness of the paint, 0 black to 255 white
 	Invisible bool    // painted without ink, or hidden below a picture
 	Misplaced bool    // too small to read, or outside the page

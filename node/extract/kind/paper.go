@@ -29,7 +29,12 @@ type Paper struct {
 	Raw  string
 }
 
-const proforma = "pro forma invoice"
+// Values of Paper.Name that other packages act on.
+const (
+	Proforma          = "pro forma invoice"
+	Reminder          = "reminder"
+	OrderConfirmation = "order confirmation"
+)
 
 // papers are the kinds of words that head papers which are no invoices. Those that are combined are invoices if their
 // heading says that too: a delivery note that is the invoice as well.
@@ -41,7 +46,7 @@ var papers = []struct {
 	{"statement", "statements", false},
 	{"proof of payment", "payment proofs", false},
 	{"quote", "offers", true},
-	{"order confirmation", "order confirmations", true},
+	{OrderConfirmation, "order confirmations", true},
 	{"delivery note", "delivery papers", true},
 }
 
@@ -156,10 +161,10 @@ func HeadsOther(line string) bool {
 func headingOf(text string) (name string, alone bool) {
 	bare, caption := strings.TrimRight(text, " .:-–#"), strings.HasSuffix(strings.TrimSpace(text), ":")
 	if at := headsReminder.FindStringIndex(text); at != nil {
-		return "reminder", at[1] >= len(bare) && !caption || strings.HasPrefix(text[at[1]:], ",") // "Deuxième relance, réf. client 4711"
+		return Reminder, at[1] >= len(bare) && !caption || strings.HasPrefix(text[at[1]:], ",") // "Deuxième relance, réf. client 4711"
 	}
 	if at := headsProforma.FindStringIndex(text); at != nil {
-		return proforma, at[1] >= len(bare) && !caption
+		return Proforma, at[1] >= len(bare) && !caption
 	}
 	for _, p := range papers {
 		if locale.Begins(p.heading, text) && !(p.combined && namesInvoice(text)) {
@@ -180,10 +185,10 @@ func PaperOf(pages []doc.Page) (best Paper, found bool) {
 		}
 		name, alone := headingOf(c.text)
 		switch paper := (Paper{Name: name, Page: 1, Box: c.box, Raw: c.text}); {
-		case name == proforma && alone && c.high > 1: // stamped on the form of an invoice
+		case name == Proforma && alone && c.high > 1: // stamped on the form of an invoice
 			return paper, true
 		case c.high <= tallest, name == "" && !headsInvoice.MatchString(c.text):
-		case name != "" && c.high == 1 && (!alone || len(c.row.Cells) > 1 && !(name == proforma && namesInvoice(c.text))): // it may be a term of payment
+		case name != "" && c.high == 1 && (!alone || len(c.row.Cells) > 1 && !(name == Proforma && namesInvoice(c.text))): // it may be a term of payment
 		default:
 			best, tallest = paper, c.high
 		}

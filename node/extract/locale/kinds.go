@@ -110,6 +110,21 @@ var Kinds = map[Kind]string{
 	"debits":              "the same for what is charged on an account",
 	"balances":            "words for what is left of an account",
 
+	// Findings that hold a document for review. The first three kinds are plain words, without the pattern notation.
+	"cancellations":        "the text of a stamp that cancels a document: cancelled, void",
+	"local cancellations":  "the same where it counts only with the country's currency or sellers: cancelado means paid in much of Latin America",
+	"cancellation context": "words and phrases that may accompany a cancellation in a note: this, has been, do not pay",
+	"provisos":             "words that make a statement conditional: if, unless",
+	"advances":             "nouns for a payment in advance",
+	"advance invoices":     "headings of requests for an advance payment",
+	"advance demands":      "phrases in a sentence that request an advance payment",
+	"advance terms":        "payment in advance, as a payment method",
+	"advance receipts":     "headings of receipts for an advance that was paid",
+	"payment requests":     "headings of both requests for an advance payment and reminders",
+	"overdue":              "words by which a payment request is a reminder",
+	"payment terms":        "words by which a pro forma invoice asks for payment",
+	"no payment due":       "phrases by which a pro forma invoice asks for no payment",
+
 	// Small words, and those around numbers and days.
 	"numbers":         "words that announce a number: no, Nr",
 	"page of":         "what stands between the number of a page and how many there are",

@@ -1,0 +1,68 @@
+package decode
+
+import (
+	"image"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/extract/stamp"
+)
+
+const (
+	stampSize   = 20  // points: text of this size may be a stamp or a watermark
+	maxOverlays = 400 // texts of one page
+
+	// Level marks in these top and bottom parts of a page are logos. Reading them would cost OCR on most invoices.
+	letterhead = 0.15
+	letterfoot = 0.1
+)
+
+// overlays returns the texts of the page's annotations and its runs of slanted or large words. If the text layer is
+// not used, the page is read by OCR and all visible words count: they were added to a scan.
+func overlays(src *PDFPage, l layer) []string {
+	var out []string
+	for _, a := range src.Annotations {
+		out = append(out, a.Texts...)
+	}
+	var run []string
+	for i, w := range l.words {
+		if !w.Slanted && w.Size < stampSize && w.Angle == l.angle && (l.ok || len(l.words) > maxOverlays/10) {
+			continue
+		}
+		run = append(run, w.Text)
+		if i+1 == len(l.words) || !sameRun(w, l.words[i+1]) {
+			out, run = append(out, strings.Join(run, " ")), nil
+		}
+	}
+	return out[:min(len(out), maxOverlays)]
+}
+
+// sameRun reports whether b continues the text of a in the same style.
+func sameRun(a, b PDFWord) bool {
+	gap := max(b.Box.X0-a.Box.X1, a.Box.X0-b.Box.X1, b.Box.Y0-a.Box.Y1, a.Box.Y0-b.Box.Y1)
+	return a.Slanted == b.Slanted && a.Angle == b.Angle && math.Abs(a.Size-b.Size) < 0.01 && gap < 2*a.Size
+}
+
+// stamps returns the marks on a page with a text layer that no word explains: stamps that are images or drawings.
+func (v *view) stamps(src *PDFPage, words []PDFWord) []stamp.Mark {
+	var known, added []image.Rectangle
+	for _, w := range words {
+		if !w.Slanted {
+			known = append(known, v.box(w.Box, 0))
+		}
+	}
+	for _, a := range src.Annotations {
+		added = append(added, v.box(a.Box, 0))
+	}
+	for _, p := range src.Pictures {
+		if p.OnTop {
+			added = append(added, v.box(p.Box, 0))
+		}
+	}
+	height := float64(v.img.Rect.Dy())
+	return stamp.Find(v.img, known, func(m stamp.Mark) bool {
+		middle := float64(m.Bounds.Min.Y+m.Bounds.Max.Y) / 2 / height
+		return (middle < letterhead || middle > 1-letterfoot) && !m.Slanted() && !slices.ContainsFunc(added, m.Bounds.Overlaps)
+	})
+}

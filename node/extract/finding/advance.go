@@ -1,0 +1,144 @@
+package finding
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// advanceCodes are the UNTDID 1001 codes of e-invoices that request an advance payment.
+var advanceCodes = map[string]string{"325": "pro forma invoice (type code 325)", "386": "prepayment invoice (type code 386)"}
+
+const (
+	headingSize  = 1.3 // times the usual text height
+	headingWords = 8
+)
+
+var (
+	invoiceHeading = locale.NewPattern(`(?i)^\W*(?:\pL+\W+){0,2}(?:{invoices}|{credit notes}|{corrected invoices})`)
+	// advanceInvoice matches "Invoice (deposit)" and "Rechnung über Anzahlung".
+	advanceInvoice = locale.NewPattern(`(?i)^\W*{invoices}\W+(?:\S+\s+){0,3}\W?{advances}`)
+	advanceItem    = locale.NewPattern(`(?i)^[\W\d]*{advances}`)
+	account        = regexp.MustCompile(`\b[A-Z]{2}\d{2}(?: ?[A-Z0-9]{4}){3}|\b\d{4,10} ?/ ?\d{4}\b|\b\d\d-\d\d-\d\d\b|\bIBAN\b`)
+)
+
+// advanceRequest returns the words by which the document requests an advance payment, or "".
+func (d document) advanceRequest() string {
+	if f := d.result.Field("type_code"); f != nil && f.Source == doc.FromXML && advanceCodes[f.Value] != "" && !d.nothingDue() {
+		return advanceCodes[f.Value]
+	}
+	evidence := d.advanceEvidence()
+	if evidence == "" || d.nothingDue() || d.paid() {
+		return ""
+	}
+	return evidence
+}
+
+func (d document) advanceEvidence() string {
+	title := d.title()
+	switch paper, _ := kind.PaperOf(d.Pages); {
+	case title != "" && !locale.Begins("payment requests", title):
+		return title
+	case title != "":
+		if d.mentions("overdue") == "" || kind.Disclaims(d.Pages) { // otherwise it is a reminder
+			return title
+		}
+		return ""
+	case paper.Name == kind.Proforma:
+		if d.mentions("no payment due") == "" && (d.mentions("payment terms") != "" || d.namesAccount()) {
+			return paper.Raw
+		}
+		return ""
+	case paper.Name == kind.OrderConfirmation:
+		if terms := d.mentions("advance terms"); terms != "" && d.namesAccount() {
+			return terms
+		}
+	case paper.Name != "":
+		return ""
+	}
+	if demand := d.mentions("advance demands"); demand != "" {
+		return demand
+	}
+	return d.soleAdvanceItem()
+}
+
+// title returns the document's heading if it is that of an advance invoice or a payment request. A final invoice that
+// refers to its advance invoice has a heading of its own, which is larger or comes first.
+func (d document) title() string {
+	best, largest := "", 0.0
+	for _, r := range d.firstPage() {
+		if height := d.Pages[0].Height; height > 0 && 4*r.Box[1] > 3*height {
+			continue
+		}
+		for _, cell := range r.Cells {
+			if cell.To-cell.From > headingWords {
+				continue
+			}
+			text, size := r.TextOf(cell), d.size(r, r.BoxOf(cell))
+			if size < headingSize {
+				size = 1
+			}
+			switch {
+			case len(r.Cells) == 1 && locale.Is("advance invoices", text) && !strings.HasSuffix(text, ":") && !d.deducts():
+				return text // also as a subtitle
+			case size <= largest:
+			case isAdvanceTitle(r, cell, size > 1):
+				best, largest = text, size
+			case invoiceHeading.MatchString(text) || size > 1 && (kind.HeadsOther(text) || locale.Begins("bills", text)):
+				best, largest = "", size
+			}
+		}
+	}
+	return best
+}
+
+func isAdvanceTitle(r *layout.Row, cell layout.Span, large bool) bool {
+	text := r.TextOf(cell)
+	if !large && (hasAmount(r) || cell.From > 0 && strings.HasSuffix(r.Tokens[cell.From-1].Text, ":")) {
+		return false // a deduction, or the value of a label
+	}
+	return locale.Begins("advance invoices", text) || locale.Begins("payment requests", text) ||
+		large && (advanceInvoice.MatchString(text) && !locale.Has("less", text) || locale.Is("advances", text))
+}
+
+// deducts reports whether the document deducts an earlier payment from its total.
+func (d document) deducts() bool { return value.Hundredths(d.field("prepaid_total")) != 0 }
+
+func (d document) namesAccount() bool {
+	return slices.ContainsFunc(d.Rows, func(r *layout.Row) bool { return account.MatchString(r.Text) })
+}
+
+// soleAdvanceItem returns the description of the only line item if that item is an advance.
+func (d document) soleAdvanceItem() string {
+	items := d.result.Field("line_items")
+	if items == nil || len(items.Rows) != 1 || d.result.Facts().Credit {
+		return ""
+	}
+	for _, f := range items.Rows[0] {
+		if f.Name == "description" && advanceItem.MatchString(f.Value) {
+			return f.Value
+		}
+	}
+	return ""
+}
+
+// nothingDue reports whether the amount due is known and not positive.
+func (d document) nothingDue() bool {
+	due, ok := doc.Cents(d.field("due_total", "gross_total"))
+	return ok && due <= 0
+}
+
+// paid reports whether the document is a receipt for the advance or is marked as paid.
+func (d document) paid() bool {
+	return slices.ContainsFunc(d.firstPage(), func(r *layout.Row) bool {
+		return locale.Is("paid stamps", r.Text) && !strings.HasSuffix(r.Text, ":") || slices.ContainsFunc(r.Cells, func(c layout.Span) bool {
+			return c.To-c.From <= headingWords && !hasAmount(r) && locale.Begins("advance receipts", r.TextOf(c))
+		})
+	})
+}

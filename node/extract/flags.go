@@ -1,0 +1,55 @@
+package extract
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/finding"
+	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// flagsOf returns the findings that hold an invoice, receipt or notice for review. xml are the fields of its e-invoice.
+func flagsOf(t doc.Type, fs, xml []doc.Field, pages []doc.Page) []doc.ReviewReason {
+	if t.Name != typeInvoice && t.Name != typeReceipt && t.Name != kind.Notice {
+		return nil
+	}
+	return finding.Find(pages, slices.Concat(xml, fs))
+}
+
+func requestsAdvance(flags []doc.ReviewReason) bool {
+	return slices.ContainsFunc(flags, func(f doc.ReviewReason) bool { return f.Code == doc.ReasonAdvancePayment })
+}
+
+// asPaymentRequest completes the fields of a notice that requests an advance payment. The notice is not posted,
+// because an invoice follows, but it has to be paid: the amount and the account are extracted as on an invoice.
+func asPaymentRequest(t doc.Type, fs []doc.Field, q Question, pages []doc.Page) []doc.Field {
+	invoice, ok := typeNamed(q.Types, typeInvoice)
+	if !ok || !kind.Files(t) {
+		return fs
+	}
+	read, _ := fields.PickAt(doc.Reading{Pages: pages}, invoice, q.knowledge().Of(typeInvoice), q.Site)
+	amount, due := copyOf(read, "gross_total"), copyOf(read, "due_total")
+	if amount.Value == "" || due.Value != "" && value.Hundredths(due.Value) <= value.Hundredths(amount.Value) {
+		amount = due
+	}
+	amount.Name = "open_amount"
+	for _, f := range []doc.Field{amount, copyOf(read, "iban")} {
+		if _, ok := t.Field(f.Name); ok && f.Value != "" {
+			fs = append(slices.DeleteFunc(fs, func(o doc.Field) bool { return o.Name == f.Name }), f)
+		}
+	}
+	return fs
+}
+
+// pageUnreadable starts the warning of a page that could not be read.
+const pageUnreadable = "could not be read: "
+
+// hasUnreadablePage reports whether a page is missing from the reading, because it is damaged or over a limit.
+func hasUnreadablePage(pages []doc.Page) bool {
+	return slices.ContainsFunc(pages, func(p doc.Page) bool {
+		return slices.ContainsFunc(p.Warnings, func(w string) bool { return strings.HasPrefix(w, pageUnreadable) })
+	})
+}

@@ -1,0 +1,183 @@
+// Package stamp finds stamps, watermarks and handwritten notes on a page image and prepares them for OCR.
+//
+// OCR of a whole page misses lettering that is rotated, very large, faint or printed across other text. This package
+// separates such lettering from the known words, by colour or by stroke width, and turns it level. It reads nothing.
+package stamp
+
+import (
+	"cmp"
+	"image"
+	"math"
+	"slices"
+)
+
+// Lengths are in pixels of the working image, which has 70 to 130 dpi on A4.
+const (
+	cellSide  = 12
+	cellReach = 2 // cells that are at most this far apart belong to one mark
+	minLength = 56
+	minHeight = 10
+	minAspect = 1.6 // length to height: logos, QR codes and signatures are squarer
+	minFill   = 0.04
+	maxFill   = 0.7
+
+	maxMarks   = 3 // per page
+	cropHeight = 48
+	cropMargin = 32
+)
+
+// Mark is a strip of ink that may be lettering.
+type Mark struct {
+	Bounds image.Rectangle // in pixels of the page image
+
+	layer          *layer
+	x, y           float64 // centre
+	sin, cos       float64 // direction of the long side
+	length, height float64
+	level          uint8 // typical strength of the ink
+}
+
+// Find returns the largest marks on img. known are the boxes of the words that were already read.
+// A mark for which skip returns true is left out; skip may be nil.
+func Find(img image.Image, known []image.Rectangle, skip func(Mark) bool) []Mark {
+	var marks []Mark
+	for _, l := range separate(img, known) {
+		earlier := marks
+		for _, points := range l.clusters() {
+			m, ok := l.measure(points)
+			found := slices.ContainsFunc(earlier, func(o Mark) bool { return area(o.Bounds.Intersect(m.Bounds)) > area(m.Bounds)/2 })
+			if ok && !found && (skip == nil || !skip(m)) {
+				marks = append(marks, m)
+			}
+		}
+	}
+	slices.SortStableFunc(marks, func(a, b Mark) int { return cmp.Compare(b.length*b.height, a.length*a.height) })
+	return marks[:min(len(marks), maxMarks)]
+}
+
+func area(r image.Rectangle) int { return r.Dx() * r.Dy() }
+
+// Slanted reports whether the mark is more than 4 degrees off the horizontal.
+func (m Mark) Slanted() bool { return math.Abs(m.sin) > math.Sin(4*math.Pi/180) }
+
+// Image returns the mark level, dark on white and in a size that suits OCR.
+func (m Mark) Image() *image.Gray {
+	const slack = 1.3 // ascenders and descenders lie outside the measured strip
+	zoom := min(cropHeight/m.height, 3)
+	w, h := int((m.length+m.height)*zoom), int(m.height*zoom*slack)
+	out := image.NewGray(image.Rect(0, 0, w+2*cropMargin, h+2*cropMargin))
+	for i := range out.Pix {
+		out.Pix[i] = 0xff
+	}
+	samples := int(math.Ceil(2 / zoom)) // per pixel and direction
+	for v := range h {
+		for u := range w {
+			sum := 0.0
+			for s := range samples * samples {
+				along := (float64(u-w/2) + float64(s%samples)/float64(samples)) / zoom
+				across := (float64(v-h/2) + float64(s/samples)/float64(samples)) / zoom
+				sum += min(1, m.layer.sample(m.x+along*m.cos-across*m.sin, m.y+along*m.sin+across*m.cos)/float64(m.level))
+			}
+			out.Pix[(v+cropMargin)*out.Stride+u+cropMargin] = uint8(255 * (1 - sum/float64(samples*samples)))
+		}
+	}
+	return out
+}
+
+// clusters returns the ink pixels outside known words, grouped by nearness.
+func (l *layer) clusters() [][]image.Point {
+	cols, rows := l.w/cellSide, l.h/cellSide
+	cells := make([][]image.Point, cols*rows)
+	for i := range cells {
+		cells[i] = l.strokes(i%cols*cellSide, i/cols*cellSide)
+	}
+	var out [][]image.Point
+	for first := range cells {
+		points := cells[first]
+		if points == nil {
+			continue
+		}
+		cells[first] = nil
+		for queue := []int{first}; len(queue) > 0; queue = queue[1:] {
+			col, row := queue[0]%cols, queue[0]/cols
+			for y := max(0, row-cellReach); y <= min(rows-1, row+cellReach); y++ {
+				for x := max(0, col-cellReach); x <= min(cols-1, col+cellReach); x++ {
+					if i := y*cols + x; cells[i] != nil {
+						points, queue, cells[i] = append(points, cells[i]...), append(queue, i), nil
+					}
+				}
+			}
+		}
+		out = append(out, points)
+	}
+	return out
+}
+
+// strokes returns the ink pixels of the cell at x0, y0 that lie outside known words. It returns nil if they could be
+// a ruled line, a crossing of ruled lines or dust.
+func (l *layer) strokes(x0, y0 int) []image.Point {
+	const minLines = 4 // rows and columns with ink
+	var perRow, perColumn [cellSide]int
+	var points []image.Point
+	for y := y0; y < y0+cellSide; y++ {
+		if !l.inked[y] {
+			continue
+		}
+		for x, strength := range l.ink[y*l.w+x0:][:cellSide] {
+			if strength > 0 && !l.known[y*l.w+x0+x] {
+				perRow[y-y0]++
+				perColumn[x]++
+				points = append(points, image.Pt(x0+x, y))
+			}
+		}
+	}
+	if len(points) == 0 || partlyInked(perRow) < minLines || partlyInked(perColumn) < minLines {
+		return nil
+	}
+	return points
+}
+
+// partlyInked counts the rows or columns of a cell that have more ink than the one with the least.
+// A solid cell counts in full.
+func partlyInked(counts [cellSide]int) int {
+	least, n := slices.Min(counts[:]), 0
+	for _, c := range counts {
+		if c > least || c > 3 {
+			n++
+		}
+	}
+	return n
+}
+
+// measure fits a strip to points along their principal axis. ok is false if the strip does not look like lettering.
+func (l *layer) measure(points []image.Point) (m Mark, ok bool) {
+	n := float64(len(points))
+	var x, y, xx, xy, yy float64
+	levels := make([]uint8, len(points))
+	for i, p := range points {
+		px, py := float64(p.X), float64(p.Y)
+		x, y, xx, xy, yy = x+px/n, y+py/n, xx+px*px/n, xy+px*py/n, yy+py*py/n
+		levels[i] = l.ink[p.Y*l.w+p.X]
+		m.Bounds = m.Bounds.Union(image.Rect(p.X*l.step, p.Y*l.step, (p.X+1)*l.step, (p.Y+1)*l.step))
+	}
+	m.sin, m.cos = math.Sincos(math.Atan2(2*(xy-x*y), xx-x*x-yy+y*y) / 2)
+	along, across := make([]float64, len(points)), make([]float64, len(points))
+	for i, p := range points {
+		dx, dy := float64(p.X)-x, float64(p.Y)-y
+		along[i], across[i] = dx*m.cos+dy*m.sin, dy*m.cos-dx*m.sin
+	}
+	u, length := extent(along)
+	v, height := extent(across)
+	slices.Sort(levels)
+	m.layer, m.length, m.height, m.level = l, length, height, levels[len(levels)*2/3]
+	m.x, m.y = x+u*m.cos-v*m.sin, y+u*m.sin+v*m.cos
+	fill := n / (length * height)
+	return m, length >= minLength && height >= minHeight && length >= minAspect*height && fill >= minFill && fill <= maxFill
+}
+
+// extent returns the middle and the size of the range that holds all but the outermost hundredth of values.
+func extent(values []float64) (middle, size float64) {
+	slices.Sort(values)
+	low, high := values[len(values)/200], values[len(values)-1-len(values)/200]
+	return (low + high) / 2, high - low + 1
+}
