@@ -21,7 +21,7 @@ const module = "github.com/recto-edge/recto/"
 // layers says which of our own packages a package may import. The longest
 // prefix of the importing package decides; "" allows nothing of ours.
 var layers = map[string][]string{
-	"cmd":                   {"node", "node/config", "node/client", "node/doctor", "node/doc", "node/reader", "node/training", "node/connect", "node/telemetry", "node/bundle", "node/backup"},
+	"cmd":                   {"node", "node/config", "node/client", "node/doctor", "node/doc", "node/reader", "node/training", "node/connect", "node/telemetry", "node/bundle", "node/backup", "node/terminal"},
 	"cluster":               {},
 	"embedded":              {"embedded/durable", "embedded/wasmcode"},
 	"embedded/precompile":   {"embedded/pdfium", "embedded/zxing"},
@@ -45,7 +45,7 @@ var layers = map[string][]string{
 	"node/api/exports":      {"node/doc", "node/auth", "node/api", "node/export/datev", "ui"},
 	"node/api/destinations": {"node/doc", "node/auth", "node/api", "node/connect", "ui"},
 	"node/export":           {"node/doc"},
-	"node/connect":          {"node/doc", "node/audit", "node/record", "node/background", "node/auth", "node/api", "node/client", "node/connect", "ui"},
+	"node/connect":          {"node/doc", "node/audit", "node/record", "node/background", "node/auth", "node/api", "node/client", "node/connect", "node/terminal", "ui"},
 	"node/connect/backups":  {"node/doc", "node/backup", "node/background", "node/connect", "embedded/durable"},
 	"node/connect/reach":    {"node/doc"},
 	"node/api/desk":         {"node/doc", "node/auth", "node/api", "node/review", "ui"},
@@ -87,6 +87,7 @@ var layers = map[string][]string{
 	"node/members":          {"node/doc", "node/queue", "node/blob", "node/background", "node/members", "cluster", "embedded/broker", "embedded/durable"},
 	"node/members/plan":     {"node/doc"},
 	"node/telemetry":        {},
+	"node/terminal":         {},
 	"node/reader":           {"node/doc", "node/extract", "node/cache", "embedded"},
 	"node/extract/types":    {"node/doc", "node/extract/locale"},
 	"node/worker":           {"node/doc", "node/decision", "node/extract", "node/reader", "node/queue", "node/blob", "node/cache", "node/background"},

@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 func runTypes(ctx context.Context, s streams, args []string) error {
@@ -41,7 +42,7 @@ func runTypes(ctx context.Context, s streams, args []string) error {
 		if err := c.DeleteType(ctx, rest[1]); err != nil {
 			return err
 		}
-		_, err := fmt.Fprintf(s.out, "%s removed\n", rest[1])
+		_, err := terminal.Fprintf(s.out, "%s removed\n", rest[1])
 		return err
 	}
 	fmt.Fprintln(s.err, "recto types: use NAME, put FILE or delete NAME")
@@ -58,7 +59,7 @@ func listTypes(ctx context.Context, s streams, c *client.Client, asJSON bool) er
 	}
 	w := tabwriter.NewWriter(s.out, 0, 0, 2, ' ', 0)
 	for _, t := range all {
-		fmt.Fprintf(w, "%s\t%s\t%s\t\n", t.Name, t.Title, plural(len(t.Fields), "field"))
+		terminal.Fprintf(w, "%s\t%s\t%s\t\n", t.Name, t.Title, plural(len(t.Fields), "field"))
 	}
 	return w.Flush()
 }
@@ -75,7 +76,7 @@ func putType(ctx context.Context, s streams, c *client.Client, path string) erro
 	if err := c.PutType(ctx, t); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(s.out, "%s is there, with %s; no restart needed\n", t.Name, plural(len(t.Fields), "field"))
+	_, err = terminal.Fprintf(s.out, "%s is there, with %s; no restart needed\n", t.Name, plural(len(t.Fields), "field"))
 	return err
 }
 
@@ -102,27 +103,27 @@ func runStatus(ctx context.Context, s streams, args []string) error {
 	if st.Standing != "" && st.Standing != doc.MemberActive {
 		state = string(st.Standing) + ", " + state
 	}
-	fmt.Fprintf(s.out, "%s (%s) of cluster %s, version %s, %s\n", st.Name, st.Node, st.Cluster, st.Version, state)
+	terminal.Fprintf(s.out, "%s (%s) of cluster %s, version %s, %s\n", st.Name, st.Node, st.Cluster, st.Version, state)
 	connections, err := c.Connections(ctx)
 	if err != nil && doc.CodeOf(err) != doc.NotFound { // an earlier version does not tell
 		return err
 	}
 	for _, e := range st.Engines {
 		if !slices.ContainsFunc(connections, func(x doc.Connection) bool { return x.Part() == e.Name }) {
-			fmt.Fprintf(s.out, "  %-14s %-9s %s\n", e.Name, e.State, e.Detail)
+			terminal.Fprintf(s.out, "  %-14s %-9s %s\n", e.Name, e.State, e.Detail)
 		}
 	}
 	for _, x := range connections {
-		fmt.Fprintf(s.out, "  %-14s %-9s %s\n", x.Part(), x.State, x.Text)
+		terminal.Fprintf(s.out, "  %-14s %-9s %s\n", x.Part(), x.State, x.Text)
 	}
 	o, err := c.Overview(ctx)
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(s.out, "%s:", plural(o.Total, "document"))
+	terminal.Fprintf(s.out, "%s:", plural(o.Total, "document"))
 	for _, state := range doc.States {
 		if n := o.ByState[state]; n > 0 {
-			fmt.Fprintf(s.out, "  %s %d", state, n)
+			terminal.Fprintf(s.out, "  %s %d", state, n)
 		}
 	}
 	_, err = fmt.Fprintln(s.out)

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // runAudit shows who did what, and checks that nothing of it is missing.
@@ -48,7 +49,7 @@ func runAudit(ctx context.Context, s streams, args []string) error {
 			if d.Status >= 400 {
 				refused = "  refused: " + strconv.Itoa(d.Status)
 			}
-			fmt.Fprintf(s.out, "%s  %-16s %-20s %s%s\n", d.At.Local().Format("2006-01-02 15:04:05"), clip(d.Name, 40), d.Action, strings.TrimSpace(clip(cmp.Or(string(d.Document), d.About), 60)+" "+clip(d.Detail, 80)), refused)
+			terminal.Fprintf(s.out, "%s  %-16s %-20s %s%s\n", d.At.Local().Format("2006-01-02 15:04:05"), clip(d.Name, 40), d.Action, strings.TrimSpace(clip(cmp.Or(string(d.Document), d.About), 60)+" "+clip(d.Detail, 80)), refused)
 		}
 		if more {
 			fmt.Fprintln(s.err, "there are older ones: use --limit, --from and --to")
@@ -68,7 +69,7 @@ func runAudit(ctx context.Context, s streams, args []string) error {
 		if err != nil {
 			return err
 		}
-		_, err = io.Copy(s.out, file)
+		_, err = io.Copy(terminal.ForFile(s.out), file)
 		return errors.Join(err, file.Close())
 	}
 	fmt.Fprintln(s.err, "recto audit: use ls, check or procedure")

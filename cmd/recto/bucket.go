@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // bucketFlags are those of recto bucket.
@@ -119,7 +120,7 @@ func addBucket(ctx context.Context, s streams, c *client.Client, name string, f 
 	if slices.ContainsFunc(t.Abilities, func(a doc.Ability) bool { return a.Need && !a.OK }) {
 		when = "as soon as that is possible"
 	}
-	_, err = fmt.Fprintf(s.out, "\ndocuments are taken from there %s; see recto bucket ls %s\n", when, name)
+	_, err = terminal.Fprintf(s.out, "\ndocuments are taken from there %s; see recto bucket ls %s\n", when, name)
 	return err
 }
 
@@ -130,7 +131,7 @@ func secretOf(s streams, key, file string) (string, error) {
 	in := s.in
 	switch file {
 	case "":
-		fmt.Fprintf(s.err, "secret of %s, then Enter and Ctrl-D (nothing: as before): ", key)
+		terminal.Fprintf(s.err, "secret of %s, then Enter and Ctrl-D (nothing: as before): ", key)
 	case "-":
 	default:
 		f, err := os.Open(file)
@@ -157,7 +158,7 @@ func printBucketTrial(s streams, t doc.BucketTrial, asJSON bool) error {
 		if !a.OK {
 			mark = "no"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\n", a.Name, mark, a.Text)
+		terminal.Fprintf(w, "%s\t%s\t%s\n", a.Name, mark, a.Text)
 	}
 	return w.Flush()
 }
@@ -182,15 +183,15 @@ func listBuckets(ctx context.Context, s streams, c *client.Client, only []string
 	}
 	w := tabwriter.NewWriter(s.out, 0, 0, 2, ' ', 0)
 	for _, b := range all {
-		fmt.Fprintf(w, "%s\t%s\t%s\n", b.Name, b.Setting.URL, b)
+		terminal.Fprintf(w, "%s\t%s\t%s\n", b.Name, b.Setting.URL, b)
 		if len(only) == 0 {
 			continue
 		}
 		for _, n := range b.Notes {
-			fmt.Fprintf(w, "\t%s\n", n)
+			terminal.Fprintf(w, "\t%s\n", n)
 		}
 		for _, u := range b.Unread {
-			fmt.Fprintf(w, "\t%s\t%s\n", u.Key, u.Why)
+			terminal.Fprintf(w, "\t%s\t%s\n", u.Key, u.Why)
 		}
 	}
 	return w.Flush()

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/bundle"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // built is when the source of this program was finished, and maker the public key of who makes its bundles. Both are set
@@ -35,7 +36,7 @@ func runBundle(_ context.Context, s streams, args []string) error {
 			err = errors.Join(writeNew(rest[1], secret), writeNew(rest[1]+".pub", public))
 		}
 		if err == nil {
-			_, err = fmt.Fprintf(s.out, "%s signs bundles: keep it secret. %s.pub verifies them.\n", rest[1], rest[1])
+			_, err = terminal.Fprintf(s.out, "%s signs bundles: keep it secret. %s.pub verifies them.\n", rest[1], rest[1])
 		}
 		return err
 	}
@@ -65,7 +66,7 @@ func verifyBundle(s streams, path, key string, older bool) error {
 	if ours, err := time.Parse(time.RFC3339, built); err == nil && r.Built.Before(ours) && !older {
 		return fmt.Errorf("this bundle (version %s of %s) is older than the Recto that runs here (%s of %s): use a newer one, or --older to go back", r.Version, r.Built.Format(time.DateOnly), version, ours.Format(time.DateOnly))
 	}
-	_, err = fmt.Fprintf(s.out, "%s is whole, and signed by its maker: Recto %s of %s, %s\n", path, r.Version, r.Built.Format(time.DateOnly), plural(len(r.Files), "file"))
+	_, err = terminal.Fprintf(s.out, "%s is whole, and signed by its maker: Recto %s of %s, %s\n", path, r.Version, r.Built.Format(time.DateOnly), plural(len(r.Files), "file"))
 	return err
 }
 

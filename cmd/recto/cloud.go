@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // cloudFlags describe a provider that is added or changed.
@@ -81,7 +82,7 @@ func runCloud(ctx context.Context, s streams, args []string) error {
 		rest = []string{"ls"}
 	}
 	what, rest := rest[0], rest[1:]
-	say := func(format string, a ...any) error { _, err := fmt.Fprintf(s.out, format+"\n", a...); return err }
+	say := func(format string, a ...any) error { _, err := terminal.Fprintf(s.out, format+"\n", a...); return err }
 	switch {
 	case what == "ls" && len(rest) == 0:
 		return listCloud(ctx, s, c, f.asJSON)
@@ -346,9 +347,9 @@ func printTrial(w io.Writer, t doc.CloudTrial) error {
 	if !t.Usage {
 		usage = "it does not say how many tokens it used, so each question counts at most"
 	}
-	fmt.Fprintf(w, "%s %s in %.1f s (%s): %s\n", t.Provider, verdict, float64(t.TookMS)/1000, usage, clip(t.Answer, 80))
+	terminal.Fprintf(w, "%s %s in %.1f s (%s): %s\n", t.Provider, verdict, float64(t.TookMS)/1000, usage, clip(t.Answer, 80))
 	if why := longTrials[t.Pages]; why != "" {
-		fmt.Fprintf(w, "! %s %s\n", t.Provider, why)
+		terminal.Fprintf(w, "! %s %s\n", t.Provider, why)
 	}
 	return nil
 }

@@ -7,13 +7,14 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // setCloudKey gives all members the key of a model, from the standard input: so it stands
 // in no history and in no list of processes.
 func setCloudKey(ctx context.Context, s streams, c *client.Client, name string) error {
 	const longest = 1 << 12
-	fmt.Fprintf(s.err, "the key of %s, then Enter and Ctrl-D: ", name)
+	terminal.Fprintf(s.err, "the key of %s, then Enter and Ctrl-D: ", name)
 	raw, err := io.ReadAll(io.LimitReader(s.in, longest))
 	if err != nil {
 		return fmt.Errorf("read the key: %w", err)
@@ -23,9 +24,9 @@ func setCloudKey(ctx context.Context, s streams, c *client.Client, name string) 
 		return err
 	}
 	if key == "" {
-		_, err = fmt.Fprintf(s.out, "the key of %s is removed\n", name)
+		_, err = terminal.Fprintf(s.out, "the key of %s is removed\n", name)
 	} else {
-		_, err = fmt.Fprintf(s.out, "all members have the key of %s; next: recto cloud test %s\n", name, name)
+		_, err = terminal.Fprintf(s.out, "all members have the key of %s; next: recto cloud test %s\n", name, name)
 	}
 	return err
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // listCloud shows the models, what may leave for them, and what that may cost.
@@ -20,7 +21,7 @@ func listCloud(ctx context.Context, s streams, c *client.Client, asJSON bool) er
 	if asJSON {
 		return printJSON(s.out, st)
 	}
-	p := func(format string, a ...any) { fmt.Fprintf(s.out, format+"\n", a...) }
+	p := func(format string, a ...any) { terminal.Fprintf(s.out, format+"\n", a...) }
 	now := st.Settings
 	if st.Stopped != nil {
 		p("STOPPED by %s on %s: nothing leaves; recto cloud resume ends that", st.Stopped.By, st.Stopped.At.Format("2006-01-02 15:04 MST"))
@@ -122,7 +123,7 @@ func proofCloud(ctx context.Context, s streams, c *client.Client, asJSON bool) e
 		case x.Missing > 0:
 			next = fmt.Sprintf("answers are suggestions until documents of %d more suppliers are reviewed, if all answers are right", x.Missing)
 		}
-		if _, err = fmt.Fprintf(s.out, "%s, %s: %d of %d reviewed answers right, %d suppliers; %s\n", x.Provider, x.Type, x.Right, x.Answers, x.Vendors, next); err != nil {
+		if _, err = terminal.Fprintf(s.out, "%s, %s: %d of %d reviewed answers right, %d suppliers; %s\n", x.Provider, x.Type, x.Right, x.Answers, x.Vendors, next); err != nil {
 			return err
 		}
 	}
@@ -139,7 +140,7 @@ func sayNext(ctx context.Context, s streams, c *client.Client, name string) erro
 	if p, ok := st.Settings.Candidate(name); ok && !p.LAN && !st.Keys[p.Name] {
 		first = "recto cloud key " + name + ", then " + first
 	}
-	_, err = fmt.Fprintf(s.out, "next: %s, then recto cloud on %s; or try it first on reviewed documents: recto cloud trial %s\n", first, name, name)
+	_, err = terminal.Fprintf(s.out, "next: %s, then recto cloud on %s; or try it first on reviewed documents: recto cloud trial %s\n", first, name, name)
 	return err
 }
 

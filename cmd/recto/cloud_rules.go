@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // selector reads TYPE.FIELD@SOURCE, each part optional; "all" is every type.
@@ -116,7 +117,7 @@ func forecastCloud(ctx context.Context, s streams, c *client.Client, args []stri
 	if asJSON {
 		return printJSON(s.out, f)
 	}
-	p := func(format string, a ...any) { fmt.Fprintf(s.out, format+"\n", a...) }
+	p := func(format string, a ...any) { terminal.Fprintf(s.out, format+"\n", a...) }
 	if f.Seen == 0 {
 		p("no such document was read in the last 30 days, so nothing is known")
 		return nil

@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // tryCloud tries a model on reviewed documents, after it has said what that costs.
@@ -21,10 +22,10 @@ func tryCloud(ctx context.Context, s streams, c *client.Client, name string, w d
 		return err
 	}
 	if plan.Documents == 0 {
-		_, err := fmt.Fprintln(s.out, plan.Why)
+		_, err := terminal.Fprintf(s.out, "%s\n", plan.Why)
 		return err
 	}
-	fmt.Fprintf(s.out, "%s would be asked about %d of %d reviewed documents; that costs at most %s\n", name, plan.Documents, plan.Of, money(plan.Most, plan.Currency))
+	terminal.Fprintf(s.out, "%s would be asked about %d of %d reviewed documents; that costs at most %s\n", name, plan.Documents, plan.Of, money(plan.Most, plan.Currency))
 	if !yes {
 		fmt.Fprint(s.out, "begin? [y/N] ")
 		answer, err := bufio.NewReader(s.in).ReadString('\n')
@@ -60,14 +61,14 @@ func tryCloud(ctx context.Context, s streams, c *client.Client, name string, w d
 }
 
 func printModelTrial(w io.Writer, t doc.ModelTrial, currency string) error {
-	fmt.Fprintf(w, "%s was asked about %d documents for %s\n", t.Provider, t.Asked, money(t.Cost.Micros, currency))
+	terminal.Fprintf(w, "%s was asked about %d documents for %s\n", t.Provider, t.Asked, money(t.Cost.Micros, currency))
 	if t.Error != "" {
-		fmt.Fprintln(w, "it ended early:", t.Error)
+		terminal.Fprintf(w, "it ended early: %s\n", t.Error)
 	}
-	fmt.Fprintf(w, "  %-28s %6s %6s %9s  %s\n", "field", "right", "wrong", "no answer", "would have been accepted")
+	terminal.Fprintf(w, "  %-28s %6s %6s %9s  %s\n", "field", "right", "wrong", "no answer", "would have been accepted")
 	for _, f := range t.Fields {
-		fmt.Fprintf(w, "  %-28s %6d %6d %9d  %d, of them wrong %d\n", f.Type+"."+f.Field, f.Right, f.Wrong, f.None, f.Accepted, f.Missed)
+		terminal.Fprintf(w, "  %-28s %6d %6d %9d  %d, of them wrong %d\n", f.Type+"."+f.Field, f.Right, f.Wrong, f.None, f.Accepted, f.Missed)
 	}
-	_, err := fmt.Fprintf(w, "next: recto cloud approve %s, or recto cloud drop %s\n", t.Provider, t.Provider)
+	_, err := terminal.Fprintf(w, "next: recto cloud approve %s, or recto cloud drop %s\n", t.Provider, t.Provider)
 	return err
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 func runToken(ctx context.Context, s streams, args []string) error {
@@ -45,7 +46,7 @@ func runToken(ctx context.Context, s streams, args []string) error {
 	if workers != "" {
 		fmt.Fprintf(s.err, "Run this on each worker. It works until the API key %q is deleted:\n\n", workers)
 	} else {
-		fmt.Fprintf(s.err, "Run this on the new machine, until %s. It lets in one machine, once:\n\n", t.Expires.Local().Format(time.DateTime))
+		terminal.Fprintf(s.err, "Run this on the new machine, until %s. It lets in one machine, once:\n\n", t.Expires.Local().Format(time.DateTime))
 	}
 	if _, err = fmt.Fprintln(s.out, t.Command); err == nil && t.Note != "" {
 		_, err = fmt.Fprintln(s.err, "\nnote:", t.Note)
@@ -179,10 +180,10 @@ func runDrain(ctx context.Context, s streams, args []string) error {
 		return err
 	}
 	if undo {
-		_, err = fmt.Fprintf(s.out, "%s takes work again\n", names[0])
+		_, err = terminal.Fprintf(s.out, "%s takes work again\n", names[0])
 		return err
 	}
-	_, err = fmt.Fprintf(s.out, "%s finishes its work and takes no more; it keeps its copies and its vote. Undo: recto drain --undo %s\n", names[0], names[0])
+	_, err = terminal.Fprintf(s.out, "%s finishes its work and takes no more; it keeps its copies and its vote. Undo: recto drain --undo %s\n", names[0], names[0])
 	return err
 }
 
@@ -204,7 +205,7 @@ func runRemove(ctx context.Context, s streams, args []string) error {
 		return err
 	}
 	if !wait {
-		_, err = fmt.Fprintf(s.out, "%s is leaving. If it runs, leave it running until recto nodes shows it no more\n", names[0])
+		_, err = terminal.Fprintf(s.out, "%s is leaving. If it runs, leave it running until recto nodes shows it no more\n", names[0])
 		return err
 	}
 	_, err = follow(ctx, s, c, func(v doc.ClusterView) bool {
@@ -218,7 +219,7 @@ func runRemove(ctx context.Context, s streams, args []string) error {
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(s.out, "%s has left. It is kept out: to use it again, empty its data folder and let it join anew\n", names[0])
+	_, err = terminal.Fprintf(s.out, "%s has left. It is kept out: to use it again, empty its data folder and let it join anew\n", names[0])
 	return err
 }
 

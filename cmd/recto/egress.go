@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // runEgress shows what left the site, and what would.
@@ -70,12 +71,12 @@ func runEgress(ctx context.Context, s streams, args []string) error {
 			return printJSON(s.out, p)
 		}
 		if len(p.Sendings) == 0 {
-			fmt.Fprintln(s.out, "nothing would leave:", p.Why)
+			terminal.Fprintf(s.out, "nothing would leave: %s\n", p.Why)
 		}
 		for _, b := range p.Sendings {
 			printSent(s, b.Sent)
 			if b.Refused != "" {
-				fmt.Fprintln(s.out, "  refused:", b.Refused)
+				terminal.Fprintf(s.out, "  refused: %s\n", b.Refused)
 			}
 			fmt.Fprintf(s.out, "%s\n", b.Body)
 			if err := savePictures(s, pictures, b.BodySHA256, b.Body); err != nil {
@@ -123,7 +124,7 @@ func printDepartures(s streams, all []doc.Departure, asJSON bool) error {
 		fmt.Fprintln(s.out, "nothing left")
 	}
 	for _, d := range all {
-		fmt.Fprintf(s.out, "%s  %-16s %s  %s to %s, %d bytes of %s for %s: %s\n", d.At.Local().Format("2006-01-02 15:04:05"), d.ID,
+		terminal.Fprintf(s.out, "%s  %-16s %s  %s to %s, %d bytes of %s for %s: %s\n", d.At.Local().Format("2006-01-02 15:04:05"), d.ID,
 			orNone(string(d.Document)), d.Model, d.To, d.Bytes, d.Form, orNone(strings.Join(d.Fields, ", ")), outcome(d))
 	}
 	return nil
@@ -148,15 +149,15 @@ func outcome(d doc.Departure) string {
 }
 
 func printSent(s streams, d doc.Sent) {
-	fmt.Fprintf(s.out, "to        %s (%s, %s)\nfor       %s of %s, %s from %s\nwhy       %s\nform      %s, %d bytes, SHA-256 %s\nat most   %.6f\n",
+	terminal.Fprintf(s.out, "to        %s (%s, %s)\nfor       %s of %s, %s from %s\nwhy       %s\nform      %s, %d bytes, SHA-256 %s\nat most   %.6f\n",
 		d.To, d.Provider, d.Model, orNone(strings.Join(d.Fields, ", ")), orNone(string(d.Document)), d.Type, d.Source, d.Why, d.Form, d.Bytes, d.BodySHA256, float64(d.Most.Micros)/1e6)
 	for kind, n := range d.Redacted {
-		fmt.Fprintf(s.out, "replaced  %d × %s\n", n, kind)
+		terminal.Fprintf(s.out, "replaced  %d × %s\n", n, kind)
 	}
 }
 
 func printDeparture(s streams, d doc.DepartureBody) {
-	fmt.Fprintf(s.out, "entry     %s of %s\n", d.ID, d.At.Local().Format("2006-01-02 15:04:05 MST"))
+	terminal.Fprintf(s.out, "entry     %s of %s\n", d.ID, d.At.Local().Format("2006-01-02 15:04:05 MST"))
 	printSent(s, d.Sent)
 	fmt.Fprintln(s.out, "outcome  ", outcome(d.Departure))
 	if len(d.Body) == 0 {

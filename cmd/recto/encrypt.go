@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"filippo.io/age"
+
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // Encrypted backups are files as the program age makes them, so that they open also without Recto.
@@ -22,7 +24,7 @@ func newKey(path string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	_, err = fmt.Fprintf(f, "# opens backups that were made with --to %s\n%s\n", key.Recipient(), key)
+	_, err = terminal.Fprintf(f, "# opens backups that were made with --to %s\n%s\n", key.Recipient(), key)
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return "", err
 	}

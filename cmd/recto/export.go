@@ -16,6 +16,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // runExport writes documents of a node into a file.
@@ -65,7 +66,7 @@ func runExport(ctx context.Context, s streams, args []string) error {
 	}
 	defer in.Close()
 	if len(rest) == 0 || rest[0] == "-" {
-		_, err = io.Copy(s.out, in)
+		_, err = io.Copy(terminal.ForFile(s.out), in)
 	} else {
 		err = writeWhole(rest[0], in)
 	}

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 func runExtract(ctx context.Context, s streams, args []string) error {
@@ -38,14 +39,12 @@ func runExtract(ctx context.Context, s streams, args []string) error {
 			return printJSON(s.out, r)
 		}
 		if r.Error != nil {
-			_, err := fmt.Fprintf(s.out, "%s\n  cannot be read: %s\n\n", r.File, r.Error.Message)
+			_, err := terminal.Fprintf(s.out, "%s\n  cannot be read: %s\n\n", r.File, r.Error.Message)
 			return err
 		}
-		fmt.Fprintf(s.out, "%s  %s, %d page(s), read in %d ms\n", r.File, r.Type, r.Pages, r.TimingsMS["total"])
+		terminal.Fprintf(s.out, "%s  %s, %d page(s), read in %d ms\n", r.File, r.Type, r.Pages, r.TimingsMS["total"])
 		printFields(s.out, r.Fields)
-		for _, w := range r.Warnings {
-			fmt.Fprintln(s.out, "  note:", w)
-		}
+		printFindings(s.out, r.Result)
 		_, err := fmt.Fprintln(s.out)
 		return err
 	})

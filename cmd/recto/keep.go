@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // runKeep says how long documents stay, and puts some on hold.
@@ -50,7 +51,7 @@ func runKeep(ctx context.Context, s streams, args []string) error {
 		}
 		types, err := c.Types(ctx)
 		if err == nil && !slices.ContainsFunc(types, func(t doc.Type) bool { return t.Name == what[1] }) {
-			fmt.Fprintf(s.err, "there is no document type %q, so this keeps nothing yet: recto types lists them, and recto keep set %[1]s 0 takes it back\n", what[1])
+			terminal.Fprintf(s.err, "there is no document type %q, so this keeps nothing yet: recto types lists them, and recto keep set %[1]s 0 takes it back\n", what[1])
 		}
 		return err
 	case len(rest) >= 3 && what[0] == "hold":
@@ -71,15 +72,15 @@ func printKeeping(out io.Writer, now client.Keeping) {
 		if o.Erase {
 			erased = "  next erased on " + o.ErasedAt.Format(time.DateOnly)
 		}
-		fmt.Fprintf(out, "%-16s %3d years  %6d over  %6d more at the end of this year%s\n", o.Type, o.Years, o.Over, o.Next, erased)
+		terminal.Fprintf(out, "%-16s %3d years  %6d over  %6d more at the end of this year%s\n", o.Type, o.Years, o.Over, o.Next, erased)
 	}
 	if now.Two {
 		fmt.Fprintln(out, "it takes two people to erase a document")
 	}
 	for _, h := range now.Holds {
-		fmt.Fprintf(out, "on hold: %s  %s\n", h.Document, h.Reason)
+		terminal.Fprintf(out, "on hold: %s  %s\n", h.Document, h.Reason)
 	}
 	for _, w := range now.Waiting {
-		fmt.Fprintf(out, "waits for a second person to erase it: %s  %s\n", w.Document, clip(w.Name, 60))
+		terminal.Fprintf(out, "waits for a second person to erase it: %s  %s\n", w.Document, clip(w.Name, 60))
 	}
 }

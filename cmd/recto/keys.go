@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // runKeys lists, makes and removes the keys with which stations and programs
@@ -41,13 +42,13 @@ func runKeys(ctx context.Context, s streams, args []string) error {
 		if err := c.LimitKey(ctx, rest[1], see.sight()); err != nil {
 			return err
 		}
-		_, err := fmt.Fprintf(s.out, "%s sees %s\n", rest[1], shown(see.sight()))
+		_, err := terminal.Fprintf(s.out, "%s sees %s\n", rest[1], shown(see.sight()))
 		return err
 	case len(rest) == 2 && rest[0] == "delete":
 		if err := c.DeleteKey(ctx, rest[1]); err != nil {
 			return err
 		}
-		_, err := fmt.Fprintf(s.out, "%s removed\n", rest[1])
+		_, err := terminal.Fprintf(s.out, "%s removed\n", rest[1])
 		return err
 	}
 	fmt.Fprintln(s.err, "recto keys: use create NAME, sees ID (with --types or --sources; without: everything) or delete ID")
@@ -68,9 +69,9 @@ func createKey(ctx context.Context, s streams, c *client.Client, r client.KeyReq
 		return printJSON(s.out, k)
 	}
 	if k.Password != "" {
-		fmt.Fprintf(s.err, "A scanner or copier signs in with\n\n  user name  %s\n  password   %s\n\n", k.Login, k.Password)
+		terminal.Fprintf(s.err, "A scanner or copier signs in with\n\n  user name  %s\n  password   %s\n\n", k.Login, k.Password)
 	}
-	fmt.Fprintf(s.err, "Key %s of %s, role %s. It is shown only now; give it to a program as RECTO_KEY:\n\n", k.Key.ID, k.Key.Name, k.Key.Role)
+	terminal.Fprintf(s.err, "Key %s of %s, role %s. It is shown only now; give it to a program as RECTO_KEY:\n\n", k.Key.ID, k.Key.Name, k.Key.Role)
 	_, err = fmt.Fprintln(s.out, k.Secret)
 	return err
 }
@@ -90,7 +91,7 @@ func listKeys(ctx context.Context, out io.Writer, c *client.Client, asJSON bool)
 		if k.ExpiresAt != nil {
 			until = k.ExpiresAt.Local().Format(time.DateTime)
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t\n", k.ID, k.Name, k.Role, shownOf(k.Sees), k.CreatedAt.Local().Format(time.DateTime), strings.TrimPrefix(k.CreatedBy, "user:"), until, when(k.UsedAt))
+		terminal.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t\n", k.ID, k.Name, k.Role, shownOf(k.Sees), k.CreatedAt.Local().Format(time.DateTime), strings.TrimPrefix(k.CreatedBy, "user:"), until, when(k.UsedAt))
 	}
 	return w.Flush()
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // runReview corrects a document, see corrects.
@@ -73,7 +74,7 @@ func runErase(ctx context.Context, s streams, args []string) error {
 		if _, err := c.Erase(ctx, doc.ID(id)); err != nil {
 			return fmt.Errorf("%s: %w", id, err)
 		}
-		fmt.Fprintf(s.out, "%s is erased\n", id)
+		terminal.Fprintf(s.out, "%s is erased\n", id)
 	}
 	return nil
 }
@@ -116,7 +117,7 @@ func printModels(out io.Writer, l doc.ModelList) error {
 		if !m.MadeAt.IsZero() {
 			made = m.MadeAt.Local().Format("2006-01-02 15:04")
 		}
-		fmt.Fprintf(w, "%s\t%s\t%d\t%d\t%s\t%s\t\n", shortDigest(m.Digest), m.State, m.Documents, m.Vendors, made, m.Why)
+		terminal.Fprintf(w, "%s\t%s\t%d\t%d\t%s\t%s\t\n", shortDigest(m.Digest), m.State, m.Documents, m.Vendors, made, m.Why)
 	}
 	if err := w.Flush(); err != nil {
 		return err
@@ -128,26 +129,26 @@ func printModels(out io.Writer, l doc.ModelList) error {
 			if x.Learned {
 				learned = "learned"
 			}
-			fmt.Fprintf(w, "%s\t%s\t%d of %d\t%s\t\n", x.Field, x.Label, x.Right, x.Of, learned)
+			terminal.Fprintf(w, "%s\t%s\t%d of %d\t%s\t\n", x.Field, x.Label, x.Right, x.Of, learned)
 		}
 		if err := w.Flush(); err != nil {
 			return err
 		}
 	}
 	t := l.Training
-	fmt.Fprintf(out, "%s to learn from, %d since the last training; training: %s", plural(l.Reviewed, "reviewed document"), t.Reviews, t.State)
+	terminal.Fprintf(out, "%s to learn from, %d since the last training; training: %s", plural(l.Reviewed, "reviewed document"), t.Reviews, t.State)
 	if t.Stage != "" {
-		fmt.Fprintf(out, ", %s %d/%d", t.Stage, t.Done, t.Of)
+		terminal.Fprintf(out, ", %s %d/%d", t.Stage, t.Done, t.Of)
 	}
 	fmt.Fprintln(out)
 	if t.Error != "" {
-		fmt.Fprintln(out, "note: the last training made no model:", t.Error)
+		terminal.Fprintf(out, "note: the last training made no model: %s\n", t.Error)
 	}
 	if t.LeftOut > 0 {
 		fmt.Fprintln(out, "note:", plural(t.LeftOut, "reviewed document"), "without a readable page left out")
 	}
 	if l.Warning != "" {
-		fmt.Fprintln(out, "note:", l.Warning)
+		terminal.Fprintf(out, "note: %s\n", l.Warning)
 	}
 	return nil
 }
@@ -187,7 +188,7 @@ func runTargets(ctx context.Context, s streams, args []string) error {
 				name = "all fields"
 			}
 		}
-		fmt.Fprintf(s.out, "%s: at most %.4g wrong in 100 accepted\n", name, 100*(1-p.Target.Precision))
+		terminal.Fprintf(s.out, "%s: at most %.4g wrong in 100 accepted\n", name, 100*(1-p.Target.Precision))
 		printPromise(s.out, "vendors never confirmed", p.New.Promise)
 		printPromise(s.out, "known vendors", p.Known.Promise)
 	}
@@ -199,7 +200,7 @@ func printPromise(w io.Writer, what string, p doc.Promise) {
 	if p.Threshold <= 1 {
 		from = fmt.Sprintf("Accepted from %.1f %% on. ", 100*p.Threshold)
 	}
-	fmt.Fprintf(w, "  %s: %s%s\n", what, from, p.Why)
+	terminal.Fprintf(w, "  %s: %s%s\n", what, from, p.Why)
 }
 
 // setTargets puts FIELD=PRECISION, or PRECISION alone for all fields without one;

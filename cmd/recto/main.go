@@ -20,6 +20,7 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/all"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // version is set by the linker; a program made by go install has that of its module.
@@ -120,6 +121,7 @@ func main() {
 }
 
 func run(s streams, args []string) int {
+	s.out, s.err = terminal.NewWriter(s.out), terminal.NewWriter(s.err)
 	if len(args) == 2 && args[0] == "help" {
 		args = []string{args[1], "--help"}
 	}
@@ -159,7 +161,7 @@ func run(s streams, args []string) int {
 func usage(w io.Writer) {
 	fmt.Fprint(w, "Recto extracts and checks data from business documents.\n\nUsage: recto COMMAND [flags] [arguments]\n\n")
 	for _, c := range commands() {
-		fmt.Fprintf(w, "  %-9s %s\n", c.name, c.summary)
+		terminal.Fprintf(w, "  %-9s %s\n", c.name, c.summary)
 	}
 	fmt.Fprint(w, "\nrecto COMMAND --help explains a command. Start with: recto up\n")
 }
@@ -172,7 +174,7 @@ func runVersion(_ context.Context, s streams, args []string) error {
 		return err
 	}
 	if *texts {
-		return licences.Write(s.out)
+		return licences.Write(terminal.Raw(s.out))
 	}
 	if *parts {
 		return licences.Parts(s.out, version)
@@ -188,7 +190,7 @@ func flags(s streams, name string) *flag.FlagSet {
 	fs.Usage = func() {
 		for _, c := range commands() {
 			if c.name == name {
-				fmt.Fprintf(s.err, "Usage: recto %s %s\n\n%s.\n\n", c.name, c.args, strings.ToUpper(c.summary[:1])+c.summary[1:])
+				terminal.Fprintf(s.err, "Usage: recto %s %s\n\n%s.\n\n", c.name, c.args, strings.ToUpper(c.summary[:1])+c.summary[1:])
 			}
 		}
 		fs.PrintDefaults()

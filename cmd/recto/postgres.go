@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // runPostgres sets and shows the database that documents are copied to.
@@ -116,6 +117,6 @@ func endCopy(ctx context.Context, s streams, c *client.Client) error {
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(s.out, "documents are copied no more. What is there stays, also of documents that are erased from now on; to remove it: DROP SCHEMA recto, recto_types CASCADE, in %s\n", p.Place)
+	_, err = terminal.Fprintf(s.out, "documents are copied no more. What is there stays, also of documents that are erased from now on; to remove it: DROP SCHEMA recto, recto_types CASCADE, in %s\n", p.Place)
 	return err
 }

@@ -4,11 +4,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 func printJSON(w io.Writer, v any) error {
@@ -25,13 +25,13 @@ func printFields(w io.Writer, fields []doc.Field) {
 	}
 	for _, f := range fields {
 		if len(f.Rows) > 0 {
-			fmt.Fprintf(w, "  %-*s  %d rows\n", width, f.Name, len(f.Rows))
+			terminal.Fprintf(w, "  %-*s  %d rows\n", width, f.Name, len(f.Rows))
 			for _, row := range f.Rows {
 				cells := make([]string, 0, len(row))
 				for _, c := range row {
 					cells = append(cells, c.Name+"="+c.Value)
 				}
-				fmt.Fprintf(w, "  %-*s    %s\n", width, "", strings.Join(cells, "  "))
+				terminal.Fprintf(w, "  %-*s    %s\n", width, "", strings.Join(cells, "  "))
 			}
 			continue
 		}
@@ -50,7 +50,17 @@ func printFields(w io.Writer, fields []doc.Field) {
 		if f.Accepted {
 			mark = "✓"
 		}
-		fmt.Fprintf(w, "%s %-*s  %-44s %5.1f %%  %s\n", mark, width, f.Name, clip(value, 44), f.Confidence*100, where)
+		terminal.Fprintf(w, "%s %-*s  %-44s %5.1f %%  %s\n", mark, width, f.Name, clip(value, 44), f.Confidence*100, where)
+	}
+}
+
+// printFindings prints the flags and warnings of a result.
+func printFindings(w io.Writer, r *doc.Result) {
+	for _, f := range r.Flags {
+		terminal.Fprintf(w, "  needs review (%s): %s\n", f.Code, f.Value)
+	}
+	for _, text := range r.Warnings {
+		terminal.Fprintf(w, "  note: %s\n", text)
 	}
 }
 
@@ -70,12 +80,7 @@ type bar struct {
 }
 
 func progress(w io.Writer) *bar {
-	f, ok := w.(*os.File)
-	if !ok {
-		return &bar{w: w}
-	}
-	info, err := f.Stat()
-	return &bar{w: w, live: err == nil && info.Mode()&os.ModeCharDevice != 0}
+	return &bar{w: terminal.Raw(w), live: terminal.Is(w)}
 }
 
 func (b *bar) show(label string, n, of int) {
@@ -88,7 +93,7 @@ func (b *bar) show(label string, n, of int) {
 	if of > 0 {
 		fill = min(width, n*width/of)
 	}
-	fmt.Fprintf(b.w, "\r\x1b[K%s%s %d/%d %s", strings.Repeat("█", fill), strings.Repeat("░", width-fill), n, of, clip(label, 50))
+	terminal.Fprintf(b.w, "\r\x1b[K%s%s %d/%d %s", strings.Repeat("█", fill), strings.Repeat("░", width-fill), n, of, clip(label, 50))
 }
 
 // done clears the line.

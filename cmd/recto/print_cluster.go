@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // printCluster prints the members, what is wrong, and what is being done.
@@ -26,7 +27,7 @@ func printCluster(out io.Writer, v doc.ClusterView) error {
 		if m.ID == v.Self {
 			name += " *"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t\n", name, m.State, m.Role, upText(m), m.Version, diskText(m), workText(m), logText(m), m.Peer, m.ID)
+		terminal.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t\n", name, m.State, m.Role, upText(m), m.Version, diskText(m), workText(m), logText(m), m.Peer, m.ID)
 	}
 	if err := w.Flush(); err != nil {
 		return err
@@ -37,7 +38,7 @@ func printCluster(out io.Writer, v doc.ClusterView) error {
 		}
 	}
 	for _, x := range v.Workers {
-		fmt.Fprintf(out, "worker %s: %d of %d busy, version %s\n", x.Name, x.Busy, x.Slots, x.Version)
+		terminal.Fprintf(out, "worker %s: %d of %d busy, version %s\n", x.Name, x.Busy, x.Slots, x.Version)
 	}
 	fmt.Fprintln(out)
 	for _, a := range v.Alarms {
@@ -48,9 +49,9 @@ func printCluster(out io.Writer, v doc.ClusterView) error {
 		if who != "" {
 			who = " " + who
 		}
-		fmt.Fprintf(out, "%s%s: %s\n", a.Severity, who, a.Text)
+		terminal.Fprintf(out, "%s%s: %s\n", a.Severity, who, a.Text)
 	}
-	fmt.Fprintf(out, "log: %d of %d copies, %s\n", v.Log.Replicas, v.Log.Want, map[bool]string{true: "written a moment ago", false: "CANNOT BE WRITTEN"}[v.Log.Works])
+	terminal.Fprintf(out, "log: %d of %d copies, %s\n", v.Log.Replicas, v.Log.Want, map[bool]string{true: "written a moment ago", false: "CANNOT BE WRITTEN"}[v.Log.Works])
 	if v.Copies.Kind == "files" {
 		fmt.Fprintf(out, "files: copies wanted of each %d, due %d, damaged and healed %d\n", v.Copies.Want, v.Copies.Due, v.Copies.Healed)
 		if !v.Copies.Whole && len(v.Steps) == 0 {
@@ -58,7 +59,7 @@ func printCluster(out io.Writer, v doc.ClusterView) error {
 		}
 	}
 	if gone > 0 {
-		fmt.Fprintf(out, "%s removed earlier and kept out\n", plural(gone, "member"))
+		terminal.Fprintf(out, "%s removed earlier and kept out\n", plural(gone, "member"))
 	}
 	if v.LevelUp > v.Level {
 		fmt.Fprintln(out, "an upgrade waits: recto upgrade finalise puts its features into use, for good")
@@ -69,7 +70,7 @@ func printCluster(out io.Writer, v doc.ClusterView) error {
 		}
 	}
 	for _, step := range v.Steps {
-		fmt.Fprintf(out, "  %s%s\n", step.Text, stepText(step))
+		terminal.Fprintf(out, "  %s%s\n", step.Text, stepText(step))
 	}
 	return nil
 }
@@ -77,13 +78,13 @@ func printCluster(out io.Writer, v doc.ClusterView) error {
 // printMember prints what does not fit the table and somebody should know.
 func printMember(out io.Writer, m doc.Member) {
 	for _, missing := range m.Missing {
-		fmt.Fprintf(out, "  %s is not ready: %s\n", m.Name, missing)
+		terminal.Fprintf(out, "  %s is not ready: %s\n", m.Name, missing)
 	}
 	if math.Abs(m.ClockSkew) >= 0.5 {
-		fmt.Fprintf(out, "  %s: its clock is off by %+.1f s\n", m.Name, m.ClockSkew)
+		terminal.Fprintf(out, "  %s: its clock is off by %+.1f s\n", m.Name, m.ClockSkew)
 	}
 	if m.Note != "" {
-		fmt.Fprintf(out, "  %s: %s\n", m.Name, m.Note)
+		terminal.Fprintf(out, "  %s: %s\n", m.Name, m.Note)
 	}
 }
 

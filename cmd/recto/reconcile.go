@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // runReconcile compares the copy in Postgres with the documents and writes what differed.
@@ -65,7 +66,7 @@ func printReconciled(s streams, r doc.Reconciled) {
 		case d.Repaired:
 			line += "; repaired"
 		}
-		fmt.Fprintln(s.out, line)
+		terminal.Fprintf(s.out, "%s\n", line)
 	}
 	if more := r.Different - len(r.List); more > 0 {
 		fmt.Fprintf(s.out, "and %d more\n", more)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 func runRecover(ctx context.Context, s streams, args []string) error {
@@ -42,16 +43,16 @@ func runRecover(ctx context.Context, s streams, args []string) error {
 
 // printPlan says what may be lost, before anything is changed.
 func printPlan(s streams, p node.RecoverPlan) {
-	fmt.Fprintf(s.out, "%s (%s) becomes a cluster of its own, with what it holds, and goes on as cluster %s.\n\n", p.Name, p.Node, p.Cluster)
+	terminal.Fprintf(s.out, "%s (%s) becomes a cluster of its own, with what it holds, and goes on as cluster %s.\n\n", p.Name, p.Node, p.Cluster)
 	if len(p.Lost) > 0 {
-		fmt.Fprintf(s.out, "Given up: %s. Never start them again as they are: they are kept out, and what only they hold is lost.\n", strings.Join(p.Lost, ", "))
+		terminal.Fprintf(s.out, "Given up: %s. Never start them again as they are: they are kept out, and what only they hold is lost.\n", strings.Join(p.Lost, ", "))
 	}
 	fmt.Fprintf(s.out, "The document log here ends at message %d", p.LogSeq)
 	if !p.LogAt.IsZero() {
-		fmt.Fprintf(s.out, ", written %s", p.LogAt.Local().Format(time.DateTime))
+		terminal.Fprintf(s.out, ", written %s", p.LogAt.Local().Format(time.DateTime))
 	}
 	fmt.Fprintln(s.out, ". What other members took after it may be lost.")
-	fmt.Fprintf(s.out, "%s known here", plural(p.Documents, "document"))
+	terminal.Fprintf(s.out, "%s known here", plural(p.Documents, "document"))
 	if p.Missing > 0 {
 		fmt.Fprintf(s.out, "; the originals of %d of them are NOT here", p.Missing)
 	}

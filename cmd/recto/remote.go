@@ -16,6 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // remote is how a command finds the node it talks to.
@@ -108,7 +109,7 @@ func runSubmit(ctx context.Context, s streams, args []string) error {
 		if err != nil {
 			p.done()
 			failed++
-			fmt.Fprintf(s.err, "%s: %v\n", f, err)
+			terminal.Fprintf(s.err, "%s: %v\n", f, err)
 			continue
 		}
 		receipts = append(receipts, r)
@@ -136,7 +137,7 @@ func runSubmit(ctx context.Context, s streams, args []string) error {
 			return err
 		}
 		if r.Duplicate && o.Type != "" && rec.Result != nil && rec.Result.Type != o.Type {
-			fmt.Fprintf(s.err, "%s was there already, as %s. To have it read as %s: recto review --type %[3]s %[4]s\n", r.Name, rec.Result.Type, o.Type, r.ID)
+			terminal.Fprintf(s.err, "%s was there already, as %s. To have it read as %s: recto review --type %[3]s %[4]s\n", r.Name, rec.Result.Type, o.Type, r.ID)
 		}
 	}
 	if failed > 0 {
@@ -169,7 +170,7 @@ func printReceipt(s streams, r doc.Receipt, asJSON bool) error {
 	if r.State == doc.StateFailed || r.State == doc.StateHeld {
 		note = "  (it was there already and could not be read: recto show " + string(r.ID) + ")"
 	}
-	_, err := fmt.Fprintf(s.out, "%s  %-8s  %s%s\n", r.ID, r.State, r.Name, note)
+	_, err := terminal.Fprintf(s.out, "%s  %-8s  %s%s\n", r.ID, r.State, r.Name, note)
 	return err
 }
 
@@ -177,21 +178,19 @@ func printRecord(s streams, r doc.Record, asJSON bool) error {
 	if asJSON {
 		return printJSON(s.out, r)
 	}
-	fmt.Fprintf(s.out, "%s  %s  %s", r.Name, r.ID, r.State)
+	terminal.Fprintf(s.out, "%s  %s  %s", r.Name, r.ID, r.State)
 	if r.Result == nil {
 		fmt.Fprintln(s.out)
 		if r.Reason != nil {
-			fmt.Fprintln(s.out, "  reason:", r.Reason.Message)
+			terminal.Fprintf(s.out, "  reason: %s\n", r.Reason.Message)
 		}
 		return nil
 	}
-	fmt.Fprintf(s.out, "  %s (%.0f %% sure), %d page(s), read in %d ms\n", r.Result.Type, r.Result.TypeConfidence*100, r.Result.Pages, r.Result.TimingsMS["total"])
+	terminal.Fprintf(s.out, "  %s (%.0f %% sure), %d page(s), read in %d ms\n", r.Result.Type, r.Result.TypeConfidence*100, r.Result.Pages, r.Result.TimingsMS["total"])
 	printFields(s.out, r.Result.Fields)
-	for _, w := range r.Result.Warnings {
-		fmt.Fprintln(s.out, "  note:", w)
-	}
+	printFindings(s.out, r.Result)
 	if r.Reason.Answering() {
-		fmt.Fprintln(s.out, "  waits:", r.Reason.Message)
+		terminal.Fprintf(s.out, "  waits: %s\n", r.Reason.Message)
 	}
 	for _, c := range r.Children {
 		fmt.Fprintln(s.out, "  holds:", c)
@@ -237,7 +236,7 @@ func runList(ctx context.Context, s streams, args []string) error {
 		} else if d.Headline != "" {
 			name += "  " + d.Headline
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s\t\n", d.ID, d.State, d.Type, d.Pages, d.ReceivedAt.Local().Format(time.DateTime), clip(name, 70))
+		terminal.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s\t\n", d.ID, d.State, d.Type, d.Pages, d.ReceivedAt.Local().Format(time.DateTime), clip(name, 70))
 	}
 	if err := w.Flush(); err != nil {
 		return err

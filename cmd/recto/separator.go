@@ -2,9 +2,9 @@ package main
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // runSeparator writes a sheet to print.
@@ -18,6 +18,6 @@ func runSeparator(_ context.Context, s streams, args []string) error {
 	if err := reader.WriteSeparator(*out, *typ); err != nil {
 		return err
 	}
-	fmt.Fprintf(s.out, "%s: print it at full size and lay it before every document of a batch\n", *out)
+	terminal.Fprintf(s.out, "%s: print it at full size and lay it before every document of a batch\n", *out)
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // runSite shows and sets which companies the site is.
@@ -82,10 +83,10 @@ func printSite(s streams, all []doc.Company, asJSON bool) error {
 		return err
 	}
 	for _, x := range all {
-		fmt.Fprintln(s.out, x.Name)
+		terminal.Fprintf(s.out, "%s\n", x.Name)
 		for _, f := range [][2]string{{"VAT", strings.Join(x.VAT, ", ")}, {"accounts", strings.Join(x.Accounts, ", ")}, {"also called", strings.Join(x.Also, ", ")}, {"country", x.Country}, {"currency", x.Currency}} {
 			if f[1] != "" {
-				fmt.Fprintf(s.out, "  %-12s %s\n", f[0], f[1])
+				terminal.Fprintf(s.out, "  %-12s %s\n", f[0], f[1])
 			}
 		}
 	}

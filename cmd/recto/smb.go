@@ -6,10 +6,11 @@ import (
 	_ "embed"
 	"fmt"
 	"net"
-	"os"
 	"regexp"
 	"strings"
 	"text/template"
+
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 //go:embed smb.sh
@@ -48,10 +49,8 @@ func runShare(_ context.Context, s streams, args []string) error {
 		fmt.Fprintln(s.err, "recto smb: use setup; folders are whole paths of letters, digits, dots and hyphens, and the address has the form 10.0.0.5:445")
 		return errUsage
 	}
-	if f, ok := s.out.(*os.File); ok {
-		if info, err := f.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {
-			fmt.Fprintln(s.err, "# This is what it does. To do it: recto smb setup | sudo sh")
-		}
+	if terminal.Is(s.out) {
+		fmt.Fprintln(s.err, "# This is what it does. To do it: recto smb setup | sudo sh")
 	}
 	return shareScript.Execute(s.out, x)
 }

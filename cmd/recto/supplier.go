@@ -3,13 +3,13 @@ package main
 import (
 	"context"
 	"flag"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // supplierFlags are what somebody types of a supplier. What is left out stays as it is.
@@ -111,14 +111,14 @@ func printSupplier(s streams, x doc.SupplierDetail, asJSON bool) error {
 		}
 		accounts = append(accounts, a.Number)
 	}
-	fmt.Fprintln(s.out, x.Name)
+	terminal.Fprintf(s.out, "%s\n", x.Name)
 	for _, f := range [][2]string{
 		{"ID", x.ID}, {"number", x.Number}, {"VAT", strings.Join(x.VAT, ", ")}, {"accounts", strings.Join(accounts, ", ")}, {"phone", strings.Join(x.Phones, ", ")},
 		{"also called", strings.Join(x.Also, ", ")}, {"address", strings.Join(slices.DeleteFunc([]string{x.Street, strings.TrimSpace(x.Postcode + " " + x.Town), x.Country}, func(p string) bool { return p == "" }), ", ")},
 		{"domains", strings.Join(x.Domains, ", ")}, {"currency", x.Currency}, {"days to pay", days},
 	} {
 		if f[1] != "" {
-			fmt.Fprintf(s.out, "  %-12s %s\n", f[0], f[1])
+			terminal.Fprintf(s.out, "  %-12s %s\n", f[0], f[1])
 		}
 	}
 	return nil

@@ -14,6 +14,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // runSuppliers lists, imports and deletes suppliers.
@@ -71,7 +72,7 @@ func listSuppliers(ctx context.Context, s streams, c *client.Client, text string
 		}
 		if all = append(all, page.Suppliers...); !asJSON {
 			for _, x := range page.Suppliers {
-				fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", x.ID, x.Number, clip(x.Name, 40), strings.Join(x.VAT, ","), accountsOf(x))
+				terminal.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", x.ID, x.Number, clip(x.Name, 40), strings.Join(x.VAT, ","), accountsOf(x))
 			}
 		}
 		if after = page.Next; after == "" {
@@ -110,7 +111,7 @@ func listImports(ctx context.Context, s streams, c *client.Client, asJSON bool) 
 		if l.Used {
 			used = "in use"
 		}
-		fmt.Fprintf(w, "%.12s\t%s\t%d suppliers\t%s\t%s\n", l.Digest, l.At.Local().Format(time.DateTime), l.Count, l.Name, used)
+		terminal.Fprintf(w, "%.12s\t%s\t%d suppliers\t%s\t%s\n", l.Digest, l.At.Local().Format(time.DateTime), l.Count, l.Name, used)
 	}
 	return w.Flush()
 }
@@ -170,19 +171,19 @@ var importNotes = map[string]string{
 func printImport(s streams, x doc.SupplierImport) {
 	fmt.Fprintf(s.out, "%d suppliers: %d new, %d changed, %d with other accounts, %d not in this list (they are kept)\n", x.Count, x.New, x.Changed, len(x.Accounts), x.Missing)
 	for _, a := range x.Accounts {
-		fmt.Fprintf(s.out, "  ! %s: %s instead of %s\n", a.Supplier, strings.Join(a.Now, ","), strings.Join(a.Before, ","))
+		terminal.Fprintf(s.out, "  ! %s: %s instead of %s\n", a.Supplier, strings.Join(a.Now, ","), strings.Join(a.Before, ","))
 	}
 	for _, col := range x.Columns {
 		if col.Field != "" {
-			fmt.Fprintf(s.out, "  %-10s from %q, such as %s\n", col.Field, col.Heading, clip(col.Example, 40))
+			terminal.Fprintf(s.out, "  %-10s from %q, such as %s\n", col.Field, col.Heading, clip(col.Example, 40))
 		}
 	}
 	for _, n := range x.Notes {
 		if !n.Row {
-			fmt.Fprintf(s.out, "  ! line %d: %s: %s\n", n.Line, clip(n.Value, 40), importNotes[n.Reason])
+			terminal.Fprintf(s.out, "  ! line %d: %s: %s\n", n.Line, clip(n.Value, 40), importNotes[n.Reason])
 		}
 	}
 	for _, l := range x.First {
-		fmt.Fprintf(s.out, "  %s %s %s %s\n", l.Number, l.Name, strings.Join(l.VAT, ","), accountsOf(l))
+		terminal.Fprintf(s.out, "  %s %s %s %s\n", l.Number, l.Name, strings.Join(l.VAT, ","), accountsOf(l))
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/recto-edge/recto/node/terminal"
 	"github.com/recto-edge/recto/node/training"
 )
 
@@ -44,19 +45,19 @@ func runTrain(ctx context.Context, s streams, args []string) error {
 	if *asJSON {
 		return printJSON(s.out, t)
 	}
-	fmt.Fprintf(s.out, "%s  %d bytes, from %d documents of %d vendors\n", t.Digest, t.Bytes, t.Card.Documents, t.Card.Vendors)
+	terminal.Fprintf(s.out, "%s  %d bytes, from %d documents of %d vendors\n", t.Digest, t.Bytes, t.Card.Documents, t.Card.Vendors)
 	names := make([]string, 0, len(t.Card.Labels))
 	for name := range t.Card.Labels {
 		names = append(names, name)
 	}
 	slices.Sort(names)
 	for _, name := range names {
-		fmt.Fprintf(s.out, "  %-20s %d values\n", name, t.Card.Labels[name])
+		terminal.Fprintf(s.out, "  %-20s %d values\n", name, t.Card.Labels[name])
 	}
 	fmt.Fprintln(s.out, "vendors never seen:", t.Promises.Strangers.Why)
 	fmt.Fprintln(s.out, "vendors confirmed: ", t.Promises.Known.Why)
 	if len(t.Doubts) > 0 {
-		_, err = fmt.Fprintf(s.out, "%d labels do not stand on their document as it was read; the first: %s\n", len(t.Doubts), t.Doubts[0])
+		_, err = terminal.Fprintf(s.out, "%d labels do not stand on their document as it was read; the first: %s\n", len(t.Doubts), t.Doubts[0])
 	}
 	return err
 }

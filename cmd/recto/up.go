@@ -12,6 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctor"
 	"github.com/recto-edge/recto/node/telemetry"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // config gives the node's configuration: the file, then the flags over it.
@@ -143,7 +144,7 @@ func runDoctor(ctx context.Context, s streams, args []string) error {
 	}
 	bad := 0
 	for _, d := range findings {
-		fmt.Fprintf(s.out, "%-4s %-12s %s\n", d.Verdict, d.Part, d.Text)
+		terminal.Fprintf(s.out, "%-4s %-12s %s\n", d.Verdict, d.Part, d.Text)
 		if d.Verdict == doctor.Bad {
 			bad++
 		}

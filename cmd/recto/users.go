@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // runUsers lists, adds and removes the people who sign in, and changes their roles.
@@ -79,7 +80,7 @@ func linkUser(ctx context.Context, s streams, c *client.Client, name string, asJ
 	if asJSON {
 		return printJSON(s.out, link)
 	}
-	fmt.Fprintf(s.err, "With this link %s chooses a password. It works once, until %s, and is shown only now:\n\n", name, link.Expires.Local().Format(time.DateTime))
+	terminal.Fprintf(s.err, "With this link %s chooses a password. It works once, until %s, and is shown only now:\n\n", name, link.Expires.Local().Format(time.DateTime))
 	if _, err = fmt.Fprintln(s.out, link.URL); err != nil {
 		return err
 	}
@@ -104,7 +105,7 @@ func listUsers(ctx context.Context, out io.Writer, c *client.Client, asJSON bool
 		if u.Invited {
 			seen = "has not chosen a password yet"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t\n", u.Name, u.Role, shownOf(u.Sees), u.CreatedAt.Local().Format(time.DateTime), seen)
+		terminal.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t\n", u.Name, u.Role, shownOf(u.Sees), u.CreatedAt.Local().Format(time.DateTime), seen)
 	}
 	return w.Flush()
 }

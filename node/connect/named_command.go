@@ -13,6 +13,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // run is the command of the kind.
@@ -84,7 +85,7 @@ func (n Named[S]) run(ctx context.Context, s Shell, args []string) error {
 	case what == "rm":
 		return act(http.MethodDelete, "", rest[1]+" is told nothing more")
 	}
-	fmt.Fprintf(s.Err, "recto %s: use add NAME ADDRESS, ls, test NAME, pause NAME, resume NAME or rm NAME\n", n.Name)
+	terminal.Fprintf(s.Err, "recto %s: use add NAME ADDRESS, ls, test NAME, pause NAME, resume NAME or rm NAME\n", n.Name)
 	return ErrUsage
 }
 
@@ -117,12 +118,12 @@ func (n Named[S]) print(ctx context.Context, s Shell, c *client.Client, asJSON b
 	fmt.Fprintln(w, "NAME\tADDRESS\tSTATE\t")
 	for _, x := range all {
 		if x.Kind == n.Name {
-			fmt.Fprintf(w, "%s\t%s\t%s\t\n", x.Name, x.At, x.Text)
+			terminal.Fprintf(w, "%s\t%s\t%s\t\n", x.Name, x.At, x.Text)
 			list = slices.DeleteFunc(list, func(set Setup) bool { return set.Name == x.Name })
 		}
 	}
 	for _, set := range list { // in the first seconds
-		fmt.Fprintf(w, "%s\t\tstarting\t\n", set.Name)
+		terminal.Fprintf(w, "%s\t\tstarting\t\n", set.Name)
 	}
 	return w.Flush()
 }

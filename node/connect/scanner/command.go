@@ -7,6 +7,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 // withFind adds "find" to what the command of all kinds with a name can.
@@ -30,7 +31,7 @@ func withFind(run func(context.Context, connect.Shell, []string) error) func(con
 		w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 		fmt.Fprintln(w, "MODEL\tADD IT WITH\t")
 		for _, f := range found {
-			fmt.Fprintf(w, "%s\trecto scanner add %s %s\t\n", f.Model, f.Name, f.Address)
+			terminal.Fprintf(w, "%s\trecto scanner add %s %s\t\n", f.Model, f.Name, f.Address)
 		}
 		return w.Flush()
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 var command = connect.Command{Args: "[ls | password NAME]", Summary: "list scanners and copiers that deliver by themselves, or give one a new password", Run: run}
@@ -39,7 +40,7 @@ func run(ctx context.Context, s connect.Shell, args []string) error {
 		fmt.Fprintln(s.Err, "Devices cannot deliver by themselves yet: start the node with --smtp, --sftp or --ftps")
 	}
 	for _, w := range v.Ways {
-		fmt.Fprintf(s.Err, "%s: port %d\n", strings.ToUpper(w.Name), w.Port)
+		terminal.Fprintf(s.Err, "%s: port %d\n", strings.ToUpper(w.Name), w.Port)
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "STATION\tUSER NAME\tWITHOUT PASSWORD FROM\tLAST USED\t")
@@ -48,7 +49,7 @@ func run(ctx context.Context, s connect.Shell, args []string) error {
 		if x.UsedAt != nil {
 			used = x.UsedAt.Local().Format("2006-01-02 15:04")
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t\n", x.Name, x.Login, strings.Join(x.From, ", "), used)
+		terminal.Fprintf(w, "%s\t%s\t%s\t%s\t\n", x.Name, x.Login, strings.Join(x.From, ", "), used)
 	}
 	return w.Flush()
 }
@@ -65,7 +66,7 @@ func renew(ctx context.Context, s connect.Shell, c *client.Client, v StationsVie
 		if asJSON {
 			return s.JSON(out)
 		}
-		fmt.Fprintf(s.Err, "User name %s. The old password has ended; the new one is shown only now:\n\n", out.Login)
+		terminal.Fprintf(s.Err, "User name %s. The old password has ended; the new one is shown only now:\n\n", out.Login)
 		_, err := fmt.Fprintln(s.Out, out.Password)
 		return err
 	}

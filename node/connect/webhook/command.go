@@ -13,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/terminal"
 )
 
 var command = connect.Command{
@@ -105,7 +106,7 @@ func add(ctx context.Context, s connect.Shell, c *client.Client, name, url strin
 	if f.asJSON {
 		return s.JSON(w)
 	}
-	fmt.Fprintf(s.Out, "%s is told of documents from now on.\nsecret, shown this once: %s\n", name, w.Secret)
+	terminal.Fprintf(s.Out, "%s is told of documents from now on.\nsecret, shown this once: %s\n", name, w.Secret)
 	if err := test(ctx, s, c, name); err != nil {
 		fmt.Fprintln(s.Err, "it stays set, and messages wait for it:", err)
 	}
@@ -167,7 +168,7 @@ func list(ctx context.Context, s connect.Shell, c *client.Client, asJSON bool) e
 		if h.TakenAt != nil {
 			taken = h.TakenAt.Local().Format(time.DateTime)
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%d\t%d\t%s\t\n", h.Name, h.URL, state, h.Behind, h.Waiting, taken)
+		terminal.Fprintf(w, "%s\t%s\t%s\t%d\t%d\t%s\t\n", h.Name, h.URL, state, h.Behind, h.Waiting, taken)
 	}
 	return w.Flush()
 }

@@ -1,0 +1,29 @@
+package main
+
+import (
+	"bytes"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+)
+
+func TestCommandsPrintUntrustedTextSafely(t *testing.T) {
+	const text = `"x\u001b[2J\u009b\u202e\nforged"`
+	for command, response := range map[string]string{
+		"keys":   `[{"id":"k7","name":TEXT}]`,
+		"keep":   `{"holds":[{"document":"d","reason":TEXT}]}`,
+		"ls":     `{"documents":[{"name":TEXT,"headline":TEXT}]}`,
+		"show d": `{"name":TEXT,"result":{"warnings":[TEXT],"flags":[{"code":"cancelled","value":TEXT}],"fields":[{"name":"a","rows":[[{"value":TEXT}]]}]}}`,
+	} {
+		srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			w.Write([]byte(strings.ReplaceAll(response, "TEXT", text)))
+		}))
+		var out bytes.Buffer
+		code := run(streams{out: &out, err: &out}, append(strings.Fields(command), "--url", srv.URL, "--key", "rk_x"))
+		srv.Close()
+		if got := out.String(); code != exitOK || !strings.Contains(got, " forged") || strings.Contains(got, "\nforged") || strings.ContainsAny(got, "\x1b\u009b\u202e") {
+			t.Errorf("recto %s: exit code %d, output %q", command, code, got)
+		}
+	}
+}

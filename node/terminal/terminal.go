@@ -1,0 +1,88 @@
+// Package terminal prints text from documents and users so that it cannot control a terminal or forge a line of output.
+package terminal
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"reflect"
+	"strings"
+	"unicode"
+)
+
+// NewWriter returns a writer that replaces control characters, except tabs and line breaks, with escapes such as
+// \u001b. JSON that passes through it keeps its meaning. Each write must hold whole characters.
+func NewWriter(w io.Writer) io.Writer { return &writer{w} }
+
+type writer struct{ w io.Writer }
+
+func (w *writer) Write(p []byte) (int, error) {
+	if _, err := io.WriteString(w.w, escape(strings.ReplaceAll(string(p), "\r\n", "\n"))); err != nil {
+		return 0, err
+	}
+	return len(p), nil
+}
+
+// Raw returns the writer that NewWriter wrapped, or w itself.
+func Raw(w io.Writer) io.Writer {
+	if wrapped, ok := w.(*writer); ok {
+		return wrapped.w
+	}
+	return w
+}
+
+// Is reports whether w writes to a terminal.
+func Is(w io.Writer) bool {
+	f, ok := Raw(w).(*os.File)
+	if !ok {
+		return false
+	}
+	info, err := f.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice != 0
+}
+
+// ForFile returns the writer for the content of a file: the bytes reach a pipe or a file unchanged.
+func ForFile(w io.Writer) io.Writer {
+	if Is(w) {
+		return w
+	}
+	return Raw(w)
+}
+
+// Fprintf is fmt.Fprintf with every text argument passed through Line: only the format starts a new line or column.
+func Fprintf(w io.Writer, format string, args ...any) (int, error) {
+	for i, arg := range args {
+		switch v := arg.(type) {
+		case error:
+			args[i] = Line(v.Error())
+		case fmt.Stringer:
+			if s := v.String(); Line(s) != s {
+				args[i] = Line(s)
+			}
+		default:
+			if value := reflect.ValueOf(arg); value.Kind() == reflect.String {
+				args[i] = Line(value.String())
+			}
+		}
+	}
+	return fmt.Fprintf(w, format, args...)
+}
+
+// Line returns s as one line: line breaks and tabs become spaces, and other control characters are escaped.
+func Line(s string) string { return escape(breaks.Replace(s)) }
+
+var breaks = strings.NewReplacer("\r\n", " ", "\n", " ", "\r", " ", "\t", " ")
+
+// escape escapes C0 and C1 controls, bidirectional controls and Unicode line separators, and replaces invalid UTF-8.
+func escape(s string) string {
+	var b strings.Builder
+	b.Grow(len(s))
+	for _, r := range s {
+		if r != '\n' && r != '\t' && unicode.In(r, unicode.Cc, unicode.Bidi_Control, unicode.Zl, unicode.Zp) {
+			fmt.Fprintf(&b, `\u%04x`, r)
+		} else {
+			b.WriteRune(r)
+		}
+	}
+	return b.String()
+}
