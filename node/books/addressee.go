@@ -36,9 +36,14 @@ func (b *Books) AddresseeReasons(r doc.Record) []doc.ReviewReason {
 // foreignAddressee returns the field that shows a buyer other than the given companies, or nil.
 func foreignAddressee(res *doc.Result, companies []site.Company) *doc.Field {
 	name, vat := buyerField(res, fieldBuyerName, "seller_name"), buyerField(res, fieldBuyerVAT, "seller_vat_id")
+	if name != nil && !isExact(*name) && !isAddress(res, name.Value) {
+		name = nil
+	}
 	ownVAT := vat != nil && slices.ContainsFunc(companies, func(c site.Company) bool { return hasVATID(c, *vat) })
 	named := slices.DeleteFunc(slices.Clone(companies), func(c site.Company) bool { return name == nil || !namesCompany(name.Value, c) })
 	switch {
+	case name != nil && len(named) == 0 && !isExact(*name) && extractedForOwn(res, companies):
+		// The page shows one of the companies as the buyer, and extraction took other text for the buyer's name.
 	case name != nil && len(named) == 0:
 		// With our VAT ID, a name without a legal form is a brand, a department or an employee. A name with a
 		// legal form is another company: members of a VAT group share one ID.
@@ -54,6 +59,17 @@ func foreignAddressee(res *doc.Result, companies []site.Company) *doc.Field {
 		return vat
 	}
 	return nil
+}
+
+// isAddress reports whether an extracted buyer name is a company's or part of a postal address. Tickets and receipts
+// name no buyer, and extraction then offers some other text.
+func isAddress(res *doc.Result, name string) bool {
+	return locale.Has("legal forms", name) || res.Field("buyer_postcode") != nil || res.Field("buyer_street") != nil || res.Field(fieldBuyerVAT) != nil
+}
+
+// extractedForOwn reports whether extraction found one of the companies on the page in a role other than the seller's.
+func extractedForOwn(res *doc.Result, companies []site.Company) bool {
+	return slices.ContainsFunc(companies, func(c site.Company) bool { return c.Name == res.Company && !c.Called(res.Facts().Vendor) })
 }
 
 // buyerField returns a field of the buyer. It returns nil if the field is empty, or if extraction took the seller's

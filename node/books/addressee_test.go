@@ -14,6 +14,7 @@ func invoiceTo(name, vat string, source doc.Source) doc.Record {
 		{Name: "seller_vat_id", Value: "DE999900024", Source: source},
 		{Name: fieldBuyerName, Value: name, Source: source},
 		{Name: fieldBuyerVAT, Value: vat, Source: source},
+		{Name: "buyer_postcode", Value: "24103", Source: source},
 	}}}
 }
 
@@ -88,5 +89,28 @@ func TestAddresseeReasonsWithoutCompany(t *testing.T) {
 	}
 	if got := b.AddresseeReasons(invoiceTo("Tischlerei Beispiel GmbH", "", doc.FromText)); got != nil {
 		t.Errorf("got %v, want no reason", got)
+	}
+}
+
+func TestAddresseeReasonsWithMisreadBuyer(t *testing.T) {
+	const own = "Hafenbau Nord AG"
+	b, err := New(Config{Ours: []doc.Company{{Name: own}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, tc := range map[string]struct {
+		change func(*doc.Result)
+		held   bool
+	}{
+		"the page shows our company":  {func(r *doc.Result) { r.Company = own }, false},
+		"the text has no address":     {func(r *doc.Result) { r.Fields = r.Fields[:3] }, false},
+		"a reviewer entered the name": {func(r *doc.Result) { r.Company, r.Field(fieldBuyerName).Source = own, doc.FromPerson }, true},
+		"our own outgoing invoice":    {func(r *doc.Result) { r.Company, r.Field("seller_name").Value = own, own }, true},
+	} {
+		r := invoiceTo("Stadtwerke Kiel", "", doc.FromText)
+		tc.change(r.Result)
+		if got := b.AddresseeReasons(r); (len(got) > 0) != tc.held {
+			t.Errorf("%s: got %v, want a reason: %v", name, got, tc.held)
+		}
 	}
 }

@@ -77,6 +77,9 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	}
 	res := doc.Result{Fields: check.Fields(t, fs), Warnings: append(warnings, notes...)}
 	AtSite(t, &res, q.Site, sender)
+	if res.Company == "" && t.Name == typeInvoice {
+		res.Company = companyOnPage(q.Site, res.Fields, w.Reading.Pages)
+	}
 	accept(t, res.Fields, learned)
 	res.Fields = withPaper(t, res.Fields, w.Reading.Pages, requestsAdvance(flags))
 	way, warnings := route(t, res.Fields), res.Warnings

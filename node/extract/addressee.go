@@ -1,0 +1,45 @@
+package extract
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// companyOnPage returns the name of the organisation's company that an invoice is for although another text was
+// extracted as its buyer, or "". The upper part of the first page has to show the company's name and one of its
+// numbers. The name alone is enough if the extracted buyer has no legal form and there is no delivery address.
+func companyOnPage(at *site.Site, fs []doc.Field, pages []doc.Page) string {
+	buyer := named(fs, "buyer_name")
+	if buyer == nil || buyer.Source == doc.FromXML || len(pages) == 0 || len(at.Companies()) == 0 {
+		return ""
+	}
+	var upper strings.Builder
+	var cells []string
+	nameIsEnough := !locale.Has("legal forms", buyer.Value)
+	for _, r := range layout.Of(doc.Reading{Pages: pages[:1]}).Rows {
+		if 4*r.Box[1] > 3*pages[0].Height { // the footer has the seller's numbers
+			continue
+		}
+		upper.WriteString(value.Squash(r.Text) + " ")
+		nameIsEnough = nameIsEnough && !locale.Has("other addresses", r.Text)
+		for _, c := range r.Cells {
+			cells = append(cells, r.TextOf(c))
+		}
+	}
+	printed := func(number string) bool {
+		digits := strings.TrimFunc(value.Squash(number), func(r rune) bool { return !value.IsDigit(r) })
+		return len(digits) >= site.LeastDigits && strings.Contains(upper.String(), digits)
+	}
+	for _, c := range at.Companies() {
+		if (nameIsEnough || slices.ContainsFunc(slices.Concat(c.VAT, c.Numbers), printed)) && slices.ContainsFunc(cells, c.Called) {
+			return c.Name
+		}
+	}
+	return ""
+}
