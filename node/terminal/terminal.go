@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"reflect"
 	"strings"
 	"unicode"
 )
@@ -49,27 +48,18 @@ func ForFile(w io.Writer) io.Writer {
 	return Raw(w)
 }
 
-// Fprintf is fmt.Fprintf with every text argument passed through Line: only the format starts a new line or column.
+// Fprintf is fmt.Fprintf with every argument kept on one line: only the format starts a new line or column.
 func Fprintf(w io.Writer, format string, args ...any) (int, error) {
 	for i, arg := range args {
-		switch v := arg.(type) {
-		case error:
-			args[i] = Line(v.Error())
-		case fmt.Stringer:
-			if s := v.String(); Line(s) != s {
-				args[i] = Line(s)
-			}
-		default:
-			if value := reflect.ValueOf(arg); value.Kind() == reflect.String {
-				args[i] = Line(value.String())
-			}
+		if text := fmt.Sprint(arg); oneLine(text) != text {
+			args[i] = oneLine(text)
 		}
 	}
 	return fmt.Fprintf(w, format, args...)
 }
 
-// Line returns s as one line: line breaks and tabs become spaces, and other control characters are escaped.
-func Line(s string) string { return escape(breaks.Replace(s)) }
+// oneLine returns s as one line: line breaks and tabs become spaces, and other control characters are escaped.
+func oneLine(s string) string { return escape(breaks.Replace(s)) }
 
 var breaks = strings.NewReplacer("\r\n", " ", "\n", " ", "\r", " ", "\t", " ")
 
