@@ -36,7 +36,7 @@ func (b *Books) AddresseeReasons(r doc.Record) []doc.ReviewReason {
 // foreignAddressee returns the field that shows a buyer other than the given companies, or nil.
 func foreignAddressee(res *doc.Result, companies []site.Company) *doc.Field {
 	name, vat := buyerField(res, fieldBuyerName, "seller_name"), buyerField(res, fieldBuyerVAT, "seller_vat_id")
-	if name != nil && !isExact(*name) && !isAddress(res, name.Value) {
+	if name != nil && !isExact(*name) && !isPlausibleBuyer(res, name.Value) {
 		name = nil
 	}
 	ownVAT := vat != nil && slices.ContainsFunc(companies, func(c site.Company) bool { return hasVATID(c, *vat) })
@@ -61,10 +61,12 @@ func foreignAddressee(res *doc.Result, companies []site.Company) *doc.Field {
 	return nil
 }
 
-// isAddress reports whether an extracted buyer name is a company's or part of a postal address. Tickets and receipts
-// name no buyer, and extraction then offers some other text.
-func isAddress(res *doc.Result, name string) bool {
-	return locale.Has("legal forms", name) || res.Field("buyer_postcode") != nil || res.Field("buyer_street") != nil || res.Field(fieldBuyerVAT) != nil
+// isPlausibleBuyer reports whether an extracted buyer name has a legal form, an address or a VAT ID, or belongs to an
+// invoice whose seller is accepted. A ticket names no buyer, and extraction then offers some other text.
+func isPlausibleBuyer(res *doc.Result, name string) bool {
+	return locale.Has("legal forms", name) || slices.ContainsFunc(res.Fields, func(f doc.Field) bool {
+		return f.Name == "seller_name" && f.Accepted || slices.Contains([]string{"buyer_street", "buyer_postcode", fieldBuyerVAT}, f.Name)
+	})
 }
 
 // extractedForOwn reports whether extraction found one of the companies on the page in a role other than the seller's.

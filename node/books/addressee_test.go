@@ -104,6 +104,7 @@ func TestAddresseeReasonsWithMisreadBuyer(t *testing.T) {
 	}{
 		"the page shows our company":  {func(r *doc.Result) { r.Company = own }, false},
 		"the text has no address":     {func(r *doc.Result) { r.Fields = r.Fields[:3] }, false},
+		"no address, accepted seller": {func(r *doc.Result) { r.Fields, r.Fields[0].Accepted = r.Fields[:3], true }, true},
 		"a reviewer entered the name": {func(r *doc.Result) { r.Company, r.Field(fieldBuyerName).Source = own, doc.FromPerson }, true},
 		"our own outgoing invoice":    {func(r *doc.Result) { r.Company, r.Field("seller_name").Value = own, own }, true},
 	} {
