@@ -68,9 +68,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	}
 	fs, notes, sender := pick(t, known, w.Reading.Pages, learned, q.Site)
 	flags := flagsOf(t, fs, known.xml, w.Reading.Pages)
-	if requestsAdvance(flags) {
-		fs = asPaymentRequest(t, fs, q, w.Reading.Pages)
-	}
+	fs = withPaymentDetails(t, fs, requestsAdvance(flags), q, w.Reading.Pages)
 	if t.OpenKeys && len(fs) > maxOpen {
 		notes = append(notes, fmt.Sprintf("only the first %d of %d values were kept; others may be missing", maxOpen, len(fs)))
 		fs, w.incomplete = fs[:maxOpen], true

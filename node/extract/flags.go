@@ -23,12 +23,16 @@ func requestsAdvance(flags []doc.ReviewReason) bool {
 	return slices.ContainsFunc(flags, func(f doc.ReviewReason) bool { return f.Code == doc.ReasonAdvancePayment })
 }
 
-// asPaymentRequest completes the fields of a notice that requests an advance payment. The notice is not posted,
+// withPaymentDetails completes the fields of a notice that requests an advance payment. The notice is not posted,
 // because an invoice follows, but it has to be paid: the amount and the account are extracted as on an invoice.
-func asPaymentRequest(t doc.Type, fs []doc.Field, q Question, pages []doc.Page) []doc.Field {
+// Other notices get no account: the one on a statement or a proof of payment is not to be paid.
+func withPaymentDetails(t doc.Type, fs []doc.Field, advance bool, q Question, pages []doc.Page) []doc.Field {
 	invoice, ok := typeNamed(q.Types, typeInvoice)
 	if !ok || !kind.Files(t) {
 		return fs
+	}
+	if !advance {
+		return slices.DeleteFunc(fs, func(f doc.Field) bool { return f.Name == "iban" })
 	}
 	read, _ := fields.PickAt(doc.Reading{Pages: pages}, invoice, q.knowledge().Of(typeInvoice), q.Site)
 	amount, due := copyOf(read, "gross_total"), copyOf(read, "due_total")
