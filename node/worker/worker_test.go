@@ -96,6 +96,18 @@ func (s *surroundings) keep(content []byte) (record doc.Record) {
 	return doc.First(doc.Arrival{ID: doc.IDFromDigest(sum), SHA256: hex.EncodeToString(sum[:]), Name: "a.pdf", Priority: doc.Normal, ReceivedAt: time.Now().UTC()})
 }
 
+// shippedTypes looks up the document types that ship with Recto.
+type shippedTypes struct{}
+
+func (shippedTypes) Get(_ context.Context, name string) (doc.Type, error) {
+	for _, t := range types.Shipped() {
+		if t.Name == name {
+			return t, nil
+		}
+	}
+	return doc.Type{}, doc.Errorf(doc.NotFound, "there is no type %s", name)
+}
+
 // open gives a worker whose reader remembers what it reads in a cache of its own.
 func (s *surroundings) open(t *testing.T) *Worker {
 	t.Helper()
@@ -108,7 +120,7 @@ func (s *surroundings) open(t *testing.T) *Worker {
 		t.Fatal(err)
 	}
 	w := New(Config{
-		Reader: r, Log: s, Store: s, Types: s, Learner: s, Reviews: s, Books: s, Decider: &decision.Decider{Types: s}, Members: s, Metrics: s, Pictures: db.Values(),
+		Reader: r, Log: s, Store: s, Types: s, Learner: s, Reviews: s, Books: s, Decider: &decision.Decider{Types: shippedTypes{}}, Members: s, Metrics: s, Pictures: db.Values(),
 		Full: func() bool { return false }, Before: func(context.Context) {}, Slots: 1, FileTimeout: time.Minute, Logger: slog.New(slog.DiscardHandler),
 	})
 	t.Cleanup(func() {
