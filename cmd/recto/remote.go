@@ -10,6 +10,7 @@ import (
 	"os/user"
 	"path/filepath"
 	"text/tabwriter"
+	"strings"
 	"time"
 
 	"github.com/recto-edge/recto/node"
@@ -189,6 +190,9 @@ func printRecord(s streams, r doc.Record, asJSON bool) error {
 	terminal.Fprintf(s.out, "  %s (%.0f %% sure), %d page(s), read in %d ms\n", r.Result.Type, r.Result.TypeConfidence*100, r.Result.Pages, r.Result.TimingsMS["total"])
 	printFields(s.out, r.Result.Fields)
 	printFindings(s.out, r.Result)
+	for _, reason := range r.ReviewReasons {
+		terminal.Fprintf(s.out, "  review: %s\n", strings.Join(strings.Fields(string(reason.Code)+" "+reason.Field+" "+reason.Value), " "))
+	}
 	if r.Reason.Answering() {
 		terminal.Fprintf(s.out, "  waits: %s\n", r.Reason.Message)
 	}
