@@ -65,3 +65,20 @@ func TestDrop_ThenTheLogIsCopied(t *testing.T) {
 		t.Errorf("a new member follows %d documents, %v", seen, err)
 	}
 }
+
+// A dropped message cannot be overwritten later, so revisions with values stay until the document is erased.
+func TestDrop_KeepsRevisionsWithValues(t *testing.T) {
+	t.Parallel()
+	q := newCluster(t, "a").queues["a"]
+	r := record(1)
+	appendOK(t, q, r)
+	r = next(t, r, doc.StateReading, "worker")
+	appendOK(t, q, r)
+	r = next(t, r, doc.StateReview, "worker")
+	r.Result = &doc.Result{Type: "invoice"}
+	appendOK(t, q, r)
+	seq := appendOK(t, q, next(t, r, doc.StateDone, "anna"))
+	if n, err := q.Drop(timeout(t), r.ID, seq); err != nil || n != 2 {
+		t.Fatalf("dropped %d revisions, %v; want the 2 without values", n, err)
+	}
+}

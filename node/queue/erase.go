@@ -14,25 +14,31 @@ import (
 // overwrites their bytes: what they hold is to be forgotten. It leaves gaps, which
 // Gaps counts. It may be repeated.
 func (q *Queue) Erase(ctx context.Context, id doc.ID, seq uint64) error {
-	_, err := q.deleteBefore(ctx, id, seq, jetstream.Stream.SecureDeleteMsg)
+	_, err := q.deleteBefore(ctx, id, seq, func(s jetstream.Stream, e entry) (bool, error) { return true, s.SecureDeleteMsg(ctx, e.seq) })
 	if err != nil {
 		return fmt.Errorf("erase %s from the log: %w", id, err)
 	}
 	return nil
 }
 
-// Drop is Erase for revisions that are kept elsewhere: their bytes are not overwritten.
-// It says how many there were.
+// Drop deletes the revisions of a document before seq that have no extracted values, and returns their number. It does
+// not overwrite their bytes, which would rewrite a whole block of the log each time. Revisions with values therefore stay:
+// Erase can only overwrite a message that still exists.
 func (q *Queue) Drop(ctx context.Context, id doc.ID, seq uint64) (int, error) {
-	n, err := q.deleteBefore(ctx, id, seq, jetstream.Stream.DeleteMsg)
+	n, err := q.deleteBefore(ctx, id, seq, func(s jetstream.Stream, e entry) (bool, error) {
+		if r, err := e.record(); err == nil && r.Result != nil {
+			return false, nil
+		}
+		return true, s.DeleteMsg(ctx, e.seq)
+	})
 	if err != nil {
 		return n, fmt.Errorf("drop revisions of %s from the log: %w", id, err)
 	}
 	return n, nil
 }
 
-// deleteBefore deletes the revisions of a document before sequence seq.
-func (q *Queue) deleteBefore(ctx context.Context, id doc.ID, seq uint64, del func(jetstream.Stream, context.Context, uint64) error) (deleted int, err error) {
+// deleteBefore calls del with each revision of a document before sequence seq, and counts those that del deletes.
+func (q *Queue) deleteBefore(ctx context.Context, id doc.ID, seq uint64, del func(jetstream.Stream, entry) (bool, error)) (deleted int, err error) {
 	s, err := q.js.Stream(ctx, logStream)
 	if err != nil {
 		return 0, unavailable(err)
@@ -50,8 +56,10 @@ func (q *Queue) deleteBefore(ctx context.Context, id doc.ID, seq uint64, del fun
 			return deleted, err
 		}
 		if err == nil {
-			err = del(s, ctx, e.seq)
-			deleted++
+			var gone bool
+			if gone, err = del(s, e); gone {
+				deleted++
+			}
 		}
 		if err != nil && !errors.Is(err, jetstream.ErrMsgNotFound) {
 			return deleted, unavailable(err)

@@ -10,7 +10,7 @@ import (
 )
 
 // The log needs the last revision of a document: the next one is appended behind it, and
-// an index is rebuilt from it. Older ones are dropped once the document has been settled
+// an index is rebuilt from it. Older ones without values are dropped once the document has been settled
 // for a day and every sink has what it should. They would take two thirds of the log's
 // disk, and half of its memory. With other members the log keeps them: there a missing
 // message is how a damaged copy is found.
