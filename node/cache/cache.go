@@ -6,6 +6,7 @@
 package cache
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -23,6 +24,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/search/pages"
+	"github.com/recto-edge/recto/node/wipe"
 )
 
 // Options are what Open needs besides a path.
@@ -47,6 +49,7 @@ type DB struct {
 	pages  *pages.Store
 	enc    *zstd.Encoder
 	dec    *zstd.Decoder
+	wiper  *wipe.Wiper
 
 	mu      sync.RWMutex // of bolt: Reset replaces a damaged file
 	bolt    *bbolt.DB    // nil after Close
@@ -88,6 +91,7 @@ func Open(path string, o Options) (*DB, error) {
 		dec.Close()
 		return nil, err
 	}
+	d.wiper = wipe.Start(d.exclusive, o.Log)
 	return d, nil
 }
 
@@ -150,7 +154,7 @@ func (d *DB) loadFile() (err error) {
 	if err := b.Update(d.prepare); err != nil {
 		return err
 	}
-	if err := errors.Join(preparePlaces(b, d), prepareHistory(b, d)); err != nil {
+	if err := errors.Join(preparePlaces(b, d), prepareHistory(b, d), b.Update(d.dropErasedValues)); err != nil {
 		return err
 	}
 	if err := b.View(func(tx *bbolt.Tx) error { return errors.Join(d.index.load(tx), d.values.load(tx)) }); err != nil {
@@ -174,6 +178,9 @@ func longEnough(b *bbolt.DB) error {
 
 // Close syncs and closes the file. Closing again does nothing.
 func (d *DB) Close() error {
+	ctx, cancel := context.WithTimeout(context.Background(), closeWipeTimeout)
+	defer cancel()
+	d.wiper.Stop(ctx)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.bolt == nil {

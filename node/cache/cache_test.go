@@ -34,6 +34,7 @@ func fill(t *testing.T, path string, inOrder bool) {
 			t.Fatal(err)
 		}
 	}
+	d.wiper.Stop(t.Context()) // a killed process leaves no goroutine
 	if inOrder {
 		err = d.Close()
 	} else {

@@ -288,6 +288,10 @@ func (t *indexTx) apply(r doc.Record) error {
 		now, err = t.placesAt(key)
 		err = errors.Join(err, t.place(places, now), t.recall(history, historyOfRecord(r)))
 	}
+	if r.State == doc.StateErased {
+		err = errors.Join(err, t.dropValues(r))
+		t.docs.Tx().OnCommit(t.db.wiper.Request)
+	}
 	if r.Parent != "" {
 		err = errors.Join(err, t.kids.Put([]byte(r.Parent+r.ID), nil))
 	}

@@ -40,6 +40,9 @@ func (f filter) orOnPages(tx *bbolt.Tx, values walk) walk {
 // shown gives a row as the list shows it: with the place on the pages, where the values do not say why it was found.
 func (f filter) shown(tx *bbolt.Tx, db *DB, key []byte, r row) (doc.Summary, error) {
 	s, err := summaryOf(tx, db, r)
+	if name, masked := f.maskedName(tx, db, key, r); masked {
+		s.Name = name
+	}
 	if err == nil && f.pages != nil && !f.query.InValues(r.text) {
 		s.Found = f.pages.Excerpt(key)
 	}

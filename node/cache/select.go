@@ -41,14 +41,17 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 			if err != nil {
 				return err
 			}
-			if !f.matches(key, r) || !f.during(key) {
+			if ok, err := f.admits(tx, x.db, key, r); err != nil {
+				return err
+			} else if !ok {
 				continue
 			}
 			rec, _, err := getRecord(docs, x.db, last)
 			if err != nil {
 				return err
 			}
-			if f.sight.Sees(rec.Kind(), rec.Sender) && (q.Bucket == "" || q.Bucket == rec.Bucket()) && q.Match(rec.Result.Facts()) {
+			if (q.Bucket == "" || q.Bucket == rec.Bucket()) && q.Match(rec.Result.Facts()) {
+				rec.Name = f.sight.Name(rec, lookupIn(tx, x.db))
 				found = append(found, rec)
 			}
 		}

@@ -87,7 +87,7 @@ func (v *Values) Any(kind Kind, prefix string) (out []byte, found bool) {
 }
 
 // Put keeps value under key, over what was there. A value that alone has no room
-// is not kept, which is no error.
+// is not kept, which is no error. Neither is a value of an erased document.
 func (v *Values) Put(kind Kind, key string, value []byte) error {
 	row := v.db.enc.EncodeAll(value, make([]byte, 8, 8+len(value)/3+64))
 	k := valueKey(kind, key)
@@ -98,6 +98,9 @@ func (v *Values) Put(kind Kind, key string, value []byte) error {
 	err := v.db.update(func(tx *bbolt.Tx) error {
 		meta, values, order := tx.Bucket(bucketMeta), tx.Bucket(bucketValues), tx.Bucket(bucketOrder)
 		t := &valueTx{values: values, order: order, bytes: int64(getUint(meta, keyBytes)), count: int64(getUint(meta, keyCount))}
+		if size, count = t.bytes, t.count; v.db.ofErasedDocument(tx, key) {
+			return nil
+		}
 		seq, err := order.NextSequence()
 		if err != nil {
 			return err
@@ -155,32 +158,37 @@ func (t *valueTx) evict(room int64) error {
 	return nil
 }
 
-// Forget removes all values of a kind whose key starts with prefix.
+// Forget removes all values of a kind whose key starts with prefix. Their bytes are overwritten shortly afterwards.
 func (v *Values) Forget(kind Kind, prefix string) error {
-	var size, count int64
-	err := v.db.update(func(tx *bbolt.Tx) error {
-		meta, values := tx.Bucket(bucketMeta), tx.Bucket(bucketValues)
-		t := &valueTx{values: values, order: tx.Bucket(bucketOrder), bytes: int64(getUint(meta, keyBytes)), count: int64(getUint(meta, keyCount))}
-		var gone [][]byte
-		from := valueKey(kind, prefix)
-		c := values.Cursor()
-		for k, _ := c.Seek(from); bytes.HasPrefix(k, from); k, _ = c.Next() {
-			gone = append(gone, bytes.Clone(k))
-		}
-		for _, k := range gone {
-			if err := t.drop(k); err != nil {
-				return err
-			}
-		}
-		size, count = t.bytes, t.count
-		return errors.Join(putUint(meta, keyBytes, uint64(size)), putUint(meta, keyCount, uint64(count)))
-	})
-	if err != nil {
+	if err := v.db.update(func(tx *bbolt.Tx) error { return v.forget(tx, kind, prefix) }); err != nil {
 		return fmt.Errorf("forget %s: %w", kind, err)
 	}
-	v.bytes.Store(size)
-	v.count.Store(count)
+	v.db.wiper.Request()
 	return nil
+}
+
+func (v *Values) forget(tx *bbolt.Tx, kind Kind, prefix string) error {
+	meta, values := tx.Bucket(bucketMeta), tx.Bucket(bucketValues)
+	t := &valueTx{values: values, order: tx.Bucket(bucketOrder), bytes: int64(getUint(meta, keyBytes)), count: int64(getUint(meta, keyCount))}
+	var gone [][]byte
+	from := valueKey(kind, prefix)
+	c := values.Cursor()
+	for k, _ := c.Seek(from); bytes.HasPrefix(k, from); k, _ = c.Next() {
+		gone = append(gone, bytes.Clone(k))
+	}
+	if len(gone) == 0 {
+		return nil
+	}
+	for _, k := range gone {
+		if err := t.drop(k); err != nil {
+			return err
+		}
+	}
+	tx.OnCommit(func() {
+		v.bytes.Store(t.bytes)
+		v.count.Store(t.count)
+	})
+	return errors.Join(putUint(meta, keyBytes, uint64(t.bytes)), putUint(meta, keyCount, uint64(t.count)))
 }
 
 // Stats gives the counters.

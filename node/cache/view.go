@@ -39,18 +39,58 @@ func (f filter) admits(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
 	if !f.matches(key, r) || !f.during(key) {
 		return false, nil
 	}
-	return f.sees(tx, db, key, r)
-}
-
-func (f filter) sees(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
-	if !f.sight.Limited() || f.sight.Sees(string(r.kind), "") {
+	if seen, err := f.sees(tx, db, key, r); !seen || err != nil {
+		return false, err
+	}
+	if len(f.query) == 0 {
 		return true, nil
 	}
-	if sender, ok := textAfter(r.summary, senderMark); ok {
+	if name, masked := f.maskedName(tx, db, key, r); masked { // a search must not reveal the name of the batch either
+		_, values, _ := bytes.Cut(r.text, []byte("\n"))
+		r.text = append([]byte(name+"\n"), values...)
+		return f.matches(key, r), nil
+	}
+	return true, nil
+}
+
+// partsMark occurs in the summary of a document that contains others.
+var partsMark = []byte(`"parts":`)
+
+// sees reports whether the document of a row is in the scope. Most rows are decided without decoding the record.
+func (f filter) sees(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
+	if !f.sight.Limited() {
+		return true, nil
+	}
+	byType := f.sight.Covers(string(r.kind))
+	if byType && !bytes.Contains(r.summary, partsMark) {
+		return true, nil
+	}
+	if sender, ok := textAfter(r.summary, senderMark); ok && !byType { // rows of earlier versions have no sender
 		return f.sight.Sees("", sender), nil
 	}
-	rec, _, err := getRecord(tx.Bucket(bucketDocs), db, doc.ID(key[8:])) // the row was written before senders stood there
-	return f.sight.Sees("", rec.Sender), err
+	rec, _, err := getRecord(tx.Bucket(bucketDocs), db, doc.ID(key[8:]))
+	return err == nil && f.sight.SeesRecord(rec, lookupIn(tx, db)), err
+}
+
+// maskedName returns the name to show for a row if that differs from the stored name.
+func (f filter) maskedName(tx *bbolt.Tx, db *DB, key []byte, r row) (name string, masked bool) {
+	if !f.sight.Limited() || string(r.channel) != sight.BatchChannel {
+		return "", false
+	}
+	lookup := lookupIn(tx, db)
+	rec, ok := lookup(doc.ID(key[8:]))
+	if !ok {
+		return sight.MaskedName(""), true
+	}
+	name = f.sight.Name(rec, lookup)
+	return name, name != rec.Name
+}
+
+func lookupIn(tx *bbolt.Tx, db *DB) sight.Lookup {
+	return func(id doc.ID) (doc.Record, bool) {
+		rec, found, err := getRecord(tx.Bucket(bucketDocs), db, id)
+		return rec, found && err == nil
+	}
 }
 
 // textAfter gives the text that follows a mark in a summary, without decoding the rest.

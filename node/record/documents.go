@@ -19,10 +19,25 @@ var errRebuilding = doc.Errorf(doc.Unavailable, "this member is rebuilding its i
 // is being rebuilt answers Unavailable. What the context's sight does not show is not there.
 func (l *Log) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 	r, err := l.get(id)
-	if err == nil && !sight.Of(ctx).Sees(r.Kind(), r.Sender) {
+	if err != nil {
+		return r, err
+	}
+	scope := sight.Of(ctx)
+	if !scope.SeesRecord(r, l.index().Get) {
 		return doc.Record{}, noDocument(id)
 	}
-	return r, err
+	r.Name = scope.Name(r, l.index().Get)
+	return r, nil
+}
+
+// unmask restores the name of a part whose record was read with a limited scope, so that the mask is never stored.
+func (l *Log) unmask(r doc.Record) doc.Record {
+	if r.Channel == sight.BatchChannel && r.Name == sight.MaskedName(r.Name) {
+		if stored, err := l.get(r.ID); err == nil {
+			r.Name = stored.Name
+		}
+	}
+	return r
 }
 
 func noDocument(id doc.ID) error { return doc.Errorf(doc.NotFound, "there is no document %s", id) }
@@ -75,6 +90,11 @@ func (l *Log) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
 		revs, err := l.archive.revisions(ctx, id)
 		if err != nil {
 			return nil, err
+		}
+		if sight.Of(ctx).Limited() {
+			for i := range revs {
+				revs[i].Name = now.Name // which may be masked
+			}
 		}
 		last := uint64(0)
 		if len(revs) > 0 {

@@ -141,6 +141,7 @@ func (l *Log) Append(ctx context.Context, r doc.Record) (seq uint64, err error) 
 	if err != nil {
 		return 0, err
 	}
+	r = l.unmask(r)
 	if seq, err = q.Append(ctx, r); doc.CodeOf(err) == doc.Conflict && l.bringBefore(ctx, q, r) {
 		seq, err = q.Append(ctx, r)
 	}

@@ -23,7 +23,7 @@ type watchers struct {
 // they wait, so that a slow watcher misses steps between but never the last one.
 type subscriber struct {
 	only    doc.ID
-	sees    func(doc.ID) bool // nil: everything
+	sees    func(*doc.Event) bool // applies the access scope to an event; nil: unlimited
 	wake    chan struct{}
 	pending []doc.Event
 }
@@ -78,7 +78,7 @@ func (s *subscriber) add(e doc.Event) {
 
 // subscribe delivers events of one document, or of all when only is empty, until
 // ctx ends; then the channel is closed.
-func (w *watchers) subscribe(ctx context.Context, only doc.ID, sees func(doc.ID) bool) <-chan doc.Event {
+func (w *watchers) subscribe(ctx context.Context, only doc.ID, sees func(*doc.Event) bool) <-chan doc.Event {
 	s := &subscriber{only: only, sees: sees, wake: make(chan struct{}, 1)}
 	out := make(chan doc.Event)
 	w.mu.Lock()
@@ -117,7 +117,7 @@ func (w *watchers) deliver(ctx context.Context, s *subscriber, out chan<- doc.Ev
 		e := s.pending[0]
 		s.pending = s.pending[1:]
 		w.mu.Unlock()
-		if s.sees != nil && !s.sees(e.ID) {
+		if s.sees != nil && !s.sees(&e) {
 			continue
 		}
 		select {
@@ -132,9 +132,13 @@ func (w *watchers) deliver(ctx context.Context, s *subscriber, out chan<- doc.Ev
 // ends; then the channel is closed. Who is too slow misses progress and steps between,
 // never the last revision of a document.
 func (l *Log) Subscribe(ctx context.Context, id doc.ID) (<-chan doc.Event, error) {
-	var sees func(doc.ID) bool
+	var sees func(*doc.Event) bool
 	if sight.Of(ctx).Limited() {
-		sees = func(id doc.ID) bool { _, err := l.Get(ctx, id); return err == nil }
+		sees = func(e *doc.Event) bool {
+			r, err := l.Get(ctx, e.ID)
+			e.Name = r.Name // which may be masked
+			return err == nil
+		}
 	}
 	return l.watchers.subscribe(ctx, id, sees), nil
 }

@@ -12,6 +12,7 @@ package pages
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -29,6 +30,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/search"
+	"github.com/recto-edge/recto/node/wipe"
 )
 
 var (
@@ -45,6 +47,8 @@ type Store struct {
 	enc  *zstd.Encoder
 	dec  *zstd.Decoder
 	work *work
+
+	wiper *wipe.Wiper
 
 	mu   sync.RWMutex // of bolt: a damaged file is replaced
 	bolt *bbolt.DB    // nil after Close
@@ -65,6 +69,7 @@ func Open(path string, log *slog.Logger) (*Store, error) {
 		dec.Close()
 		return nil, err
 	}
+	s.wiper = wipe.Start(s.exclusive, log)
 	return s, nil
 }
 
@@ -113,6 +118,9 @@ func openFile(path string) (db *bbolt.DB, err error) {
 
 // Close closes the file. Closing again does nothing.
 func (s *Store) Close() error {
+	ctx, cancel := context.WithTimeout(context.Background(), closeWipeTimeout)
+	defer cancel()
+	s.wiper.Stop(ctx)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.bolt == nil {
@@ -156,6 +164,21 @@ func (s *Store) use(fn func(*bbolt.DB) error) error {
 	return errors.Join(err, db.Close(), os.Remove(s.path), s.open())
 }
 
+// closeWipeTimeout bounds the wipe in Close. The next Open completes it.
+const closeWipeTimeout = 2 * time.Second
+
+// exclusive implements wipe.Exclusive.
+func (s *Store) exclusive(ctx context.Context, fn func(*bbolt.DB) error) error {
+	if err := wipe.Lock(ctx, &s.mu); err != nil {
+		return err
+	}
+	defer s.mu.Unlock()
+	if s.bolt == nil {
+		return errClosed
+	}
+	return guarded(func() error { return fn(s.bolt) })
+}
+
 // guarded runs fn and turns a panic of bbolt, or a fault on its memory-mapped file, into errDamaged.
 func guarded(fn func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
@@ -192,6 +215,9 @@ func (s *Store) put(texts map[string]string, gone []string) error {
 				if err := errors.Join(all.Put(e.key, e.text), marks.Put(e.key, e.marks)); err != nil {
 					return err
 				}
+			}
+			if len(gone) > 0 {
+				tx.OnCommit(s.wiper.Request)
 			}
 			return drop(tx, gone)
 		})

@@ -71,6 +71,7 @@ func (s *Store) arrange() (did bool, err error) {
 			parts, stale := tx.Bucket(bucketParts), tx.Bucket(bucketStale)
 			if number, _ := stale.Cursor().First(); number != nil {
 				number = bytes.Clone(number)
+				tx.OnCommit(s.wiper.Request) // the old part has the terms of erased documents
 				var keys [][]byte
 				for p := (&part{keys: parts.Get(number)}); len(keys) < p.size(); {
 					keys = append(keys, bytes.Clone(p.key(len(keys))))

@@ -1,0 +1,79 @@
+package cache
+
+import (
+	"bytes"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"go.etcd.io/bbolt"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/wipe"
+)
+
+// closeWipeTimeout bounds the wipe in Close. The next Open completes it.
+const closeWipeTimeout = 2 * time.Second
+
+// dropValues deletes the cached values of an erased document. It runs in the transaction that stores the tombstone, so
+// it happens on every node and no crash can come between the two.
+func (t *indexTx) dropValues(r doc.Record) error {
+	for _, kind := range []Kind{Readings, Results, Renders} {
+		if err := t.db.values.forget(t.docs.Tx(), kind, r.SHA256+"/"); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// keyErasedValues marks a file that holds no cached values of erased documents.
+var keyErasedValues = []byte("erased_values")
+
+// dropErasedValues runs once for each file. Earlier versions dropped cached values only on the node that erased.
+func (d *DB) dropErasedValues(tx *bbolt.Tx) error {
+	meta, t := tx.Bucket(bucketMeta), newIndexTx(tx, d)
+	if meta.Get(keyErasedValues) != nil {
+		return nil
+	}
+	c, prefix := t.byState.Cursor(), []byte{erasedState}
+	for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix) && len(k) == 1+rowKeySize; k, _ = c.Next() {
+		r, _, err := getRecord(t.docs, d, doc.ID(k[1+8:]))
+		if err == nil && r.State == doc.StateErased {
+			err = t.dropValues(r)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return meta.Put(keyErasedValues, []byte{1})
+}
+
+var erasedState = byte(slices.Index(doc.States, doc.StateErased))
+
+// ofErasedDocument reports whether the key of a value starts with the digest of an erased document. Such a value comes
+// from work that began before the erasure.
+func (d *DB) ofErasedDocument(tx *bbolt.Tx, key string) bool {
+	digest, _, _ := strings.Cut(key, "/")
+	id, err := doc.IDFromHex(digest)
+	if err != nil {
+		return false
+	}
+	r, _, err := getRecord(tx.Bucket(bucketDocs), d, id)
+	return err == nil && r.State == doc.StateErased
+}
+
+// exclusive implements wipe.Exclusive.
+func (d *DB) exclusive(ctx context.Context, fn func(*bbolt.DB) error) error {
+	if err := wipe.Lock(ctx, &d.mu); err != nil {
+		return err
+	}
+	defer d.mu.Unlock()
+	if d.bolt == nil {
+		return errClosed
+	}
+	if d.damaged.Load() {
+		return ErrDamaged
+	}
+	return guarded(func() error { return fn(d.bolt) })
+}

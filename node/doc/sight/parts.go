@@ -1,0 +1,64 @@
+package sight
+
+import (
+	"regexp"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Lookup returns the current record of a document. It reports false if the record is missing or unreadable.
+type Lookup func(doc.ID) (doc.Record, bool)
+
+// BatchChannel is the channel of documents that were split from a batch.
+const BatchChannel = "batch"
+
+// maxDepth bounds the nesting of containers. Anything deeper is outside every limited scope.
+const maxDepth = 16
+
+// Covers reports whether the scope includes every document of a type.
+func (s Sight) Covers(kind string) bool { return s.Sees(kind, "") }
+
+// SeesRecord reports whether a document is in the scope. A container (archive, e-mail or batch) consists of its parts, so
+// it is in the scope only if all of its parts are.
+func (s Sight) SeesRecord(r doc.Record, lookup Lookup) bool {
+	return s.Sees(r.Kind(), r.Sender) && (!isContainer(r) || s.SeesParts(r, lookup))
+}
+
+// isContainer reports whether a document has no content besides its parts, unlike a PDF with attachments.
+func isContainer(r doc.Record) bool {
+	return len(r.Children) > 0 && (r.Result == nil || r.Result.Pages == 0 || r.Result.Split != nil && len(r.Result.Split.Documents) > 0)
+}
+
+// SeesParts reports whether every document inside the file of r is in the scope. Parts that are erased or not yet
+// classified have no type, so only the source of r makes them visible.
+func (s Sight) SeesParts(r doc.Record, lookup Lookup) bool { return s.seesParts(r, lookup, maxDepth) }
+
+func (s Sight) seesParts(r doc.Record, lookup Lookup, depth int) bool {
+	if s.Sees("", r.Sender) {
+		return true
+	}
+	for _, id := range r.Children {
+		part, ok := lookup(id)
+		if !ok || depth == 0 || !s.Sees(part.Kind(), part.Sender) || !s.seesParts(part, lookup, depth-1) {
+			return false
+		}
+	}
+	return true
+}
+
+// Name returns the name under which a document is shown. The parts of a batch are named after the batch, so their names
+// are masked if the batch is outside the scope.
+func (s Sight) Name(r doc.Record, lookup Lookup) string {
+	if r.Channel != BatchChannel || r.Parent == "" || r.Name == "" || s.Sees("", r.Sender) {
+		return r.Name
+	}
+	if batch, ok := lookup(r.Parent); ok && s.SeesRecord(batch, lookup) {
+		return r.Name
+	}
+	return MaskedName(r.Name)
+}
+
+var pageSuffix = regexp.MustCompile(`, pages? \d+(-\d+)?\.pdf$`)
+
+// MaskedName returns the name of a part without the name of its batch: "batch, pages 3-4.pdf".
+func MaskedName(name string) string { return "batch" + pageSuffix.FindString(name) }
