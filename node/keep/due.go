@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"net/http"
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -136,12 +137,15 @@ func (k *Keeper) erase(ctx context.Context, id doc.ID, now time.Time) error {
 		}
 		return err
 	}
-	status := 200
-	_, err = k.cfg.Documents.Erase(ctx, id, self)
-	if err != nil {
-		status = 500
+	event := doc.Deed{At: now.UTC(), By: self, Name: self, Action: "document.erase", Document: id, Status: http.StatusProcessing}
+	if err := k.cfg.Tell(ctx, event); err != nil { // nothing is erased without an audit event
+		return err
 	}
-	return errors.Join(err, k.cfg.Tell(ctx, doc.Deed{At: now.UTC(), By: self, Name: self, Action: "document.erase", Document: id, Status: status}))
+	event.Status = http.StatusOK
+	if _, err = k.cfg.Documents.Erase(ctx, id, self); err != nil {
+		event.Status = http.StatusInternalServerError
+	}
+	return errors.Join(err, k.cfg.Tell(ctx, event))
 }
 
 // Erased gives what stays of documents that were erased from one day up to another.

@@ -188,22 +188,35 @@ func (k *Keeper) May(ctx context.Context, r doc.Record, by string) error {
 	return k.may(ctx, r, by, time.Now())
 }
 
+// CheckUnprotected returns a Conflict if a document is under legal hold or within a retention period, and otherwise nil.
+// Unlike May it records no request for erasure.
+func (k *Keeper) CheckUnprotected(ctx context.Context, r doc.Record) error {
+	_, err := k.checkProtection(ctx, r, time.Now())
+	return err
+}
+
+// checkProtection is CheckUnprotected that also reports whether erasing the document needs two people.
+func (k *Keeper) checkProtection(ctx context.Context, r doc.Record, now time.Time) (two bool, err error) {
+	if h, ok := k.hold(r.ID); ok {
+		return false, doc.Errorf(doc.Conflict, "%s is on hold: %s", r.ID, h.Reason)
+	}
+	s, _, err := k.rules()
+	if err != nil {
+		return false, err
+	}
+	if last, kept := keptUntil(s.Keeping, r, now); kept {
+		return false, doc.Errorf(doc.Conflict, "%s must be kept until %s", r.ID, last)
+	}
+	doubt, err := k.earlier(ctx, s.Keeping, r, now)
+	return s.Two || doubt, err
+}
+
 func (k *Keeper) may(ctx context.Context, r doc.Record, by string, now time.Time) error {
 	if r.State == doc.StateErased {
 		return nil
 	}
-	if h, ok := k.hold(r.ID); ok {
-		return doc.Errorf(doc.Conflict, "%s is on hold: %s", r.ID, h.Reason)
-	}
-	s, _, err := k.rules()
-	if err != nil {
-		return err
-	}
-	if last, kept := keptUntil(s.Keeping, r, now); kept {
-		return doc.Errorf(doc.Conflict, "%s must be kept until %s", r.ID, last)
-	}
-	doubt, err := k.earlier(ctx, s.Keeping, r, now)
-	if err != nil || by == self || !s.Two && !doubt {
+	two, err := k.checkProtection(ctx, r, now)
+	if err != nil || by == self || !two {
 		return err
 	}
 	return k.second(ctx, r.ID, by, now)

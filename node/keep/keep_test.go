@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"maps"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -83,7 +84,14 @@ func site(t *testing.T) (*Keeper, documents, *[]doc.Deed) {
 	k := Open(Config{
 		State: state{}, Documents: papers, Logger: slog.New(slog.DiscardHandler),
 		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true },
-		Tell:   func(_ context.Context, d doc.Deed) error { told = append(told, d); return nil },
+		Tell: func(_ context.Context, d doc.Deed) error {
+			if d.Status != http.StatusProcessing {
+				told = append(told, d)
+			} else if papers[d.Document].State == doc.StateErased {
+				t.Errorf("%s was erased before its audit event was written", d.Document)
+			}
+			return nil
+		},
 	})
 	k.Close() // tests sweep on days of their own, and the keeper would on this one
 	return k, papers, &told

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -188,6 +189,9 @@ func (s *Service) cut(ctx context.Context, id doc.ID, m Move, how func(now doc.R
 		return doc.Record{}, err
 	}
 	next.Cut, next.Attempts, next.Once = cut, 0, m.Once
+	if err := s.checkRemovals(ctx, next); err != nil {
+		return doc.Record{}, err
+	}
 	seq, err := s.Records.Append(ctx, next)
 	if err != nil {
 		return s.first(ctx, id, m.Once, err)
@@ -199,9 +203,22 @@ func (s *Service) cut(ctx context.Context, id doc.ID, m Move, how func(now doc.R
 // again. made has the new cut, with the result and the documents of the one before.
 func (s *Service) replace(ctx context.Context, made doc.Record) error {
 	ctx = sight.Whole(ctx) // its documents may be of types that who cuts it does not see
-	revisions, err := s.Records.Revisions(ctx, made.ID)
+	parts, err := s.partsOf(ctx, made)
 	if err != nil {
 		return err
+	}
+	var errs []error
+	for id, wanted := range parts {
+		errs = append(errs, s.turn(ctx, id, made, wanted))
+	}
+	return errors.Join(errs...)
+}
+
+// partsOf returns every part that was ever split from a file, and whether the cut of made includes it.
+func (s *Service) partsOf(ctx context.Context, made doc.Record) (map[doc.ID]bool, error) {
+	revisions, err := s.Records.Revisions(ctx, made.ID)
+	if err != nil {
+		return nil, err
 	}
 	known := map[string]doc.ID{} // by pages
 	for _, r := range revisions {
@@ -218,11 +235,51 @@ func (s *Service) replace(ctx context.Context, made doc.Record) error {
 			wanted = append(wanted, fmt.Sprint(d.Pages))
 		}
 	}
-	var errs []error
+	parts := map[doc.ID]bool{}
 	for pages, child := range known {
-		errs = append(errs, s.turn(ctx, child, made, slices.Contains(wanted, pages)))
+		parts[child] = parts[child] || slices.Contains(wanted, pages)
 	}
-	return errors.Join(errs...)
+	return parts, nil
+}
+
+// checkRemovals refuses a cut that would remove a part that is protected or outside the caller's scope.
+func (s *Service) checkRemovals(ctx context.Context, made doc.Record) error {
+	unlimited := sight.Whole(ctx)
+	parts, err := s.partsOf(unlimited, made)
+	if err != nil {
+		return err
+	}
+	for _, id := range slices.Sorted(maps.Keys(parts)) {
+		part, err := s.Records.Get(unlimited, id)
+		switch {
+		case doc.CodeOf(err) == doc.NotFound:
+			continue
+		case err != nil:
+			return err
+		case parts[id] || !changesPart(part, made, false):
+			continue
+		}
+		if _, err := s.Records.Get(ctx, id); doc.CodeOf(err) == doc.NotFound {
+			return doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who sees all of them")
+		}
+		if err := s.checkUnprotected(unlimited, part); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Service) checkUnprotected(ctx context.Context, part doc.Record) error {
+	if s.Unprotected == nil {
+		return nil
+	}
+	return s.Unprotected(ctx, part)
+}
+
+// changesPart reports whether a part has to be restored (wanted) or removed (not wanted) after a cut of parent.
+func changesPart(part, parent doc.Record, wanted bool) bool {
+	gone := isReplaced(part)
+	return part.State != doc.StateErased && gone == wanted && part.Parent == parent.ID && (part.State != doc.StateFailed || gone)
 }
 
 // turn ends a document that was cut out of a file, or brings it back.
@@ -234,14 +291,13 @@ func (s *Service) turn(ctx context.Context, id doc.ID, parent doc.Record, wanted
 		}
 		return err
 	}
-	gone := isReplaced(now)
-	if now.State == doc.StateErased || gone != wanted || now.Parent != parent.ID || now.State == doc.StateFailed && !gone {
+	if !changesPart(now, parent, wanted) {
 		return nil
 	}
 	var next doc.Record
 	if wanted {
 		next, err = s.restorePart(ctx, now, parent.By)
-	} else {
+	} else if err = s.checkUnprotected(ctx, now); err == nil { // a hold may have been placed since checkRemovals
 		next, err = now.Next(doc.StateFailed, parent.By, time.Now().UTC())
 		next.Replaced, next.Reason = true, &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: replaced}
 	}

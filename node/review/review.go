@@ -69,6 +69,9 @@ type Service struct {
 	Books   Books // may be nil
 	Decider *decision.Decider
 
+	// Unprotected returns a Conflict if a legal hold or a retention period forbids removing a document. May be nil.
+	Unprotected func(context.Context, doc.Record) error
+
 	taught taught
 }
 
