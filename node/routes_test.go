@@ -2,6 +2,7 @@ package node_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/csv"
 	"io"
@@ -73,6 +74,11 @@ func logged(r api.Route) string {
 	return ""
 }
 
+// scopeColumn names what a caller's access scope must include.
+func scopeColumn(r api.Route) string {
+	return cmp.Or(map[string]string{api.ScopeAny: "any", api.ScopeAll: "unlimited", api.ScopePathType: "the type in the path"}[r.Of], r.Of)
+}
+
 func may(role auth.Role, r api.Route) bool {
 	return auth.Principal{Kind: auth.ByKey, Role: role}.May(r.Perm)
 }
@@ -84,6 +90,7 @@ func TestRoutes(t *testing.T) {
 	s := nodetest.Start(t, 1)
 	m := s.Members[0]
 	routes := m.Routes()
+	t.Run("settings need a scope", func(t *testing.T) { settingsNeedScope(t, routes) })
 	t.Run("published", func(t *testing.T) { isPublished(t, routes) })
 	access, err := node.LocalAccess(m.Data)
 	if err != nil {
@@ -134,7 +141,7 @@ func isPublished(t *testing.T, routes []api.Route) {
 	for _, role := range auth.Roles {
 		head = append(head, string(role))
 	}
-	rows := [][]string{append(head, "audit log")}
+	rows := [][]string{append(head, "audit log", "access scope")}
 	for _, r := range routes {
 		row := []string{r.Method, r.Path, string(r.Perm)}
 		for _, role := range auth.Roles {
@@ -144,7 +151,7 @@ func isPublished(t *testing.T, routes []api.Route) {
 		if line == "" {
 			t.Errorf("%s %s leaves no line in the audit log, and nothing says why", r.Method, r.Path)
 		}
-		rows = append(rows, append(row, line))
+		rows = append(rows, append(row, line, scopeColumn(r)))
 	}
 	slices.SortFunc(rows[1:], func(a, b []string) int { return strings.Compare(a[1]+" "+a[0], b[1]+" "+b[0]) })
 	var now bytes.Buffer
@@ -266,6 +273,12 @@ func (w *rights) limited(role auth.Role, key string, routes []api.Route, hidden,
 	w.t.Helper()
 	each(routes, func(r api.Route) {
 		about := strings.Contains(r.Path, ":id")
+		if r.Of != api.ScopeAny { // paths name the type invoice, and the key is limited to contracts
+			if status, _ := w.ask(key, r, string(seen), ""); status != http.StatusForbidden {
+				w.t.Errorf("%s %s as a limited %s: %d, want 403", r.Method, r.Path, role, status)
+			}
+			return
+		}
 		if !may(role, r) || r.Perm == auth.Public || r.Method != http.MethodGet && !about && !strings.HasPrefix(r.Path, "/many/") || r.Action == "document.submit" {
 			return
 		}

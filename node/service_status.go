@@ -25,11 +25,18 @@ func (s status) Overview(ctx context.Context) (doc.Overview, error) {
 
 func (s status) Missing() []string { return s.n.parts.missing() }
 
-func (s status) Status(context.Context) (api.NodeStatus, error) {
-	missing := s.n.parts.missing()
+func (s status) Status(ctx context.Context) (api.NodeStatus, error) {
+	missing, engines := s.n.parts.missing(), s.n.parts.engines()
+	if sight.Of(ctx).Limited() { // details and connections count and name documents of all types
+		for i := range engines {
+			engines[i].Detail = ""
+		}
+	} else {
+		engines = append(engines, connect.Engines(s.n.connections.All())...)
+	}
 	return api.NodeStatus{
 		Node: s.n.id.Node, Name: s.n.cfg.Address().Called(), Cluster: s.n.id.Cluster, Version: s.n.build.Version, Commit: s.n.build.Commit,
-		StartedAt: s.n.started, Ready: len(missing) == 0, Missing: missing, Engines: append(s.n.parts.engines(), connect.Engines(s.n.connections.All())...),
+		StartedAt: s.n.started, Ready: len(missing) == 0, Missing: missing, Engines: engines,
 		Models: s.n.reader.Models(),
 		Limits: api.Limits{MaxBytes: s.n.cfg.Limits.MaxBytes, MaxPages: s.n.cfg.Limits.MaxPages, MaxPixels: int64(s.n.cfg.Limits.MaxPixels)},
 	}, nil

@@ -31,5 +31,6 @@ type Deed struct {
 	Found        []string // the first of these
 	ID, Document string   // id and name; empty: it was done to none
 	Refused      bool
+	Unfinished   bool // started, and no outcome is recorded
 	From         string
 }

@@ -15,6 +15,7 @@ type Frame struct {
 	Role    string       // of User
 	Tablet  bool         // beside a copier, signed in as that
 	May     May          // what User may do: what is not allowed is not offered
+	Scope   Scope        // the access scope of User
 	Types   []Option     // document types to choose from when adding files
 	Version string       // of the program
 	Urgent  int          // alarms of the cluster that cannot wait
@@ -195,6 +196,7 @@ type Document struct {
 	Reason          *Reason
 	Parent          *Link
 	Children        []Link
+	HiddenParts     bool // the file has attachments outside the user's access scope
 	Tags            []string
 	Twins           []Twin // what a person or Recto said of other documents
 

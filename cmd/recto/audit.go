@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"net/http"
 	"net/url"
 	"strconv"
 	"strings"
@@ -48,6 +49,8 @@ func runAudit(ctx context.Context, s streams, args []string) error {
 			refused := ""
 			if d.Status >= 400 {
 				refused = "  refused: " + strconv.Itoa(d.Status)
+			} else if d.Status == http.StatusProcessing {
+				refused = "  started, outcome unknown"
 			}
 			terminal.Fprintf(s.out, "%s  %-16s %-20s %s%s\n", d.At.Local().Format("2006-01-02 15:04:05"), clip(d.Name, 40), d.Action, strings.TrimSpace(clip(cmp.Or(string(d.Document), d.About), 60)+" "+clip(d.Detail, 80)), refused)
 		}

@@ -65,7 +65,7 @@ type Config struct {
 	// Observe is called after each request with the route's pattern ("" when
 	// there is none), for metrics. May be nil.
 	Observe func(method, route string, status int, took time.Duration)
-	// Deed writes down what somebody did, before they are answered. May be nil.
+	// Deed makes an audit event durable. A change is logged before it is made and again with its outcome. May be nil.
 	Deed func(context.Context, doc.Deed) error
 	// CanTell says why deeds cannot be written now, so that nothing is changed meanwhile; nil: they always can.
 	CanTell func(context.Context) error

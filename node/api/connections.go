@@ -9,15 +9,16 @@ import (
 func (s *Server) connectionRoutes() []route {
 	return []route{{
 		method: "GET", path: prefix + "/connections", perm: auth.StatusRead, answer: []doc.Connection{},
-		summary: "how the connections to other systems are: since when, why, what to do, and what waits", handler: func(c *call) error { return c.JSON(s.connections()) },
+		summary: "how the connections to other systems are: since when, why, what to do, and what waits", handler: func(c *call) error { return c.JSON(c.connections()) },
 	}}
 }
 
-func (s *Server) connections() []doc.Connection {
-	if s.ports.Connections == nil {
+// connections returns none to a caller with a limited scope: backlogs and errors count and name documents of all types.
+func (c *call) connections() []doc.Connection {
+	if c.s.ports.Connections == nil || c.limited() {
 		return []doc.Connection{}
 	}
-	return s.ports.Connections()
+	return c.s.ports.Connections()
 }
 
 // brokenConnections gives the connections that somebody should look after, to those who may know.
@@ -25,7 +26,7 @@ func (c *call) brokenConnections() (out []ui.Connection) {
 	if !c.who.May(auth.StatusRead) {
 		return nil
 	}
-	for _, x := range c.s.connections() {
+	for _, x := range c.connections() {
 		if x.Broken() {
 			out = append(out, ViewOf(x))
 		}

@@ -36,7 +36,7 @@ func (c *call) canTell() error {
 // tell writes down who did what. The answer waits for it: what cannot be written is in the log at least.
 func (c *call) tell(at time.Time, status int) {
 	nobody := c.who.Kind == auth.Anonymous && (c.route.perm != auth.Public || status == fiber.StatusTooManyRequests)
-	if c.s.cfg.Deed == nil || nobody {
+	if c.s.cfg.Deed == nil || nobody && !c.trail.intended {
 		return
 	}
 	for _, d := range c.reads(at, status) {
@@ -44,9 +44,21 @@ func (c *call) tell(at time.Time, status int) {
 			c.tellLater(d)
 		}
 	}
-	if slices.Contains(unnoted, c.route.action) {
+	if !c.audited() {
 		return
 	}
+	d := c.change(at, status)
+	for _, id := range c.documents() {
+		if !c.trail.logged[id] {
+			d.Document, d.Status = id, cmp.Or(c.refused[id], status)
+			c.logOutcome(d)
+		}
+	}
+	c.trail.outcomes.Wait()
+}
+
+// change returns the audit event of the request's change, without its document.
+func (c *call) change(at time.Time, status int) doc.Deed {
 	d := c.deed(at, cmp.Or(c.did, c.route.action), status)
 	d.About, d.Detail = c.about, cmp.Or(c.detail, c.role())
 	if d.Action == "session.open" && d.About == d.Name { // it went well: the line names them already
@@ -60,19 +72,7 @@ func (c *call) tell(at time.Time, status int) {
 	if d.About == "" && c.route.perm != auth.Public { // who signs in may have typed a password there
 		d.About = c.named()
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.ctx), tellTime)
-	defer cancel()
-	var told sync.WaitGroup // deeds that come together are written together
-	for _, id := range c.documents() {
-		d := d
-		d.Document, d.Status = id, cmp.Or(c.refused[id], status)
-		told.Go(func() {
-			if err := c.s.cfg.Deed(ctx, d); err != nil {
-				c.s.log.Error("who did this is in this log only", slog.String("request_id", c.id), slog.Any("error", err))
-			}
-		})
-	}
-	told.Wait()
+	return d
 }
 
 func (c *call) deed(at time.Time, action string, status int) doc.Deed {
@@ -171,7 +171,7 @@ func (c *call) reads(at time.Time, status int) (out []doc.Deed) {
 		}
 	}
 	if c.route.sees != "" && c.looked(status) {
-		add(c.deed(at, c.route.sees, status), c.documents())
+		add(c.deed(at, c.readAction(), status), c.documents())
 	}
 	if len(c.saw) > 0 {
 		add(c.deed(at, "document.view", fiber.StatusOK), c.saw)

@@ -61,7 +61,7 @@ func (s *Server) documentRoutes() []route {
 		{method: "GET", path: base + "/:id/revisions", perm: auth.Read, sees: "document.view", handler: s.revisions, summary: "all revisions, oldest first", answer: []doc.Record{}},
 		{method: "GET", path: base + "/:id/original", perm: auth.Read, sees: "document.download", handler: s.original, long: true, summary: "the bytes as they were delivered", media: fiber.MIMEOctetStream},
 		{
-			method: "GET", path: base + "/:id/pages/:n.jpg", perm: auth.Read, sees: "document.view", handler: s.image, summary: "the upright picture of a page", media: "image/jpeg",
+			method: "GET", path: base + "/:id/pages/:n.jpg", perm: auth.Read, sees: "document.view", prefetch: true, handler: s.image, summary: "the upright picture of a page", media: "image/jpeg",
 			params: []param{query("width", "pixels; left out: as it was read", openapi3.NewIntegerSchema().WithMin(minWidth).WithMax(maxWidth))},
 		},
 		{method: "GET", path: base + "/:id/pages/:n/words", perm: auth.Read, sees: "document.view", handler: s.words, summary: "the words of a page with boxes and confidences", answer: doc.Page{}},
@@ -142,6 +142,9 @@ func (s *Server) retry(c *call) error {
 // original streams the bytes. They come from outside, so a browser is told to
 // save them and never to run them as part of this site.
 func (s *Server) original(c *call) error {
+	if err := c.checkOriginal(); err != nil {
+		return err
+	}
 	o, err := s.ports.Content.Original(c.ctx, c.document())
 	if err != nil {
 		return err

@@ -27,7 +27,7 @@ type Route struct {
 	Perm    auth.Permission // what the caller's role must allow; never empty
 	Action  string          // of a write, for the audit trail: hook.add; "" for reads
 	Sees    string          // of a read that shows what documents say: document.view, document.export
-	Of      string          // type of documents of which it shows something beside their records, such as suppliers; *: of any type. Only for who sees these
+	Of      string          // document type that the caller's access scope must include, or ScopeAll; empty: requiredScope decides
 	Summary string
 	Query   []Query // parameters of the query; of a page there may be others
 	Body    any     // a zero value of the JSON body; nil: none
@@ -39,6 +39,9 @@ type Route struct {
 	Long    bool    // streams or waits: not bound to half a minute
 	Page    bool    // for people: errors are pages, and who is not signed in is sent to /login
 	Handle  func(r *Request) error
+
+	Bulk     bool // changes several documents, each through Request.ChangeDocument
+	Prefetch bool // the review screen may load it before the user reaches the document
 }
 
 // Said gives a sentence of the node in the reader's language.
@@ -62,7 +65,7 @@ type Query struct {
 func (r Route) own() route {
 	out := route{
 		method: r.Method, path: r.Path, perm: r.Perm, action: r.Action, sees: r.Sees, of: r.Of, summary: r.Summary, body: r.Body, noBody: r.NoBody, upload: r.Upload,
-		answer: r.Answer, media: r.Media, status: r.Status, long: r.Long, page: r.Page,
+		answer: r.Answer, media: r.Media, status: r.Status, long: r.Long, page: r.Page, bulk: r.Bulk, prefetch: r.Prefetch,
 		handler: func(c *call) error { return r.Handle(&Request{c}) },
 	}
 	for _, q := range r.Query {

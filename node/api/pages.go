@@ -10,6 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/ui"
 )
 
@@ -40,11 +41,12 @@ func (s *Server) pageRoutes() []route {
 func (c *call) frame(section string) ui.Frame {
 	return ui.Frame{
 		Section: section, User: c.who.Name, Role: string(c.who.Role), Tablet: c.who.Kind == auth.ByKey && c.session != nil, Version: c.s.cfg.Version, Urgent: c.urgent(), Broken: c.brokenConnections(),
+		Scope: ui.Scope{Limited: c.limited(), Types: sight.Of(c.ctx).Types},
 		May: ui.May{
 			Submit: c.who.May(auth.Submit), Read: c.who.May(auth.Read), Retry: c.who.May(auth.Retry), Review: c.who.May(auth.Review),
 			Types: c.who.May(auth.TypesRead), Status: c.who.May(auth.StatusRead),
-			Cluster: c.s.ports.Cluster != nil && c.who.May(auth.StatusRead), Members: c.who.May(auth.Members),
-			People: c.who.May(auth.Users), Audit: c.who.May(auth.Audit), Erase: c.who.May(auth.Erase), EditTypes: c.who.May(auth.TypesWrite), Learn: c.who.May(auth.Learn), Connect: c.who.May(auth.Maintain),
+			Cluster: c.s.ports.Cluster != nil && c.who.May(auth.StatusRead) && !c.limited(), Members: c.who.May(auth.Members),
+			People: c.who.May(auth.Users), Audit: c.who.May(auth.Audit), Erase: c.who.May(auth.Erase), EditTypes: c.who.May(auth.TypesWrite) && !c.limited(), Learn: c.who.May(auth.Learn), Connect: c.who.May(auth.Maintain),
 		},
 	}
 }

@@ -32,7 +32,7 @@ func (s *Server) clusterPages() []route {
 
 // urgent counts the alarms that show on every page.
 func (c *call) urgent() int {
-	if c.s.ports.Member == nil || !c.who.May(auth.StatusRead) {
+	if c.s.ports.Member == nil || !c.who.May(auth.StatusRead) || c.limited() {
 		return 0
 	}
 	n := 0

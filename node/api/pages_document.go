@@ -35,7 +35,7 @@ func (s *Server) documentPage(c *call) error {
 		Frame: c.frame("documents"), ID: string(id), Name: rec.Name, State: string(rec.State), Revision: rec.Revision,
 		Settled: rec.State.Settled(), SHA256: rec.SHA256, Size: rec.Size, Channel: rec.Channel, Sender: c.s.auth.Named(rec.Sender),
 		Priority: string(rec.Priority), ReceivedAt: rec.ReceivedAt, UpdatedAt: rec.UpdatedAt, Attempts: rec.Attempts, Tags: rec.Tags,
-		Choices: types.options(""), Parent: c.relative(rec.Parent), Again: c.QueryInt("again"),
+		Choices: types.options(""), Parent: c.relative(rec.Parent), Again: c.QueryInt("again"), HiddenParts: !c.seesParts(rec),
 	}
 	if rec.Reason != nil {
 		view.Reason = &ui.Reason{Code: string(rec.Reason.Code), Detail: rec.Reason.Detail, Message: c.sentence(rec.Reason.Message)}

@@ -41,7 +41,7 @@ func (s *Server) overviewPage(c *call) error {
 			s.log.Warn("what models cost is not shown", "error", err)
 		}
 	}
-	if s.ports.Ours != nil && c.who.May(auth.Suppliers) {
+	if s.ports.Ours != nil && c.who.May(auth.Suppliers) && !c.limited() {
 		view.Ours = s.ports.Ours(c.ctx)
 	}
 	if c.who.May(auth.Read) {

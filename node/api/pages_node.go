@@ -77,7 +77,7 @@ func (s *Server) statusPage(c *call) error {
 	}
 	view.Version = st.Version
 	connected := map[string]bool{}
-	for _, x := range s.connections() {
+	for _, x := range c.connections() {
 		connected[x.Part()] = true
 		view.Connections = append(view.Connections, ViewOf(x))
 	}

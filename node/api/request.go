@@ -26,14 +26,13 @@ import (
 // request, in one place and in this order.
 func (s *Server) handle(r *route) fiber.Handler {
 	return func(fc *fiber.Ctx) error {
-		start := time.Now()
 		c, done := s.begin(fc, r)
 		defer done()
 		err := c.run()
 		if err != nil {
 			c.refuse(err)
 		}
-		c.end(start, err)
+		c.end(err)
 		return nil
 	}
 }
@@ -41,12 +40,11 @@ func (s *Server) handle(r *route) fiber.Handler {
 // unrouted answers what reached no route: no such path or method, and requests
 // that fasthttp itself refuses.
 func (s *Server) unrouted(fc *fiber.Ctx, err error) error {
-	start := time.Now()
 	r := &route{perm: auth.Public, page: !strings.HasPrefix(fc.Path(), prefix) && strings.Contains(fc.Get(fiber.HeaderAccept), "text/html")}
 	c, done := s.begin(fc, r)
 	defer done()
 	c.refuse(err)
-	c.end(start, err)
+	c.end(err)
 	return nil
 }
 
@@ -93,7 +91,7 @@ func refuseMethod(ctx *fasthttp.RequestCtx) {
 
 // begin makes the call of a request and sets what every answer carries.
 func (s *Server) begin(fc *fiber.Ctx, r *route) (c *call, done func()) {
-	c = &call{Ctx: fc, s: s, route: r, id: strings.ToLower(rand.Text()), in: s.newBody(fc)}
+	c = &call{Ctx: fc, s: s, route: r, id: strings.ToLower(rand.Text()), in: s.newBody(fc), trail: auditTrail{start: time.Now()}}
 	c.ctx, done = s.base, func() {}
 	if !r.long {
 		ctx, cancel := context.WithTimeoutCause(s.base, s.cfg.Handle, context.DeadlineExceeded)
@@ -142,8 +140,8 @@ func (c *call) run() (err error) {
 	default:
 		return doc.Errorf(doc.Forbidden, "the role %s does not allow this (it needs %s)", c.who.Role, c.route.perm)
 	}
-	if of := c.route.of; of != "" && !sight.Of(c.ctx).Sees(of, "") {
-		return doc.Errorf(doc.Forbidden, "this is only for users who see all documents that it is about")
+	if err := c.checkScope(); err != nil {
+		return err
 	}
 	if err := c.sameOrigin(); err != nil {
 		return err
@@ -152,6 +150,9 @@ func (c *call) run() (err error) {
 		return err
 	}
 	if err := c.canTell(); err != nil {
+		return err
+	}
+	if err := c.logIntent(); err != nil {
 		return err
 	}
 	if c.route.status != 0 {
@@ -191,11 +192,11 @@ func (c *call) refuse(err error) {
 
 // end deals with what is left of the body, and logs the request: never its
 // query, its file names or its content.
-func (c *call) end(start time.Time, err error) {
+func (c *call) end(err error) {
 	if !c.in.finish() {
 		c.Context().SetConnectionClose()
 	}
-	took, status := time.Since(start), c.Response().StatusCode()
+	took, status := time.Since(c.trail.start), c.Response().StatusCode()
 	if c.s.cfg.Observe != nil {
 		c.s.cfg.Observe(c.Method(), c.route.path, status, took)
 	}
@@ -224,7 +225,7 @@ func (c *call) end(start time.Time, err error) {
 		level = slog.LevelDebug
 	}
 	c.s.log.LogAttrs(c.ctx, level, "request", attrs...)
-	c.tell(start, status)
+	c.tell(c.trail.start, status)
 }
 
 // param gives a path parameter, decoded.

@@ -21,7 +21,10 @@ type route struct {
 	handler handler
 	action  string // of a write, for the audit trail: document.submit; "" for reads
 	sees    string // of a read that shows what documents say: document.view, document.download, document.export
-	of      string // type of documents of which it shows more than their records; *: of any. Who does not see these may not ask
+	of      string // what the caller's access scope must include; routes fills it in from requiredScope
+
+	bulk     bool // the handler logs each document through Request.ChangeDocument
+	prefetch bool // the review screen may load it ahead: see readAction
 
 	summary string
 	params  []param // of the query, and path parameters that differ from pathParams
@@ -58,6 +61,7 @@ type call struct {
 	did     string         // what was done, when that is less than route.action
 	saw     []doc.ID       // see Request.Saw
 	refused map[doc.ID]int // status of those among several documents to which it was not done
+	trail   auditTrail
 }
 
 // param is one parameter of a route.
@@ -75,7 +79,7 @@ const prefix = "/api/v1"
 
 // routes is the whole table, in the order in which Fiber tries them.
 func (s *Server) routes() []route {
-	return slices.Concat(
+	table := slices.Concat(
 		s.healthRoutes(),
 		s.documentRoutes(),
 		s.reviewRoutes(),
@@ -91,6 +95,10 @@ func (s *Server) routes() []route {
 		s.pageRoutes(),
 		s.moreRoutes(),
 	)
+	for i, r := range table {
+		table[i].of = r.requiredScope()
+	}
+	return table
 }
 
 // register hands a route to Fiber. GET answers HEAD too.

@@ -136,6 +136,9 @@ func invalid(where string, err error) error {
 // values reads the body as a form without files, as pages send it without
 // scripts.
 func (c *call) values() (url.Values, error) {
+	if c.form != nil {
+		return c.form, nil
+	}
 	if media, _, err := mime.ParseMediaType(c.Get(fiber.HeaderContentType)); err != nil || media != fiber.MIMEApplicationForm {
 		return nil, doc.Errorf(doc.Invalid, "send the body as %s", fiber.MIMEApplicationForm)
 	}

@@ -141,7 +141,7 @@ func (c *checker) day(ctx context.Context, j *Journal, at time.Time) error {
 func (c *checker) line(l line, day time.Time) {
 	if l.Number > 0 {
 		r := c.of(l.Member)
-		r.ahead, r.chained = append(r.ahead, known{l.Link, chain.Digest(l.raw), day, len(l.Deeds)}), true
+		r.ahead, r.chained = append(r.ahead, known{l.Link, chain.Digest(l.raw), day, countOutcomes(l.Deeds)}), true
 		return
 	}
 	c.out.Unchained += len(l.Deeds)

@@ -40,7 +40,7 @@ const (
 	longest  = 24 * time.Hour  // that something takes which is written down with the day that it began on
 )
 
-// Next gives the deeds that came since, and the place behind them.
+// Next returns the new events and the place after them. An intent is among them if its outcome is not.
 func (f *Feed) Next(ctx context.Context) ([]doc.Deed, Place, error) {
 	now := time.Now().UTC()
 	days, err := f.j.days(ctx)
@@ -73,6 +73,7 @@ func (f *Feed) Next(ctx context.Context) ([]doc.Deed, Place, error) {
 		f.ahead[member] = lines
 	}
 	f.forget(now)
+	out = dropCompletedIntents(out)
 	slices.SortStableFunc(out, func(a, b doc.Deed) int { return a.At.Compare(b.At) })
 	told := map[string]uint64{}
 	for member, n := range f.place.Told {

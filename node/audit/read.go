@@ -91,7 +91,7 @@ func (j *Journal) day(ctx context.Context, at time.Time) ([]doc.Deed, error) {
 		out = append(out, l.Deeds...)
 	}
 	slices.SortStableFunc(out, func(a, b doc.Deed) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.By, b.By)) })
-	return slices.Compact(out), nil
+	return slices.Compact(dropCompletedIntents(out)), nil
 }
 
 // line is an entry as it stands in an object.

@@ -15,7 +15,7 @@ type Deed struct {
 	Document ID        `json:"document,omitempty"`
 	About    string    `json:"about,omitempty"`  // what it was done to, when that is no document: a user, a type
 	Detail   string    `json:"detail,omitempty"` // what was set, or which documents a search found
-	Status   int       `json:"status"`           // of the answer; from 400 on it was refused or failed
+	Status   int       `json:"status"`           // HTTP status; from 400 on it was refused or failed; 102: started, outcome unknown
 	From     string    `json:"from,omitempty"`   // address
 }
 

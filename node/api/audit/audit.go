@@ -8,6 +8,7 @@ import (
 	"encoding/csv"
 	"io"
 	"iter"
+	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -106,22 +107,36 @@ func asked(r *api.Request, limit int) (doc.DeedQuery, error) {
 	return q, nil
 }
 
-// read gives deeds without those that are hidden from who asks.
-func (p pages) read(r *api.Request, q doc.DeedQuery) ([]doc.Deed, bool, error) {
-	deeds, more, err := p.journal.Read(r.Context(), q)
-	return slices.DeleteFunc(slices.Clone(deeds), p.hidden(r.Context(), r.Who().String())), more, err
+// read returns the events that the caller may see. Hidden events count neither towards the limit nor as older ones.
+func (p pages) read(r *api.Request, q doc.DeedQuery) (deeds []doc.Deed, more bool, err error) {
+	if !sight.Of(r.Context()).Limited() {
+		return p.journal.Read(r.Context(), q)
+	}
+	hidden := p.hidden(r.Context(), r.Who().String())
+	for d, err := range p.journal.All(r.Context(), q) {
+		switch {
+		case err != nil:
+			return nil, false, err
+		case hidden(d):
+		case len(deeds) == q.Limit:
+			return deeds, true, nil
+		default:
+			deeds = append(deeds, d)
+		}
+	}
+	return deeds, false, nil
 }
 
-// hidden finds the deeds about documents that somebody may not see. Of a search, or a file of several documents, it is not
-// known which they all were, so that its maker alone sees the line.
+// hidden returns a function that reports whether an event is outside the caller's scope. An event without a document,
+// such as a search or a change of settings, is hidden unless it is the caller's own or kindInScope allows it.
 func (p pages) hidden(ctx context.Context, who string) func(doc.Deed) bool {
-	seen := map[doc.ID]bool{}
+	scope, seen := sight.Of(ctx), map[doc.ID]bool{}
 	return func(d doc.Deed) bool {
-		if !sight.Of(ctx).Limited() {
+		if !scope.Limited() {
 			return false
 		}
 		if d.Document == "" {
-			return strings.HasPrefix(d.Action, "document.") && d.By != who
+			return d.By != who && !kindInScope(scope, d)
 		}
 		if _, known := seen[d.Document]; !known {
 			_, err := p.documents.Get(ctx, d.Document)
@@ -129,6 +144,19 @@ func (p pages) hidden(ctx context.Context, who string) func(doc.Deed) bool {
 		}
 		return !seen[d.Document]
 	}
+}
+
+// kindInScope reports whether a limited scope includes an event that names no document.
+func kindInScope(scope sight.Sight, d doc.Deed) bool {
+	switch kind, _, _ := strings.Cut(d.Action, "."); kind {
+	case "session", "user", "key":
+		return true
+	case "suppliers", "datev", "site":
+		return scope.Covers(doc.TypeBooked)
+	case "type", "model", "targets":
+		return scope.Covers(d.About)
+	}
+	return false
 }
 
 func (p pages) json(r *api.Request) error {
@@ -194,7 +222,7 @@ func (p pages) show(r *api.Request, found *ui.Check) error {
 				names[d.Document] = string(d.Document)
 			}
 		}
-		line := ui.Deed{At: d.At, Name: d.Name, Action: d.Action, About: d.About, Detail: d.Detail, ID: string(d.Document), Document: names[d.Document], Refused: d.Status >= 400, From: d.From}
+		line := ui.Deed{At: d.At, Name: d.Name, Action: d.Action, About: d.About, Detail: d.Detail, ID: string(d.Document), Document: names[d.Document], Refused: d.Status >= 400, Unfinished: d.Status == http.StatusProcessing, From: d.From}
 		if d.Action == "document.search" {
 			count, ids, _ := strings.Cut(d.Detail, ":")
 			line.Detail, line.Found = count, strings.Fields(ids)
@@ -249,7 +277,7 @@ func (p pages) csv(r *api.Request) error {
 
 // outcome gives the status that people look for: 200 where a page went on to another one.
 func outcome(status int) int {
-	if status < 400 {
+	if status >= 200 && status < 400 {
 		return 200
 	}
 	return status

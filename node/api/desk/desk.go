@@ -90,7 +90,7 @@ func Routes(w Workplace) []api.Route {
 		{Method: "GET", Path: base + "/learned", Perm: auth.Review, Sees: "document.view", Summary: "what the last review of a document taught, for a while after it", Answer: Learned{}, Handle: w.learned},
 		{Method: "GET", Path: "/review", Perm: auth.Review, Page: true, Summary: "what waits for a look", Query: only, Handle: w.queuePage},
 		{Method: "POST", Path: "/review", Perm: auth.Review, Page: true, Action: "review.claim", Summary: "the next document to look at", Handle: w.start},
-		{Method: "GET", Path: "/review/:id", Perm: auth.Review, Sees: "document.view", Page: true, Summary: "check one document", Query: only, Handle: w.reviewPage},
+		{Method: "GET", Path: "/review/:id", Perm: auth.Review, Sees: "document.view", Prefetch: true, Page: true, Summary: "check one document", Query: only, Handle: w.reviewPage},
 		{Method: "GET", Path: "/review/:id/pages", Perm: auth.Review, Sees: "document.view", Page: true, Summary: "cut a file into documents, or join them", Query: only, Handle: w.stack},
 		{Method: "POST", Path: "/review/:id/pages", Perm: auth.Review, Page: true, Action: "document.cut", Summary: "cut a file into documents, or take that back", Handle: w.cutForm},
 		{Method: "POST", Path: "/review/:id", Perm: auth.Review, Page: true, Action: "document.review", Summary: "approve, reject or hand on, and go to the next document", Handle: w.form},

@@ -44,7 +44,7 @@ func (w Workplace) queuePage(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	v := ui.Queue{Samples: len(samples), Frame: r.Frame("review"), Cut: justCut(r), Waiting: len(q.Waiting), Mine: q.Mine, Others: q.Others, Failed: failed.Matched}
+	v := ui.Queue{Samples: len(samples), Frame: r.Frame("review"), Cut: w.visibleID(r, justCut(r)), Waiting: len(q.Waiting), Mine: q.Mine, Others: q.Others, Failed: failed.Matched}
 	for i, s := range q.Waiting {
 		title := w.title(r.Context(), s.Type)
 		k := slices.IndexFunc(v.Kinds, func(k ui.QueueKind) bool { return k.Name == s.Type })
@@ -146,7 +146,7 @@ func (w Workplace) reviewPage(r *api.Request) error {
 	}
 	pages := w.pages(r.Context(), rec)
 	v := view(rec, t, pages)
-	v.Frame, v.Left, v.Way, v.Cut, v.Stack = r.Frame("review"), left, wayOf(wish(r)), justCut(r), stackOf(rec)
+	v.Frame, v.Left, v.Way, v.Cut, v.Stack = r.Frame("review"), left, wayOf(wish(r)), w.visibleID(r, justCut(r)), w.visibleID(r, stackOf(rec))
 	if v.Sample = v.Sample && rec.State == doc.StateDone; v.Sample {
 		sample(&v, *rec.Result, pages)
 	}

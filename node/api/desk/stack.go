@@ -6,6 +6,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/review"
 	"github.com/recto-edge/recto/ui"
 )
@@ -22,6 +23,16 @@ func stackOf(rec doc.Record) string {
 		return string(rec.ID)
 	}
 	return ""
+}
+
+// visibleID returns the ID of a batch, or "" if the batch is outside the caller's scope, so that no page links to it.
+func (w Workplace) visibleID(r *api.Request, id string) string {
+	if id != "" && sight.Of(r.Context()).Limited() {
+		if _, err := w.Desk.Records.Get(r.Context(), doc.ID(id)); err != nil {
+			return ""
+		}
+	}
+	return id
 }
 
 func (w Workplace) cut(r *api.Request) error {

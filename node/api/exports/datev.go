@@ -28,10 +28,10 @@ type Bookings struct {
 func (b Bookings) Routes() []api.Route {
 	month := []api.Query{{Name: "month", About: "of the invoices: 2026-11; left out: the last one"}}
 	return []api.Route{
-		{Method: "GET", Path: "/datev", Perm: auth.Read, Page: true, Long: true, Summary: "bookings of a month for DATEV, and what is missing", Query: month, Handle: b.page},
-		{Method: "POST", Path: "/datev", Perm: auth.Review, Page: true, Action: "datev.set", Summary: "set whose bookings these are", Handle: b.set},
-		{Method: "POST", Path: "/datev/vendors", Perm: auth.Review, Page: true, Action: "datev.vendors", Summary: "give suppliers their accounts", Handle: b.vendors},
-		{Method: "GET", Path: "/datev/file", Perm: auth.Read, Sees: "document.export", Page: true, Long: true, Summary: "the file for DATEV", Query: month, Handle: b.file},
+		{Method: "GET", Path: "/datev", Perm: auth.Read, Of: doc.TypeBooked, Page: true, Long: true, Summary: "bookings of a month for DATEV, and what is missing", Query: month, Handle: b.page},
+		{Method: "POST", Path: "/datev", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Action: "datev.set", Summary: "set whose bookings these are", Handle: b.set},
+		{Method: "POST", Path: "/datev/vendors", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Action: "datev.vendors", Summary: "give suppliers their accounts", Handle: b.vendors},
+		{Method: "GET", Path: "/datev/file", Perm: auth.Read, Of: doc.TypeBooked, Sees: "document.export", Page: true, Long: true, Summary: "the file for DATEV", Query: month, Handle: b.file},
 	}
 }
 

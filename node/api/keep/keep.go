@@ -18,6 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/api/forms"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/keep"
 	"github.com/recto-edge/recto/ui"
 )
@@ -88,13 +89,22 @@ func (p Pages) json(r *api.Request) error {
 	if out.Keeping, err = p.Keeper.Rules(); err != nil {
 		return err
 	}
+	out.Rules = slices.DeleteFunc(out.Rules, func(rule doc.KeepRule) bool { return !inScope(r, rule.Type) })
 	if out.Rules == nil {
 		out.Rules = []doc.KeepRule{}
 	}
-	if out.Outlook, err = p.Keeper.Outlook(r.Context()); err != nil {
+	if out.Outlook, err = p.outlook(r); err != nil {
 		return err
 	}
 	return r.JSON(out)
+}
+
+// inScope reports whether the caller may see the retention rule of a type. The default rule applies to every scope.
+func inScope(r *api.Request, typ string) bool { return typ == "*" || sight.Of(r.Context()).Covers(typ) }
+
+func (p Pages) outlook(r *api.Request) ([]doc.KeepOutlook, error) {
+	all, err := p.Keeper.Outlook(r.Context())
+	return slices.DeleteFunc(all, func(o doc.KeepOutlook) bool { return !inScope(r, o.Type) }), err
 }
 
 // change stores the rules as a form changes them.
@@ -181,7 +191,7 @@ func (p Pages) show(r *api.Request, _ url.Values, wrong string) error {
 		titles[t.Name] = cmp.Or(t.Title, t.Name)
 		v.Types = append(v.Types, ui.Option{Value: t.Name, Text: titles[t.Name]})
 	}
-	outlook, err := p.Keeper.Outlook(r.Context())
+	outlook, err := p.outlook(r)
 	if err != nil {
 		return err
 	}

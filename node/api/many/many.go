@@ -36,7 +36,7 @@ type pages struct{ Ports }
 // Routes gives the pages.
 func Routes(ports Ports) []api.Route {
 	p := pages{ports}
-	return []api.Route{
+	routes := []api.Route{
 		{Method: "POST", Path: "/many/excel", Perm: auth.Read, Sees: "document.export", Page: true, Long: true, Summary: "several documents as an Excel file for people", Handle: p.excel},
 		{Method: "POST", Path: "/many/read", Perm: auth.Retry, Page: true, Long: true, Action: "document.retry", Summary: "read several documents again, as another type if one is named", Handle: p.read},
 		{Method: "POST", Path: "/many/approve", Perm: auth.Review, Page: true, Long: true, Action: "document.review", Summary: "approve several documents in which nothing is open", Handle: p.approve},
@@ -49,6 +49,10 @@ func Routes(ports Ports) []api.Route {
 		{Method: "POST", Path: "/many/ask", Perm: auth.Erase, Page: true, Action: "document.ask", Summary: "ask whether several documents may go", Handle: p.askErase},
 		{Method: "POST", Path: "/many/erase", Perm: auth.Erase, Page: true, Long: true, Action: "document.erase", Summary: "erase several documents", Handle: p.erase},
 	}
+	for i := range routes {
+		routes[i].Bulk = true // every change goes through each
+	}
+	return routes
 }
 
 // chosen gives the documents that a form names, each once, and its other values.
@@ -94,8 +98,7 @@ func (p pages) apply(r *api.Request, done string, do func(ctx context.Context, i
 	view := ui.Many{Frame: r.Frame("documents"), Done: done}
 	for _, id := range ids {
 		name := p.name(r.Context(), id)
-		if err := do(r.Context(), id, value); err != nil {
-			r.Refused(id, err)
+		if err := r.ChangeDocument(id, func() error { return do(r.Context(), id, value) }); err != nil {
 			view.Refused = append(view.Refused, ui.Refused{ID: string(id), Name: name, Why: r.Reason(err)})
 			continue
 		}

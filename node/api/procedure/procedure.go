@@ -246,7 +246,7 @@ func (s Site) changes(ctx context.Context, d *description, word func(group, word
 	if err != nil {
 		return err
 	}
-	if i := slices.IndexFunc(backups, func(b doc.Deed) bool { return b.Status < 400 }); i >= 0 {
+	if i := slices.IndexFunc(backups, func(b doc.Deed) bool { return succeeded(b) }); i >= 0 {
 		d.Backup = &backups[i]
 	}
 	deeds, _, err := s.Deeds(ctx, doc.DeedQuery{Limit: mostDeeds})
@@ -255,9 +255,12 @@ func (s Site) changes(ctx context.Context, d *description, word func(group, word
 	}
 	for _, x := range deeds {
 		kind, _, _ := strings.Cut(x.Action, ".")
-		if x.Status < 400 && !slices.Contains([]string{"document", "session", "audit", "review", "backup"}, kind) && len(d.Changes) < mostChanges {
+		if succeeded(x) && !slices.Contains([]string{"document", "session", "audit", "review", "backup"}, kind) && len(d.Changes) < mostChanges {
 			d.Changes = append(d.Changes, change{At: x.At, Name: x.Name, What: word("action", x.Action), About: strings.TrimSpace(x.About + " " + x.Detail)})
 		}
 	}
 	return nil
 }
+
+// succeeded reports whether an audit event is of a completed action, not of a refused or interrupted one.
+func succeeded(d doc.Deed) bool { return d.Status >= 200 && d.Status < 400 }

@@ -14,6 +14,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"net/http"
 	"net/url"
 	"os"
 	"slices"
@@ -201,6 +202,9 @@ func (l *line) deed(d doc.Deed) error {
 		severity = warning
 	}
 	text := fmt.Sprintf("name=%+q by=%+q status=%d from=%+q", d.Name, d.By, d.Status, d.From)
+	if d.Status == http.StatusProcessing { // not under the action's own ID, which receivers count as done
+		id, text = "audit.started", "action="+d.Action+" "+text
+	}
 	if d.Document != "" {
 		text += " document=" + string(d.Document)
 	}

@@ -137,9 +137,10 @@ function show(found, left) {
   found.desk.dataset.left = left;
   found.desk.querySelector('[data-left-count]').textContent = text(left === 1 ? 'js.left_one' : 'js.left_other', left);
   const next = document.adoptNode(found.desk);
-  next.querySelector('.sheet img')?.replaceWith(found.picture); // decoded already
+  if (found.picture) next.querySelector('.sheet img').replaceWith(found.picture); // decoded already
   const { doc } = desk.dataset;
   desk.replaceWith(next);
+  queue.reportShown(next);
   if (found.id !== doc) forget(doc);
   history.replaceState(null, '', found.address);
   begin();

@@ -10,11 +10,14 @@ const kept = new Map(); // address to a promise of the picture in this browser's
 let asking = 0;
 const line = []; // of those that wait for a connection
 
-async function ask(address) {
+// The audit log records a request with this header as a prefetch, not as opening the document.
+export const prefetchHeader = { 'Recto-Prefetch': '1' };
+
+async function ask(address, prefetch) {
   while (asking >= ofAll) await new Promise((go) => { line.push(go); });
   asking++;
   try {
-    const answer = await fetch(address);
+    const answer = await fetch(address, { headers: prefetch ? prefetchHeader : {} });
     if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
     return URL.createObjectURL(await answer.blob());
   } finally { asking--; line.shift()?.(); }
@@ -22,7 +25,7 @@ async function ask(address) {
 
 // place shows a picture wherever a desk has room for it, and says whether there is one.
 export async function place(desk, address) {
-  if (!kept.has(address)) kept.set(address, ask(address).catch(() => { kept.delete(address); return null; }));
+  if (!kept.has(address)) kept.set(address, ask(address, 'prefetched' in desk.dataset).catch(() => { kept.delete(address); return null; }));
   const picture = await kept.get(address);
   if (!picture) return false;
   for (const img of desk.querySelectorAll('img')) {

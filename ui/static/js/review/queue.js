@@ -2,7 +2,7 @@
 // their pictures, while a person works on the one before.
 import { onEvent } from '../live.js';
 import { decided, signedOut, unheard } from './outbox.js';
-import { addresses, forget, place, shown } from './pictures.js';
+import { addresses, forget, place, prefetchHeader, shown } from './pictures.js';
 import { addressOf, asked, later } from './way.js';
 
 const ahead = []; // {id, desk, picture, address, since, given}
@@ -10,22 +10,36 @@ const broken = new Set(); // that cannot be shown
 let filling = null;
 let at = {}; // where the person is: {current, wish}
 
-// load fetches a document, with the picture of its first page.
-export async function load(id, wish) {
+// load fetches a document, with the picture of its first page. Call reportShown when a prefetched document is displayed.
+export async function load(id, wish, prefetch = false) {
   const since = performance.now();
-  const answer = await fetch(addressOf(id, wish), { headers: { Accept: 'text/html' } });
+  const answer = await fetch(addressOf(id, wish), { headers: { Accept: 'text/html', ...(prefetch ? prefetchHeader : {}) } });
   if (!answer.ok || answer.redirected) return null;
   const desk = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('[data-desk]');
   const given = performance.now();
   if (!desk) return null;
+  if (prefetch) desk.dataset.prefetched = '';
   for (const spare of desk.querySelectorAll('noscript')) spare.remove(); // read as elements where nothing runs scripts
   const first = desk.querySelector('.sheet img')?.getAttribute('src');
-  if (first) await place(desk, first);
+  const loaded = { id, desk, address: addressOf(id, wish), since, given };
+  if (!first || !await place(desk, first)) return loaded; // the page requests the picture itself once it is displayed
   const picture = new Image(); // takes the place of the page's own, which would be decoded only then
   for (const { name, value } of desk.querySelector('.sheet img')?.attributes ?? []) picture.setAttribute(name, value);
   picture.decoding = 'sync';
   await picture.decode().catch(() => {});
-  return { id, desk, picture, address: addressOf(id, wish), since, given };
+  return { ...loaded, picture };
+}
+
+// reportShown has the audit log record that a prefetched document is now displayed. It retries while the node is
+// unreachable or the session has expired.
+export async function reportShown(desk) {
+  if (!('prefetched' in desk.dataset)) return;
+  delete desk.dataset.prefetched;
+  for (;;) {
+    const answer = await fetch(`/api/v1/documents/${desk.dataset.doc}`, { method: 'HEAD', keepalive: true }).catch(() => null);
+    if (answer && answer.status < 500 && answer.status !== 401) return;
+    await new Promise((retry) => { setTimeout(retry, 5000); });
+  }
 }
 
 // left says how many documents wait, with one that was fetched. What was decided since had been counted; of what was on
@@ -58,7 +72,7 @@ export function fill(current, wish) {
         const claims = await claim(at.current, at.wish, 2 - ahead.length);
         let more = false;
         for (const { id } of claims) {
-          const next = await load(id, at.wish);
+          const next = await load(id, at.wish, true);
           if (!next) continue;
           ahead.push(next);
           more = true;

@@ -1,0 +1,124 @@
+package api
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"mime"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/gofiber/fiber/v2"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// A change is written to the audit log twice: as an intent with status 102 before anything is changed, and with its
+// outcome afterwards. Both events have the same time, address and document, by which the log merges them.
+
+const (
+	intentTimeout       = 20 * time.Second
+	urgentIntentTimeout = time.Second // of actions that must work without the audit log
+)
+
+// auditTrail is the state of one request's audit events.
+type auditTrail struct {
+	start    time.Time
+	intended bool            // an intent may have been written, so an outcome must follow
+	logged   map[doc.ID]bool // documents of a bulk action whose outcome is written or being written
+	failure  error           // why the intent for a document of a bulk action could not be written
+	outcomes sync.WaitGroup
+}
+
+// audited reports whether the route changes something that the audit log records.
+func (c *call) audited() bool {
+	return c.s.cfg.Deed != nil && !slices.Contains(unnoted, c.route.action)
+}
+
+// logIntent makes the audit event of a change durable before its handler runs.
+func (c *call) logIntent() error {
+	// A session takes effect when its cookie is sent, which is after its outcome is logged.
+	if !c.audited() || c.route.bulk || c.route.action == "session.open" {
+		return nil
+	}
+	media, _, _ := mime.ParseMediaType(c.Get(fiber.HeaderContentType)) // without a valid type there is no form
+	if c.route.page && c.route.upload == "" && media == fiber.MIMEApplicationForm {
+		if _, err := c.values(); err != nil { // the form names what is changed
+			return err
+		}
+	}
+	if slices.Contains(anyway, c.route.action) {
+		_ = c.writeIntent(urgentIntentTimeout, c.documents()) // tell reports it if the outcome cannot be written either
+		return nil
+	}
+	return c.writeIntent(intentTimeout, c.documents())
+}
+
+func (c *call) writeIntent(timeout time.Duration, ids []doc.ID) error {
+	c.trail.intended = true
+	ctx, cancel := context.WithTimeout(c.ctx, timeout)
+	defer cancel()
+	intent, errs := c.change(c.trail.start, fiber.StatusProcessing), make([]error, len(ids))
+	var writes sync.WaitGroup // concurrent events share one write
+	for i, id := range ids {
+		d := intent
+		d.Document = id
+		writes.Go(func() { errs[i] = c.s.cfg.Deed(ctx, d) })
+	}
+	writes.Wait()
+	if err := errors.Join(errs...); err != nil {
+		return &doc.Error{Code: doc.Unavailable, Message: "the audit log cannot be written, so nothing was changed: run recto doctor", Err: err}
+	}
+	return nil
+}
+
+// logOutcome writes the outcome of a change in the background; tell waits for it before the response is sent.
+func (c *call) logOutcome(d doc.Deed) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.ctx), tellTime)
+	c.trail.outcomes.Go(func() {
+		defer cancel()
+		if err := c.s.cfg.Deed(ctx, d); err != nil {
+			c.s.log.Error("who did this is in this log only", slog.String("request_id", c.id), slog.Any("error", err))
+		}
+	})
+}
+
+// ChangeDocument runs one step of a Bulk route between the audit events for that document, so that a crash leaves the
+// outcome of only the latest steps unknown. It does not call change if the audit log cannot be written.
+func (r *Request) ChangeDocument(id doc.ID, change func() error) error {
+	c := r.c
+	if !c.audited() {
+		return change()
+	}
+	if c.trail.failure == nil {
+		c.trail.failure = c.writeIntent(intentTimeout, []doc.ID{id})
+	}
+	err, status := c.trail.failure, fiber.StatusOK
+	if err == nil {
+		err = change()
+	}
+	if err != nil {
+		status = fail(err, c.id).status
+	}
+	if c.trail.logged == nil {
+		c.trail.logged = map[doc.ID]bool{}
+	}
+	c.trail.logged[id] = true
+	d := c.change(c.trail.start, status)
+	d.Document = id
+	c.logOutcome(d)
+	return err
+}
+
+// prefetchHeader marks a request by which the review screen loads a document before the user reaches it.
+const prefetchHeader = "Recto-Prefetch"
+
+// readAction returns the audit action of a read. A prefetch is logged like any other read, under its own action: the
+// content has left the node, but only the client can report whether it was displayed.
+func (c *call) readAction() string {
+	if c.route.prefetch && c.Get(prefetchHeader) != "" {
+		return "document.prefetch"
+	}
+	return c.route.sees
+}

@@ -1,0 +1,100 @@
+package api
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+)
+
+// The values of Route.Of besides the name of a document type.
+const (
+	ScopeAny      = ""      // open to every scope: the handler returns only what the scope includes
+	ScopeAll      = "*"     // needs an unlimited scope
+	ScopePathType = ":type" // needs the document type that the path names
+)
+
+// filteredPaths are the paths whose handlers apply the caller's scope themselves, or show nothing about documents. An
+// entry that ends in "/" includes all paths below it.
+var filteredPaths = []string{
+	"/", "/api/v1/me", "/api/v1/overview", "/api/v1/events", "/status", "/api/v1/status", "/api/v1/connections",
+	"/documents", "/documents/", "/api/v1/documents", "/api/v1/documents/", "/many/", "/review", "/review/", "/api/v1/review/claims",
+	"/upload", "/scan", "/scan/", "/station", "/station/",
+	"/api/v1/export", "/api/v1/export/datev", "/reports", "/reports.csv", "/api/v1/reports",
+	"/audit", "/audit.csv", "/audit/check", "/api/v1/audit/entries", "/api/v1/audit/check",
+	"/retention", "/retention/hold", "/retention/erased.csv", "/api/v1/keeping", "/api/v1/keeping/erased",
+	"/types", "/types/:type", "/api/v1/types", "/api/v1/types/:type",
+}
+
+// scopedPermissions are those that a caller with a limited scope can use. Changing a document type is not among them:
+// the keywords of one type decide how the documents of all types are classified.
+var scopedPermissions = []auth.Permission{
+	auth.Known, auth.Submit, auth.Read, auth.Retry, auth.Review, auth.Erase, auth.Keeping, auth.TypesRead, auth.StatusRead, auth.Audit,
+}
+
+// requiredScope returns what a caller's access scope must include to use the route. It fails closed: a route that
+// neither declares a type nor matches a rule here needs an unlimited scope.
+func (r route) requiredScope() string {
+	filtered := slices.ContainsFunc(filteredPaths, func(p string) bool {
+		return r.path == p || p != "/" && strings.HasSuffix(p, "/") && strings.HasPrefix(r.path, p)
+	})
+	switch {
+	case r.action == "site.set": // the organisation's companies apply to documents of every type
+		return ScopeAll
+	case r.of != "":
+		return r.of
+	case r.perm == auth.Public, r.perm == auth.Account:
+		return ScopeAny
+	case !slices.Contains(scopedPermissions, r.perm):
+		return ScopeAll
+	case filtered, r.action == "bucket.event": // a bucket notification only triggers an import
+		return ScopeAny
+	case r.perm == auth.TypesRead && strings.Contains(r.path, "/:type/"):
+		return ScopePathType
+	}
+	return ScopeAll
+}
+
+var errOutOfScope = &doc.Error{Code: doc.Forbidden, Message: "this is only for users who see all documents that it is about"}
+
+// checkScope refuses a request for settings or figures that concern documents outside the caller's scope.
+func (c *call) checkScope() error {
+	scope, need := sight.Of(c.ctx), c.route.of
+	switch {
+	case need == ScopeAny, !scope.Limited():
+		return nil
+	case need == ScopeAll:
+		return errOutOfScope
+	case need == ScopePathType:
+		need = c.Params("type")
+	}
+	if !scope.Covers(need) {
+		return errOutOfScope
+	}
+	return nil
+}
+
+// limited reports whether some documents may be outside the caller's scope.
+func (c *call) limited() bool { return sight.Of(c.ctx).Limited() }
+
+// seesParts reports whether every document inside the file of rec is in the caller's scope.
+func (c *call) seesParts(rec doc.Record) bool {
+	return sight.Of(c.ctx).SeesParts(rec, func(id doc.ID) (doc.Record, bool) {
+		part, err := c.s.ports.Documents.Get(c.ctx, id)
+		return part, err == nil
+	})
+}
+
+// checkOriginal refuses the download of a file with attachments that are outside the caller's scope.
+func (c *call) checkOriginal() error {
+	if !c.limited() {
+		return nil
+	}
+	rec, err := c.s.ports.Documents.Get(c.ctx, c.document())
+	if err == nil && !c.seesParts(rec) {
+		return doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who sees all of them")
+	}
+	return err
+}

@@ -1,0 +1,35 @@
+package audit
+
+import (
+	"net/http"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+func TestIntentAndOutcomeAreOneEvent(t *testing.T) {
+	t.Parallel()
+	j := open(t, objects{}, "n1")
+	feed, at := j.Follow(Place{}), time.Now().UTC()
+	event := func(id doc.ID, status int) doc.Deed {
+		return doc.Deed{At: at, By: "user:anna", Action: "document.erase", Document: id, Status: status}
+	}
+	want := []doc.Deed{event("done", http.StatusOK), event("refused", http.StatusConflict), event("interrupted", http.StatusProcessing)}
+	for _, d := range []doc.Deed{event("done", http.StatusProcessing), want[0], event("refused", http.StatusProcessing), want[1], want[2]} {
+		if err := j.Write(t.Context(), d); err != nil {
+			t.Fatal(err)
+		}
+	}
+	matches := func(got []doc.Deed) bool { // events of one instant have no order
+		return len(got) == len(want) && !slices.ContainsFunc(want, func(d doc.Deed) bool { return !slices.Contains(got, d) })
+	}
+	read, _, err := j.Read(t.Context(), doc.DeedQuery{Limit: 10})
+	if err != nil || !matches(read) {
+		t.Errorf("Read: %+v, %v", read, err)
+	}
+	if fed, _, err := feed.Next(t.Context()); err != nil || !matches(fed) {
+		t.Errorf("Feed: %+v, %v", fed, err)
+	}
+}
