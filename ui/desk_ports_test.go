@@ -3,6 +3,7 @@ package ui_test
 import (
 	"context"
 	"iter"
+	"net/http"
 	"slices"
 	"sync"
 
@@ -89,7 +90,9 @@ type journal struct{ *site }
 func (s journal) Write(_ context.Context, d doc.Deed) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.deeds = append(s.deeds, d)
+	if d.Status != http.StatusProcessing { // the real log shows an intent only if no outcome follows
+		s.deeds = append(s.deeds, d)
+	}
 	return nil
 }
 

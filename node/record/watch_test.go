@@ -64,7 +64,7 @@ func TestWatchersHearOfWhatTheySee(t *testing.T) {
 	t.Parallel()
 	w := newWatchers()
 	defer w.stop()
-	ch := w.subscribe(t.Context(), "", func(id doc.ID) bool { return id != "a" })
+	ch := w.subscribe(t.Context(), "", func(e *doc.Event) bool { return e.ID != "a" })
 	for _, id := range []doc.ID{"a", "b"} {
 		w.publish(doc.Event{ID: id, Revision: 1})
 	}
