@@ -25,9 +25,15 @@ var unnoted = []string{"", "review.claim", "review.free", "document.submit", "do
 // or end what leaves.
 var anyway = []string{"session.open", "session.close", "session.close_all", "cloud.stop"}
 
+// worksWithoutAuditLog reports whether the request is served even while the audit log is unavailable. A backup is, because the
+// last running node of a cluster must be able to save its data, unless the configuration requires every export to be logged first.
+func (c *call) worksWithoutAuditLog() bool {
+	return slices.Contains(anyway, c.route.action) || c.route.action == "backup" && !c.s.cfg.StrictReads
+}
+
 // canTell refuses what would be changed while nobody can write down who did it.
 func (c *call) canTell() error {
-	if c.s.cfg.CanTell == nil || slices.Contains(unnoted, c.route.action) || slices.Contains(anyway, c.route.action) {
+	if c.s.cfg.CanTell == nil || slices.Contains(unnoted, c.route.action) || c.worksWithoutAuditLog() {
 		return nil
 	}
 	return c.s.cfg.CanTell(c.ctx)

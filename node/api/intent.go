@@ -48,7 +48,7 @@ func (c *call) logIntent() error {
 			return err
 		}
 	}
-	if slices.Contains(anyway, c.route.action) {
+	if c.worksWithoutAuditLog() {
 		_ = c.writeIntent(urgentIntentTimeout, c.documents()) // tell reports it if the outcome cannot be written either
 		return nil
 	}
