@@ -231,12 +231,10 @@ func (s scopedSite) testProtectedParts(batch doc.Record) {
 	s.send(s.admin, "POST", parts, joinPages, http.StatusConflict)
 	s.send(s.admin, "POST", "/review/"+string(batch.ID)+"/pages", "do=whole", http.StatusConflict)
 	s.send(s.admin, "DELETE", invoice+"/hold", "", http.StatusNoContent)
-	s.send(s.admin, "PUT", "/api/v1/keeping", `{"rules":[{"type":"invoice","years":8}]}`, http.StatusNoContent)
-	s.send(s.admin, "POST", parts, joinPages, http.StatusConflict)
 	if now := s.settled(batch.ID); now.Revision != batch.Revision || s.settled(batch.Children[1]).Replaced {
 		s.t.Errorf("a refused join changed the batch or its other part")
 	}
-	s.send(s.admin, "PUT", "/api/v1/keeping", `{"rules":[]}`, http.StatusNoContent)
+	s.send(s.admin, "PUT", "/api/v1/keeping", `{"rules":[{"type":"invoice","years":8}]}`, http.StatusNoContent) // retention does not stop the repair of a split
 	s.send(s.admin, "POST", parts, joinPages, http.StatusOK)
 	if !s.settled(batch.Children[0]).Replaced {
 		s.t.Error("an unprotected part remains after the join")

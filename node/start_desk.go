@@ -50,6 +50,6 @@ func (n *Node) openKeeper() {
 	n.keeper = keep.Open(keep.Config{
 		State: n.members.State(), Documents: kept{documents{n}}, OnDuty: n.members.OnDuty, Tell: n.journal.Write, Logger: n.log.With("component", "keeping"),
 	})
-	n.reviews.Unprotected = n.keeper.CheckUnprotected
+	n.reviews.CheckHold = n.keeper.CheckHold
 	n.onStop("keeping", func(context.Context) error { n.keeper.Close(); return nil })
 }

@@ -9,8 +9,8 @@ import (
 	"os"
 	"os/user"
 	"path/filepath"
-	"text/tabwriter"
 	"strings"
+	"text/tabwriter"
 	"time"
 
 	"github.com/recto-edge/recto/node"

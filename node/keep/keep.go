@@ -188,17 +188,19 @@ func (k *Keeper) May(ctx context.Context, r doc.Record, by string) error {
 	return k.may(ctx, r, by, time.Now())
 }
 
-// CheckUnprotected returns a Conflict if a document is under legal hold or within a retention period, and otherwise nil.
-// Unlike May it records no request for erasure.
-func (k *Keeper) CheckUnprotected(ctx context.Context, r doc.Record) error {
-	_, err := k.checkProtection(ctx, r, time.Now())
-	return err
+// CheckHold returns a Conflict if a document is under legal hold, and otherwise nil.
+func (k *Keeper) CheckHold(id doc.ID) error {
+	if h, ok := k.hold(id); ok {
+		return doc.Errorf(doc.Conflict, "%s is on hold: %s", id, h.Reason)
+	}
+	return nil
 }
 
-// checkProtection is CheckUnprotected that also reports whether erasing the document needs two people.
+// checkProtection returns a Conflict if a document is under legal hold or within a retention period. It also reports
+// whether erasing the document needs two people.
 func (k *Keeper) checkProtection(ctx context.Context, r doc.Record, now time.Time) (two bool, err error) {
-	if h, ok := k.hold(r.ID); ok {
-		return false, doc.Errorf(doc.Conflict, "%s is on hold: %s", r.ID, h.Reason)
+	if err := k.CheckHold(r.ID); err != nil {
+		return false, err
 	}
 	s, _, err := k.rules()
 	if err != nil {

@@ -242,7 +242,7 @@ func (s *Service) partsOf(ctx context.Context, made doc.Record) (map[doc.ID]bool
 	return parts, nil
 }
 
-// checkRemovals refuses a cut that would remove a part that is protected or outside the caller's scope.
+// checkRemovals refuses a cut that would remove a part that is under legal hold or outside the caller's scope.
 func (s *Service) checkRemovals(ctx context.Context, made doc.Record) error {
 	unlimited := sight.Whole(ctx)
 	parts, err := s.partsOf(unlimited, made)
@@ -262,18 +262,20 @@ func (s *Service) checkRemovals(ctx context.Context, made doc.Record) error {
 		if _, err := s.Records.Get(ctx, id); doc.CodeOf(err) == doc.NotFound {
 			return doc.Errorf(doc.Forbidden, "the file contains documents outside your access scope: ask a colleague who sees all of them")
 		}
-		if err := s.checkUnprotected(unlimited, part); err != nil {
+		if err := s.checkHold(id); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (s *Service) checkUnprotected(ctx context.Context, part doc.Record) error {
-	if s.Unprotected == nil {
+// checkHold refuses to remove a part under legal hold. A retention period does not stop a reviewer from repairing a
+// wrong split: the removed part stays stored, and cannot be erased before its period ends.
+func (s *Service) checkHold(id doc.ID) error {
+	if s.CheckHold == nil {
 		return nil
 	}
-	return s.Unprotected(ctx, part)
+	return s.CheckHold(id)
 }
 
 // changesPart reports whether a part has to be restored (wanted) or removed (not wanted) after a cut of parent.
@@ -297,7 +299,7 @@ func (s *Service) turn(ctx context.Context, id doc.ID, parent doc.Record, wanted
 	var next doc.Record
 	if wanted {
 		next, err = s.restorePart(ctx, now, parent.By)
-	} else if err = s.checkUnprotected(ctx, now); err == nil { // a hold may have been placed since checkRemovals
+	} else if err = s.checkHold(id); err == nil { // a hold may have been placed since checkRemovals
 		next, err = now.Next(doc.StateFailed, parent.By, time.Now().UTC())
 		next.Replaced, next.Reason = true, &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: replaced}
 	}

@@ -69,8 +69,8 @@ type Service struct {
 	Books   Books // may be nil
 	Decider *decision.Decider
 
-	// Unprotected returns a Conflict if a legal hold or a retention period forbids removing a document. May be nil.
-	Unprotected func(context.Context, doc.Record) error
+	// CheckHold returns a Conflict if a document is under legal hold. It may be nil.
+	CheckHold func(doc.ID) error
 
 	taught taught
 }
