@@ -113,6 +113,8 @@ const (
 	partLog     = string(record.PartLog)
 	partModels  = "models"
 	partWorkers = "workers"
+
+	partSuppliers = "suppliers"
 )
 
 // New makes a node that has touched nothing yet.
@@ -128,7 +130,7 @@ func New(cfg config.Config, build Build, log *slog.Logger) (*Node, error) {
 	return &Node{
 		cfg: cfg, build: build, log: log,
 		metrics:  telemetry.NewMetrics(),
-		parts:    newParts(partControl, partBlobs, partIndex, partBroker, partLog, partModels, partWorkers),
+		parts:    newParts(partControl, partBlobs, partIndex, partBroker, partLog, partModels, partSuppliers, partWorkers),
 		hopeless: make(chan error, 1),
 	}, nil
 }

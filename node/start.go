@@ -46,7 +46,7 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 		{"buckets", n.startBuckets},
 		{partLog, n.startLog},
 		{"connections", n.startKinds(false)},
-		{"suppliers", func(context.Context) error { n.books.Start(); return nil }},
+		{partSuppliers, func(context.Context) error { n.books.Start(); return nil }},
 		{partWorkers, n.startWorkers},
 		{"folders", n.startFolders},
 		{partLearning, n.startLearning},

@@ -62,6 +62,7 @@ func (n *Node) startRecord(context.Context) error {
 			MaxBytes: n.cfg.Limits.MaxBytes, MinFree: n.cfg.Limits.MinFree, KnownType: n.types.Has,
 			Logger: n.log.With("component", "intake"),
 		},
+		Applying:  func(r doc.Record) { n.books.Changed(r) },
 		OpenAside: n.members.OpenAside, Members: n.members, Listener: logListener{n}, Report: n.reportLog, Logger: n.log.With("component", "record"),
 	})
 	n.openKinds()
@@ -101,7 +102,6 @@ func (l logListener) Changed(before, now doc.Record) {
 	l.n.worker.Heard(now)
 	l.n.learner.Changed(before, now)
 	l.n.buckets.Changed(now)
-	l.n.books.Changed(now)
 	l.n.pages.Changed(now)
 }
 
@@ -118,6 +118,7 @@ func (n *Node) openBooks() (err error) {
 	n.books, err = books.New(books.Config{
 		Records: n.record, List: n.record, Slots: n.record, Decider: n.decider, State: n.members.State(), Objects: blob.Whole{Store: n.store},
 		Ours: n.cfg.Site.Companies(), Logger: n.log.With("component", "books"),
+		Latest: n.record.Latest, OnLoaded: func() { n.parts.set(partSuppliers, partOK, "") },
 	})
 	if err == nil {
 		n.decider.Ledger = n.books

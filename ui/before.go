@@ -32,11 +32,15 @@ type OtherAccount struct {
 	Printed  []string // the account, in groups of four
 	Country  string   // of the account, where it is another one than that of those known
 	Known    []KnownAccount
-	Phone    string // from the site's list, never from the paper
+	Phone    string   // from the site's list, never from the paper
+	Expired  bool     // the account is on file but no longer valid
+	Others   []string // further new accounts on the document
 }
 
 // KnownAccount is an account that the supplier has.
 type KnownAccount struct {
-	Groups  []string
-	Trusted bool
+	Groups     []string
+	Trusted    bool
+	Expired    bool
+	ValidUntil string // YYYY-MM-DD; empty if not known
 }

@@ -11,21 +11,31 @@ const (
 // Suppliers is the page of the suppliers, with who the site is.
 type Suppliers struct {
 	Frame
-	Edit     bool // the person may change something
-	Error    string
-	Ours     []Party
-	Proposed *Party // seems to be ours; nil: nobody does
-	Senders  int    // whose papers name it
-	Fresh    Party  // as typed before
-	Text     string // that is looked for
-	List     []SupplierRow
-	Total    int
-	Matched  int
-	Unproven int
-	Next     string
-	Lists    []ImportedList
-	Import   *ListImport // a file that was read and is not used yet
+	Edit      bool // the person may change something
+	Error     string
+	Ours      []Party
+	Proposed  *Party // seems to be ours; nil: nobody does
+	Senders   int    // whose papers name it
+	Fresh     Party  // as typed before
+	Text      string // that is looked for
+	List      []SupplierRow
+	Total     int
+	Matched   int
+	Unproven  int
+	Next      string
+	Lists     []ImportedList
+	Import    *ListImport // a file that was read and is not used yet
+	Conflicts *Conflicts  // nil: none
 }
+
+// Conflicts lists finished invoices that contradict the supplier list.
+type Conflicts struct {
+	Total, More int // More counts those that are not listed
+	Invoices    []Conflict
+}
+
+// Conflict is one such invoice. Reason is a key below "conflict" of the messages.
+type Conflict struct{ ID, Number, Issued, Supplier, Reason, Account string }
 
 // Party is a company in a form: what has several values has one a line.
 type Party struct {
@@ -35,12 +45,13 @@ type Party struct {
 	Dates                                      string
 	Number                                     string // of a supplier, in the site's ERP
 	DaysToPay                                  int
+	Blocked                                    bool
 }
 
 // SupplierRow is one supplier in the list.
 type SupplierRow struct {
 	ID, Number, Name, Also, VAT string
-	Learned                     bool
+	Learned, Blocked            bool
 	Accounts                    []KnownAccount
 }
 
@@ -62,7 +73,8 @@ type ListImport struct {
 	First                 []SupplierRow
 	Left                  int // rows that are no suppliers
 	Notes                 []ImportNote
-	Doubts                bool // some of the notes are about suppliers
+	Doubts                bool       // some of the notes are about suppliers
+	Conflicts             *Conflicts // nil: none
 }
 
 // ImportNote is a row or a value that was left out or looks wrong; Reason is a key below "left" of the messages.

@@ -4,13 +4,16 @@ import "time"
 
 func exampleSuppliers(frame Frame) Suppliers {
 	party := Party{Name: "Brise Kontor GmbH", VAT: "DE999907770", Town: "Hamburg", Postcode: "20457"}
-	accounts := []KnownAccount{{Groups: []string{"DE07", "0001"}, Trusted: true}, {Groups: []string{"NL91"}}}
-	row := SupplierRow{ID: "a", Number: "70005", Name: "Van der Heul Transport B.V.", Also: "VDH", VAT: "NL1", Learned: true, Accounts: accounts}
+	accounts := []KnownAccount{{Groups: []string{"DE07", "0001"}, Trusted: true}, {Groups: []string{"NL91"}}, {Groups: []string{"DE29"}, Trusted: true, Expired: true, ValidUntil: "2024-12-31"}}
+	conflicts := &Conflicts{Total: 3, More: 2, Invoices: []Conflict{{ID: "x", Number: "RE-17", Issued: "2026-03-11", Supplier: "Anker KG", Reason: "new_account", Account: "PL12"}}}
+	row := SupplierRow{ID: "a", Number: "70005", Name: "Van der Heul Transport B.V.", Also: "VDH", VAT: "NL1", Learned: true, Blocked: true, Accounts: accounts}
 	return Suppliers{
 		Frame: frame, Edit: true, Error: "no", Ours: []Party{party}, Proposed: &party, Senders: 4, Fresh: Party{At: -1}, Text: "heul", List: []SupplierRow{row}, Total: 412, Matched: 1, Unproven: 2, Next: "50",
-		Lists: []ImportedList{{Digest: "x", Name: "a.csv", By: "anna", At: time.Now(), Count: 400, Used: true}, {Digest: "y", Name: "b.csv", At: time.Now()}},
+		Lists:     []ImportedList{{Digest: "x", Name: "a.csv", By: "anna", At: time.Now(), Count: 400, Used: true}, {Digest: "y", Name: "b.csv", At: time.Now()}},
+		Conflicts: conflicts,
 		Import: &ListImport{
-			Digest: "x", Name: "a.csv", Rows: 9, Count: 6, New: 3, Changed: 2, Missing: 1, Left: 2, Accounts: []ChangedAccount{{"Anker KG", "DE07", "PL12"}},
+			Conflicts: conflicts,
+			Digest:    "x", Name: "a.csv", Rows: 9, Count: 6, New: 3, Changed: 2, Missing: 1, Left: 2, Accounts: []ChangedAccount{{"Anker KG", "DE07", "PL12"}},
 			Columns: []Compared{{Own: "Konto", Title: "number", Other: "70005"}, {Own: "Notiz"}}, First: []SupplierRow{row}, Doubts: true,
 			Notes: []ImportNote{{Line: 2, Value: "DE05", Reason: "account"}, {Sheet: "Vendors", Line: 7, Value: "Café Möwe", Reason: "customer", Row: true}},
 		},
@@ -18,7 +21,7 @@ func exampleSuppliers(frame Frame) Suppliers {
 }
 
 func exampleSupplier(frame Frame) Supplier {
-	return Supplier{Frame: frame, ID: "a", Edit: true, Error: "no", Party: Party{Name: "Van der Heul", DaysToPay: 30}, Known: exampleSuppliers(frame).List[0].Accounts, Papers: []string{"x"}}
+	return Supplier{Frame: frame, ID: "a", Edit: true, Error: "no", Party: Party{Name: "Van der Heul", DaysToPay: 30, Blocked: true}, Known: exampleSuppliers(frame).List[0].Accounts, Papers: []string{"x"}}
 }
 
 func exampleBefore() *Before {
@@ -26,5 +29,5 @@ func exampleBefore() *Before {
 }
 
 func exampleAccount() *OtherAccount {
-	return &OtherAccount{Supplier: "Anker KG", Printed: []string{"PL12", "3456"}, Country: "PL", Known: exampleSuppliers(Frame{}).List[0].Accounts, Phone: "+49 40 1"}
+	return &OtherAccount{Supplier: "Anker KG", Printed: []string{"PL12", "3456"}, Country: "PL", Known: exampleSuppliers(Frame{}).List[0].Accounts, Phone: "+49 40 1", Others: []string{"PL34"}}
 }

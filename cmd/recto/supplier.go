@@ -16,6 +16,7 @@ import (
 type supplierFlags struct {
 	name, number, vat, accounts, phones, also, domains, country, currency string
 	days                                                                  int
+	blocked                                                               *bool
 }
 
 func (f *supplierFlags) add(fs *flag.FlagSet) {
@@ -32,6 +33,11 @@ func (f *supplierFlags) add(fs *flag.FlagSet) {
 		fs.StringVar(x.to, x.name, "", x.about)
 	}
 	fs.IntVar(&f.days, "days", 0, "add, set: days to pay")
+	fs.BoolFunc("blocked", "add, set: hold the supplier's invoices for review; --blocked=false lifts the block", func(text string) error {
+		blocked, err := strconv.ParseBool(text)
+		f.blocked = &blocked
+		return err
+	})
 }
 
 // put puts what was typed into a supplier.
@@ -54,6 +60,9 @@ func (f supplierFlags) put(x *doc.SupplierDetail) {
 	}
 	if f.days != 0 {
 		x.DaysToPay = f.days
+	}
+	if f.blocked != nil {
+		x.Blocked = f.blocked
 	}
 	if f.accounts == "" {
 		return
@@ -100,13 +109,21 @@ func printSupplier(s streams, x doc.SupplierDetail, asJSON bool) error {
 	if asJSON {
 		return printJSON(s.out, x)
 	}
-	days := ""
+	days, blocked := "", ""
+	if x.Blocked != nil && *x.Blocked {
+		blocked = "yes"
+	}
 	if x.DaysToPay > 0 {
 		days = strconv.Itoa(x.DaysToPay)
 	}
 	var accounts []string
 	for _, a := range x.Accounts {
-		if !a.Trusted {
+		switch {
+		case a.Former && !a.Confirmed:
+			a.Number += " (expired)"
+		case a.ValidUntil != "" && !a.Confirmed:
+			a.Number += " (valid until " + a.ValidUntil + ")"
+		case !a.Trusted:
 			a.Number += " (not confirmed)"
 		}
 		accounts = append(accounts, a.Number)
@@ -115,7 +132,7 @@ func printSupplier(s streams, x doc.SupplierDetail, asJSON bool) error {
 	for _, f := range [][2]string{
 		{"ID", x.ID}, {"number", x.Number}, {"VAT", strings.Join(x.VAT, ", ")}, {"accounts", strings.Join(accounts, ", ")}, {"phone", strings.Join(x.Phones, ", ")},
 		{"also called", strings.Join(x.Also, ", ")}, {"address", strings.Join(slices.DeleteFunc([]string{x.Street, strings.TrimSpace(x.Postcode + " " + x.Town), x.Country}, func(p string) bool { return p == "" }), ", ")},
-		{"domains", strings.Join(x.Domains, ", ")}, {"currency", x.Currency}, {"days to pay", days},
+		{"domains", strings.Join(x.Domains, ", ")}, {"currency", x.Currency}, {"days to pay", days}, {"blocked", blocked},
 	} {
 		if f[1] != "" {
 			terminal.Fprintf(s.out, "  %-12s %s\n", f[0], f[1])

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -38,6 +39,8 @@ func runSuppliers(ctx context.Context, s streams, args []string) error {
 		return listSuppliers(ctx, s, c, strings.Join(rest[1:], " "), asJSON)
 	case what == "lists" && len(rest) == 1:
 		return listImports(ctx, s, c, asJSON)
+	case what == "conflicts" && len(rest) == 1:
+		return listConflicts(ctx, s, c, asJSON)
 	case len(rest) != 2:
 	case what == "import":
 		return importSuppliers(ctx, s, c, rest[1], yes, asJSON)
@@ -58,7 +61,7 @@ func runSuppliers(ctx context.Context, s streams, args []string) error {
 		}
 		return say(s.out, c.ForgetSupplier(ctx, x.ID), x.Name+" was deleted; its documents are kept")
 	}
-	fmt.Fprintln(s.err, "recto suppliers: use ls [TEXT], show WHO, add NAME, set WHO, forget WHO, import FILE, lists or use LIST")
+	fmt.Fprintln(s.err, "recto suppliers: use ls [TEXT], show WHO, add NAME, set WHO, forget WHO, import FILE, lists, use LIST or conflicts")
 	return errUsage
 }
 
@@ -85,16 +88,48 @@ func listSuppliers(ctx context.Context, s streams, c *client.Client, text string
 	return w.Flush()
 }
 
-// accountsOf gives the accounts of a supplier; a question mark stands behind those that nobody confirmed.
+// accountsOf returns the accounts of a supplier, with a question mark after those that nobody confirmed, and its block.
 func accountsOf(x doc.SupplierLine) string {
 	var out []string
 	for _, a := range x.Accounts {
-		if !a.Trusted {
+		if a.Expired {
+			a.Account += " (expired)"
+		} else if !a.Trusted {
 			a.Account += "?"
 		}
 		out = append(out, a.Account)
 	}
+	if x.Blocked {
+		return strings.Join(out, ",") + " [supplier blocked]"
+	}
 	return strings.Join(out, ",")
+}
+
+func listConflicts(ctx context.Context, s streams, c *client.Client, asJSON bool) error {
+	page, err := c.Suppliers(ctx, "", "")
+	if err != nil {
+		return err
+	}
+	conflicts := cmp.Or(page.Conflicts, &doc.SupplierConflicts{Invoices: []doc.SupplierConflict{}})
+	if asJSON {
+		return printJSON(s.out, conflicts)
+	}
+	printConflicts(s, *conflicts)
+	return nil
+}
+
+var conflictTexts = map[doc.ReasonCode]string{
+	doc.ReasonNewAccount: "account not in the list", doc.ReasonExpiredAccount: "expired account", doc.ReasonBlockedSupplier: "blocked supplier",
+}
+
+func printConflicts(s streams, x doc.SupplierConflicts) {
+	fmt.Fprintf(s.out, "finished invoices that contradict the supplier list: %d\n", x.Total)
+	for _, c := range x.Invoices {
+		fmt.Fprintf(s.out, "  ! %s %q from %q: %s\n", c.Document, c.Number, c.Supplier, strings.TrimSpace(conflictTexts[c.Reason]+" "+c.Account))
+	}
+	if more := x.Total - len(x.Invoices); more > 0 {
+		fmt.Fprintf(s.out, "  and %d more\n", more)
+	}
 }
 
 func listImports(ctx context.Context, s streams, c *client.Client, asJSON bool) error {
@@ -166,6 +201,7 @@ func importSuppliers(ctx context.Context, s streams, c *client.Client, path stri
 var importNotes = map[string]string{
 	"account": "check digits are wrong: this account is not used", "vat": "check digits look wrong", "country": "unknown country",
 	"cut-short": "cut off by a spreadsheet: not used", "twice": "another supplier has this number, too",
+	"too-long": "too long: not used", "date": "not a date: treated as expired or blocked",
 }
 
 func printImport(s streams, x doc.SupplierImport) {
@@ -185,5 +221,8 @@ func printImport(s streams, x doc.SupplierImport) {
 	}
 	for _, l := range x.First {
 		terminal.Fprintf(s.out, "  %s %s %s %s\n", l.Number, l.Name, strings.Join(l.VAT, ","), accountsOf(l))
+	}
+	if x.Conflicts != nil {
+		printConflicts(s, *x.Conflicts)
 	}
 }

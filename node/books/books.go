@@ -59,6 +59,10 @@ type Config struct {
 	Objects Objects
 	Ours    []doc.Company // who the site is, until somebody says so in the browser
 	Logger  *slog.Logger
+	// Latest returns a document's newest revision and its position from the log itself, not from the index.
+	Latest func(ctx context.Context, id doc.ID) (doc.Record, uint64, error)
+	// OnLoaded, if set, is called once the suppliers and the history of invoices are loaded.
+	OnLoaded func()
 }
 
 // Books knows what is booked, and from whom. Its methods may be called from any goroutine.
@@ -69,7 +73,8 @@ type Books struct {
 	known   atomic.Pointer[known]
 	loading sync.Mutex  // one builds what is known at a time
 	loaded  atomic.Bool // the suppliers are known: without them a changed account would pass
-	learned lessons
+	history *history
+	cached  atomic.Pointer[overview]
 	taught  chan struct{} // reviews said something new
 	came    chan struct{} // an invoice was read, for which a reminder may wait
 	work    *background.Group
@@ -85,8 +90,8 @@ func New(cfg Config) (*Books, error) {
 		}
 		ours = append(ours, clean)
 	}
-	b := &Books{cfg: cfg, ours: ours, log: cfg.Logger, learned: lessons{of: map[doc.ID]lesson{}}, taught: make(chan struct{}, 1), came: make(chan struct{}, 1), work: background.New()}
-	b.known.Store(b.build(known{companies: ours}))
+	b := &Books{cfg: cfg, ours: ours, log: cfg.Logger, history: newHistory(), taught: make(chan struct{}, 1), came: make(chan struct{}, 1), work: background.New()}
+	b.publish(known{companies: ours}, &known{})
 	return b, nil
 }
 
@@ -127,10 +132,14 @@ func (b *Books) Findings(r doc.Record) []doc.ReviewReason {
 }
 
 // Reserve claims the number of an invoice that is about to be done. If another invoice has claimed the
-// number in the meantime, Reserve adds a duplicate question to r. Errors: Unavailable.
+// number in the meantime, Reserve adds a duplicate question to r. An invoice of the same supplier that was
+// finished in the meantime may raise the account question. Errors: Unavailable.
 func (b *Books) Reserve(ctx context.Context, r *doc.Record) error {
 	if r.Result.Type != doc.TypeBooked {
 		return nil
+	}
+	if err := b.awaitSupplier(ctx, *r); err != nil || b.checkAccounts(r) {
+		return err
 	}
 	twins, err := b.claim(ctx, *r)
 	r.Twins = append(r.Twins, twins...)

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
+	"maps"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -31,7 +32,8 @@ func (b *Books) Import(ctx context.Context, name string, raw []byte) (doc.Suppli
 		return doc.SupplierImport{}, doc.Errorf(doc.Invalid, "%s has no suppliers: export the list of suppliers, with their names and numbers", name)
 	}
 	report.Suppliers = slices.DeleteFunc(report.Suppliers, k.forgot)
-	out := k.compare(report.Suppliers)
+	out := b.compare(k, report.Suppliers)
+	out.Conflicts = b.conflictsWith(k, report.Suppliers)
 	out.Name, out.Rows, out.Count, out.Left = name, report.Rows, len(report.Suppliers), map[string]int{}
 	for _, c := range report.Columns {
 		out.Columns = append(out.Columns, doc.ImportedColumn{Heading: c.Heading, Field: string(c.Field), Example: c.Example})
@@ -41,7 +43,7 @@ func (b *Books) Import(ctx context.Context, name string, raw []byte) (doc.Suppli
 	}
 	out.Notes = notesOf(report)
 	for _, s := range report.Suppliers[:min(shown, len(report.Suppliers))] {
-		out.First = append(out.First, lineOf(entry{id: idOf(s), Supplier: s}))
+		out.First = append(out.First, lineOf(&entry{id: idOf(s), Supplier: s}))
 	}
 	if err := b.dropRead(ctx); err != nil {
 		return out, err
@@ -70,50 +72,72 @@ func (b *Books) dropRead(ctx context.Context) error {
 	return err
 }
 
-// compare says what a list would change.
-func (k *known) compare(all []site.Supplier) doc.SupplierImport {
+// compare returns what a list would change.
+func (b *Books) compare(k *known, all []site.Supplier) doc.SupplierImport {
 	out := doc.SupplierImport{Accounts: []doc.AccountChange{}, First: []doc.SupplierLine{}, Columns: []doc.ImportedColumn{}}
-	before, listed := indexed(k.list), map[int]bool{}
-	for _, s := range all {
-		var old site.Supplier
-		if at, ok := before.same(s); ok {
-			old, listed[at] = k.list[at], true
-		} else if at, ok := k.find(s.Identity); ok {
-			old = k.suppliers[at].Supplier
-		} else {
-			out.New++
-			continue
-		}
-		complete(&s, old)
-		if !sameSupplier(old, s) {
-			out.Changed++
-		}
-		if len(old.Accounts) > 0 && !k.knows(s) && len(out.Accounts) < mostAccounts {
-			out.Accounts = append(out.Accounts, doc.AccountChange{Supplier: s.Name, Before: numbers(old.Accounts), Now: numbers(s.Accounts)})
-		}
+	listed := map[int]bool{}
+	for chunk := range slices.Chunk(all, atOnce) { // a long list must not keep the history locked
+		b.read(k, func(d *directory) {
+			for _, s := range chunk {
+				at, inList := k.listed.same(s)
+				var current *entry
+				if inList {
+					listed[at], current = true, k.registered(k.listed.entries[at].id)
+				} else {
+					current = d.lookup(s)
+				}
+				if current == nil {
+					out.New++
+					continue
+				}
+				old := current.Supplier
+				if inList {
+					old = k.listed.entries[at].Supplier
+				}
+				complete(&s, old)
+				if !sameSupplier(old, s) {
+					out.Changed++
+				}
+				if len(old.Accounts) > 0 && hasNewAccount(s, current.Supplier) && len(out.Accounts) < mostAccounts {
+					out.Accounts = append(out.Accounts, doc.AccountChange{Supplier: s.Name, Before: numbers(old.Accounts), Now: numbers(s.Accounts)})
+				}
+			}
+		})
 	}
-	out.Missing = len(k.list) - len(listed)
+	out.Missing = len(k.listed.entries) - len(listed)
 	return out
 }
 
-// knows says whether somebody vouches for all accounts of a supplier already.
-func (k *known) knows(s site.Supplier) bool {
-	at, ok := k.same(s)
-	return ok && !slices.ContainsFunc(s.Accounts, func(a site.Account) bool {
-		trusted, _ := k.suppliers[at].Pays(a.Number)
-		return !trusted
+// hasNewAccount reports whether s has a valid account that is not valid for the supplier as it is known now.
+func hasNewAccount(s, current site.Supplier) bool {
+	today := site.Today()
+	return slices.ContainsFunc(s.Accounts, func(a site.Account) bool {
+		standing := current.Check(a.Number, today)
+		return !a.ExpiredOn(today) && standing != site.Trusted && standing != site.Seen
 	})
 }
 
+// conflictsWith returns the finished invoices that would contradict the suppliers if a list were used.
+func (b *Books) conflictsWith(k *known, all []site.Supplier) (out *doc.SupplierConflicts) {
+	next := known{companies: k.companies, holding: k.holding, edits: k.edits, list: withEarlier(slices.Clone(all), k.list)}
+	next.edits.Changed = maps.Clone(k.edits.Changed)
+	next.edits.carry(k.list, next.list)
+	next.indexList()
+	next.indexEdits()
+	b.read(&next, func(d *directory) { out = conflictsOf(d.suspects()) })
+	return out
+}
+
 func sameSupplier(a, b site.Supplier) bool {
-	return a.Name == b.Name && a.Number == b.Number && slices.Equal(a.VAT, b.VAT) && a.Street == b.Street && a.Postcode == b.Postcode && a.Town == b.Town && slices.Equal(a.Phones, b.Phones) && sameAccounts(a, b)
+	return a.Name == b.Name && a.Number == b.Number && slices.Equal(a.VAT, b.VAT) && a.Street == b.Street && a.Postcode == b.Postcode && a.Town == b.Town && slices.Equal(a.Phones, b.Phones) &&
+		a.IsBlocked() == b.IsBlocked() && sameAccounts(a, b)
 }
 
 func sameAccounts(a, b site.Supplier) bool {
-	x, y := numbers(a.Accounts), numbers(b.Accounts)
-	slices.Sort(x)
-	slices.Sort(y)
-	return slices.Equal(x, y)
+	return len(a.Accounts) == len(b.Accounts) && !slices.ContainsFunc(a.Accounts, func(x site.Account) bool {
+		at := accountIndex(b.Accounts, x.Number)
+		return at < 0 || x.Former != b.Accounts[at].Former || x.ValidUntil != b.Accounts[at].ValidUntil
+	})
 }
 
 // Use takes a list that Import read, or one that was used before. Suppliers that it lacks stay. Errors: NotFound.
@@ -141,7 +165,7 @@ func (b *Books) Use(ctx context.Context, digest, name, by string) error {
 	}
 	return b.changeAll(ctx, func(k *known, h *holding, e *edits) error {
 		e.carry(k.list, all)
-		l := doc.SupplierList{Digest: digest, Name: cmp.Or(name, "suppliers"), At: now(), By: by, Count: len(all), Used: true}
+		l := doc.SupplierList{Digest: digest, Name: cmp.Or(clip(name), "suppliers"), At: now(), By: by, Count: len(all), Used: true}
 		for i := range h.Kept {
 			if h.Kept[i].Digest == digest {
 				l = h.Kept[i]

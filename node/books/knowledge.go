@@ -9,7 +9,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 
 	"github.com/recto-edge/recto/node/doc"
@@ -66,50 +65,42 @@ type edits struct {
 	NotOurs   []string                 `json:"not_ours,omitempty"`  // names that are not to be proposed as ours again
 }
 
-// known is what this member knows at one moment. It never changes.
+// known holds the organisation's companies and its registered suppliers at one moment. It never changes.
 type known struct {
 	companies []site.Company
 	list      []site.Supplier // as it was imported
 	edits     edits
 	holding   holding
-	suppliers []entry          // from list, edits and papers
-	byKey     map[string][]int // places in suppliers
-	byID      map[string]int
-	site      *site.Site
+	source    source
+
+	listed   *index     // list, without the organisation itself and deleted suppliers
+	listSite *site.Site // of listed, at the same positions
+	edited   *index
+	hidden   map[int]bool        // positions in listed that edited replaces
+	aliases  map[string]string   // IDs of merged suppliers to the ID that remains
+	merged   map[string][]string // the reverse
+	site     *site.Site          // for extraction
 }
 
-// entry is a supplier under a name that stays when somebody changes it.
-type entry struct {
-	id string
-	site.Supplier
-	learned bool
+// source identifies what a known was built from.
+type source struct {
+	companies, suppliers uint64 // versions of the entries in the control state
+	history              uint64
 }
 
 // idOf gives the ID of a supplier: of what says best who it is.
 func idOf(s site.Supplier) string {
-	key := "name " + nameKey(s.Name)
+	var key string
 	switch {
 	case s.Number != "":
 		key = "number " + s.Number
 	case len(s.VAT) > 0:
 		key = "vat " + s.VAT[0]
+	default:
+		key = "name " + nameKey(s.Name)
 	}
 	sum := sha256.Sum256([]byte(key))
 	return hex.EncodeToString(sum[:10])
-}
-
-// keysOf gives what a supplier is found by.
-func keysOf(id site.Identity) []string {
-	var out []string
-	for _, v := range id.VAT {
-		out = append(out, "vat "+v)
-	}
-	for _, n := range append([]string{id.Name}, id.Also...) {
-		if k := nameKey(n); k != "" {
-			out = append(out, "name "+k)
-		}
-	}
-	return out
 }
 
 // Site gives what this member knows of the site and its suppliers.
@@ -126,20 +117,22 @@ func (b *Books) Names() (out []string) {
 	return out
 }
 
-// load takes up what the control state says now.
+// load brings the suppliers up to date with the control state and the history.
 func (b *Books) load(ctx context.Context) error {
 	b.loading.Lock()
 	defer b.loading.Unlock()
 	old := b.known.Load()
 	next := known{companies: b.ours, list: old.list, edits: old.edits}
-	if raw, _, ok := b.cfg.State.Get(stateKind, keyCompanies); ok {
-		next.companies = nil
+	var complete bool
+	next.source.history, complete = b.history.status()
+	if raw, version, ok := b.cfg.State.Get(stateKind, keyCompanies); ok {
+		next.companies, next.source.companies = nil, version
 		if err := json.Unmarshal(raw, &next.companies); err != nil {
 			return fmt.Errorf("read who the site is: %w", err)
 		}
 	}
 	var err error
-	if next.holding, _, err = b.holding(); err != nil {
+	if next.holding, next.source.suppliers, err = b.holding(); err != nil {
 		return err
 	}
 	if used := next.holding.used(); used != old.holding.used() {
@@ -154,9 +147,33 @@ func (b *Books) load(ctx context.Context) error {
 			return err
 		}
 	}
-	b.known.Store(b.build(next))
-	b.loaded.Store(true)
+	if next.source != old.source {
+		b.publish(next, old)
+	}
+	if (complete || b.cfg.List == nil) && !b.loaded.Swap(true) && b.cfg.OnLoaded != nil {
+		b.cfg.OnLoaded()
+	}
 	return nil
+}
+
+// publish indexes k and makes it current. It reuses the indexes of old that are still valid.
+func (b *Books) publish(k known, old *known) {
+	newCompanies := old.listed == nil || k.source.companies != old.source.companies
+	if newCompanies {
+		b.history.setCompanies(k.companies)
+	}
+	k.listed, k.listSite = old.listed, old.listSite
+	if newCompanies || k.holding.used() != old.holding.used() || len(k.edits.Forgotten) != len(old.edits.Forgotten) {
+		k.indexList()
+		plain := make([]site.Supplier, len(k.listed.entries))
+		for i, e := range k.listed.entries {
+			plain[i] = e.Supplier
+		}
+		k.listSite = site.New(k.companies, plain)
+	}
+	k.indexEdits()
+	b.read(&k, func(d *directory) { k.site = d.siteForReading() })
+	b.known.Store(&k)
 }
 
 func (b *Books) holding() (h holding, version uint64, err error) {
@@ -169,99 +186,9 @@ func (b *Books) holding() (h holding, version uint64, err error) {
 	return h, version, nil
 }
 
-// build puts lists, what people changed and what was learned together: people know better than lists,
-// and lists better than papers.
-func (b *Books) build(k known) *known {
-	k.suppliers, k.byKey, k.byID = nil, map[string][]int{}, map[string]int{}
-	add := func(id string, s site.Supplier, learned bool) {
-		if to, ok := k.edits.Same[id]; ok {
-			id = to
-		}
-		if k.forgot(s) {
-			return
-		}
-		if at, ok := k.byID[id]; ok {
-			merge(&k.suppliers[at].Supplier, s)
-			return
-		}
-		k.put(entry{id, s, learned})
-	}
-	for _, id := range slices.Sorted(maps.Keys(k.edits.Changed)) {
-		add(id, clone(k.edits.Changed[id]), false)
-	}
-	changed, ours := k.suppliers, site.New(k.companies, nil)
-	for _, s := range k.list {
-		if id := idOf(s); k.edits.Changed[id].Name != "" || ours.IsOurs(s) { // some lists have us among the suppliers
-			continue
-		} else if at, ok := k.byNumber(s, changed); ok {
-			k.byID[id] = at // it was changed when another program numbered it
-		} else {
-			add(id, clone(s), false)
-		}
-	}
-	for _, s := range b.learned.suppliers(k.companies) {
-		if at, ok := k.find(s.Identity); ok {
-			merge(&k.suppliers[at].Supplier, s)
-			continue
-		}
-		add(idOf(s), s, true)
-	}
-	plain := make([]site.Supplier, len(k.suppliers))
-	for i, e := range k.suppliers {
-		plain[i] = e.Supplier
-	}
-	k.site = site.New(k.companies, plain)
-	return &k
-}
-
 // forgot says whether somebody had a supplier forgotten.
 func (k *known) forgot(s site.Supplier) bool {
 	return len(k.edits.Forgotten) > 0 && slices.Contains(k.edits.Forgotten, k.holding.forgotten(s))
-}
-
-// byNumber gives the place of the supplier among some that has the number of s in the ERP, and its name or a VAT number.
-func (k *known) byNumber(s site.Supplier, among []entry) (int, bool) {
-	at, ok := k.find(s.Identity)
-	return at, ok && at < len(among) && s.Number != "" && among[at].Number == s.Number
-}
-
-// clone keeps a merge from writing into what others hold.
-func clone(s site.Supplier) site.Supplier {
-	s.Accounts, s.Also, s.VAT = slices.Clone(s.Accounts), slices.Clone(s.Also), slices.Clone(s.VAT)
-	return s
-}
-
-// merge adds what is new about a supplier.
-func merge(to *site.Supplier, s site.Supplier) {
-	for _, name := range append([]string{s.Name}, s.Also...) {
-		if nameKey(name) != nameKey(to.Name) && !slices.ContainsFunc(to.Also, func(a string) bool { return nameKey(a) == nameKey(name) }) {
-			to.Also = append(to.Also, name)
-		}
-	}
-	for _, v := range s.VAT {
-		if !slices.Contains(to.VAT, v) {
-			to.VAT = append(to.VAT, v)
-		}
-	}
-	for _, a := range s.Accounts {
-		if !slices.ContainsFunc(to.Accounts, func(x site.Account) bool { return x.Number == a.Number }) {
-			to.Accounts = append(to.Accounts, a)
-		}
-	}
-}
-
-// find gives the place of the one supplier that an identity is: by a number, or by a name that no other has.
-func (k *known) find(id site.Identity) (int, bool) {
-	for _, key := range keysOf(id) {
-		if at := k.byKey[key]; len(at) == 1 {
-			e := k.suppliers[at[0]]
-			if key[:4] == "name" && len(id.VAT) > 0 && len(e.VAT) > 0 {
-				continue // another number is another supplier, whatever both are called
-			}
-			return at[0], true
-		}
-	}
-	return 0, false
 }
 
 // Where objects with suppliers stand: those that are used, and lists that somebody looks at before using them.

@@ -11,38 +11,12 @@ import (
 // companies in its own way, and people corrected some of them here. So a list adds to the one before it, and changes what
 // people said only where it says something else than before.
 
-// indexed makes suppliers of a list to be found.
-func indexed(all []site.Supplier) *known {
-	k := &known{byKey: make(map[string][]int, 2*len(all)), byID: make(map[string]int, len(all))}
-	for _, s := range all {
-		k.put(entry{idOf(s), s, false})
-	}
-	return k
-}
-
-// put adds a supplier under its keys.
-func (k *known) put(e entry) {
-	at := len(k.suppliers)
-	if _, again := k.byID[e.id]; !again {
-		k.byID[e.id] = at
-	}
-	for _, key := range keysOf(e.Identity) {
-		k.byKey[key] = append(k.byKey[key], at)
-	}
-	k.suppliers = append(k.suppliers, e)
-}
-
-// same gives the place of the supplier that s is: by its number, or by what it is where another program numbers them.
-func (k *known) same(s site.Supplier) (int, bool) {
-	if at, ok := k.byID[idOf(s)]; ok {
-		return at, true
-	}
-	return k.find(s.Identity)
-}
-
 // withEarlier completes a list with what the one before it says: with suppliers that it lacks, and with what it leaves
 // out of others.
 func withEarlier(all, earlier []site.Supplier) []site.Supplier {
+	if len(earlier) == 0 {
+		return all
+	}
 	now := indexed(all)
 	for _, old := range earlier {
 		if at, ok := now.same(old); ok {
@@ -79,14 +53,24 @@ func complete(s *site.Supplier, old site.Supplier) {
 	if s.DaysToPay == 0 {
 		s.DaysToPay = old.DaysToPay
 	}
+	s.Blocked = cmp.Or(s.Blocked, old.Blocked)
 }
 
 // carry brings what a new list changes to suppliers that people changed.
 func (e *edits) carry(before, after []site.Supplier) {
+	if len(e.Changed) == 0 {
+		return
+	}
 	old, now := indexed(before), indexed(after)
 	for id, x := range e.Changed {
 		i, listed := old.byID[id]
+		if !listed && x.Number != "" { // typed in, and numbered by an earlier list
+			i, listed = old.byID[idOf(x)]
+		}
 		if k, ok := now.same(x); ok && !listed { // somebody typed it in before the list had it
+			if after[k].IsBlocked() {
+				x.Blocked = after[k].Blocked
+			}
 			x.Number = cmp.Or(x.Number, after[k].Number)
 			complete(&x, after[k])
 			x.Accounts = changedAccounts(x.Accounts, nil, after[k].Accounts)
@@ -116,6 +100,9 @@ func (e *edits) carry(before, after []site.Supplier) {
 		if was.DaysToPay != is.DaysToPay {
 			x.DaysToPay = is.DaysToPay
 		}
+		if was.IsBlocked() != is.IsBlocked() {
+			x.Blocked = is.Blocked
+		}
 		e.Changed[id] = x
 	}
 }
@@ -131,15 +118,15 @@ func changed[T comparable](all, was, is []T) []T {
 	return all
 }
 
-// changedAccounts is changed for accounts: one that the list has now is trusted, whoever named it before.
+// changedAccounts applies a list's changes to accounts. An account that the list adds, or whose validity it changes,
+// replaces what people said about the account.
 func changedAccounts(all, was, is []site.Account) []site.Account {
-	number := func(of []site.Account, n string) bool {
-		return slices.ContainsFunc(of, func(a site.Account) bool { return a.Number == n })
-	}
-	all = slices.DeleteFunc(slices.Clone(all), func(a site.Account) bool { return number(was, a.Number) != number(is, a.Number) })
+	all = slices.DeleteFunc(slices.Clone(all), func(a site.Account) bool {
+		return accountIndex(was, a.Number) >= 0 && accountIndex(is, a.Number) < 0
+	})
 	for _, a := range is {
-		if !number(was, a.Number) {
-			all = append(all, a)
+		if !slices.Contains(was, a) {
+			all = append(slices.DeleteFunc(all, func(o site.Account) bool { return site.SameAccount(o.Number, a.Number) }), a)
 		}
 	}
 	return all

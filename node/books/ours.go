@@ -115,10 +115,24 @@ func buyerOf(r doc.Result) site.Company {
 
 // Decline keeps a company from being proposed again: it is none of the site's.
 func (b *Books) Decline(ctx context.Context, name string) error {
+	name = clip(name)
 	return b.change(ctx, func(_ *known, e *edits) error {
 		if !slices.Contains(e.NotOurs, nameKey(name)) {
 			e.NotOurs = append(e.NotOurs, nameKey(name))
 		}
 		return nil
+	})
+}
+
+func owns(ours []site.Company, number string) bool {
+	return number != "" && slices.ContainsFunc(ours, func(c site.Company) bool {
+		return slices.Contains(c.VAT, number) || slices.Contains(c.Accounts, number)
+	})
+}
+
+func isOurs(ours []site.Company, name string) bool {
+	key := nameKey(name)
+	return slices.ContainsFunc(ours, func(c site.Company) bool {
+		return nameKey(c.Name) == key || slices.ContainsFunc(c.Also, func(a string) bool { return nameKey(a) == key })
 	})
 }

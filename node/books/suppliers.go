@@ -17,7 +17,6 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/extract/value"
 )
 
 const pageSize = 50
@@ -29,19 +28,21 @@ func (b *Books) Suppliers(text, cursor string) (doc.SupplierPage, error) {
 	if err != nil || from < 0 {
 		return doc.SupplierPage{}, doc.Errorf(doc.Invalid, "not a cursor of this list: %q", cursor)
 	}
-	out := doc.SupplierPage{Suppliers: []doc.SupplierLine{}, Total: len(k.suppliers), Lists: slices.Clone(k.holding.Kept)}
-	words := strings.Fields(strings.ToLower(text))
-	var found []entry
-	for _, e := range k.suppliers {
-		if unproven(e.Supplier) {
-			out.Unproven++
+	out := doc.SupplierPage{Suppliers: []doc.SupplierLine{}, Lists: slices.Clone(k.holding.Kept)}
+	var found []*entry
+	b.read(k, func(d *directory) {
+		v := b.overview(d)
+		found, out.Total, out.Unproven = v.entries, len(v.entries), v.unproven
+		if from == 0 {
+			out.Conflicts = conflictsOf(v.suspects)
 		}
-		all := strings.ToLower(strings.Join(slices.Concat([]string{e.Name, e.Number, e.Town}, e.Also, e.VAT, numbers(e.Accounts)), "\n"))
-		if !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(all, w) }) {
-			found = append(found, e)
-		}
+	})
+	if words := strings.Fields(strings.ToLower(text)); len(words) > 0 {
+		found = slices.DeleteFunc(slices.Clone(found), func(e *entry) bool {
+			all := strings.ToLower(strings.Join(slices.Concat([]string{e.Name, e.Number, e.Town}, e.Also, e.VAT, e.Numbers, numbers(e.Accounts)), "\n"))
+			return slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(all, w) })
+		})
 	}
-	slices.SortStableFunc(found, func(a, b entry) int { return strings.Compare(value.Squash(a.Name), value.Squash(b.Name)) })
 	out.Matched = len(found)
 	to := min(len(found), from+pageSize)
 	for _, e := range found[min(from, to):to] {
@@ -55,7 +56,7 @@ func (b *Books) Suppliers(text, cursor string) (doc.SupplierPage, error) {
 
 // unproven says whether a supplier has an account that nobody vouches for beside one that somebody does.
 func unproven(s site.Supplier) bool {
-	return slices.ContainsFunc(s.Accounts, func(a site.Account) bool { return !a.Trusted }) && slices.ContainsFunc(s.Accounts, func(a site.Account) bool { return a.Trusted })
+	return slices.ContainsFunc(s.Accounts, func(a site.Account) bool { return !a.Trusted && s.Check(a.Number, "") == site.Unknown })
 }
 
 func numbers(all []site.Account) []string {
@@ -66,60 +67,89 @@ func numbers(all []site.Account) []string {
 	return out
 }
 
-func lineOf(e entry) doc.SupplierLine {
-	l := doc.SupplierLine{ID: e.id, Number: e.Number, Name: e.Name, Also: e.Also, VAT: e.VAT, Country: e.Country, Learned: e.learned}
+func lineOf(e *entry) doc.SupplierLine {
+	l := doc.SupplierLine{ID: e.id, Number: e.Number, Name: e.Name, Also: e.Also, VAT: e.VAT, Country: e.Country, Learned: e.learned, Blocked: e.IsBlocked()}
 	for _, a := range e.Accounts {
-		l.Accounts = append(l.Accounts, doc.KnownAccount{Account: a.Number, Trusted: a.Trusted})
+		l.Accounts = append(l.Accounts, knownAccount(a))
 	}
 	return l
 }
 
-// Supplier gives one supplier, and the papers that taught something of it. Errors: NotFound.
-func (b *Books) Supplier(id string) (site.Supplier, []doc.ID, error) {
-	k := b.known.Load()
-	at, ok := k.byID[id]
-	if !ok {
-		return site.Supplier{}, nil, doc.Errorf(doc.NotFound, "there is no supplier %s", id)
-	}
-	return clone(k.suppliers[at].Supplier), b.learned.from(k.suppliers[at].Supplier), nil
+func knownAccount(a site.Account) doc.KnownAccount {
+	return doc.KnownAccount{Account: a.Number, Trusted: a.Trusted, Expired: a.ExpiredOn(site.Today())}
 }
 
-// SetSupplier changes a supplier, or adds one where id is "". It gives the ID. Errors: Invalid, NotFound.
+// Supplier returns one supplier and its finished invoices. Errors: NotFound.
+func (b *Books) Supplier(id string) (site.Supplier, []doc.ID, error) {
+	e, invoices, err := b.supplier(b.known.Load(), id)
+	if err != nil {
+		return site.Supplier{}, nil, err
+	}
+	return clone(e.Supplier), invoices, nil
+}
+
+// SetSupplier changes a supplier, or adds one if id is empty, and returns its ID. A block, and the expiry of an
+// account, stay unless s states them. Errors: Invalid, NotFound, Conflict.
 func (b *Books) SetSupplier(ctx context.Context, id string, s site.Supplier) (string, error) {
 	s, err := s.Clean()
 	if err != nil {
 		return "", err
 	}
 	return cmp.Or(id, idOf(s)), b.change(ctx, func(k *known, e *edits) error {
-		at, ok := k.byID[cmp.Or(id, idOf(s))]
-		switch {
-		case id == "" && ok:
-			return doc.Errorf(doc.Conflict, "there is a supplier with this number already: %s", k.suppliers[at].Name)
-		case id != "" && !ok:
-			return doc.Errorf(doc.NotFound, "there is no supplier %s", id)
-		}
-		for i := range s.Accounts { // who types an account vouches for it
-			if !ok || !slices.ContainsFunc(k.suppliers[at].Accounts, func(a site.Account) bool { return a.Number == s.Accounts[i].Number }) {
-				s.Accounts[i].From, s.Accounts[i].Trusted = site.FromPerson, true
+		old := &entry{id: idOf(s)}
+		if id != "" {
+			if old, _, err = b.supplier(k, id); err != nil {
+				return err
 			}
+		} else if other := k.registered(old.id); other != nil {
+			return doc.Errorf(doc.Conflict, "there is a supplier with this number already: %s", other.Name)
 		}
-		e.Changed[cmp.Or(id, idOf(s))] = s
+		e.Changed[old.id] = edited(old.Supplier, s)
 		return nil
 	})
 }
 
-// SameSupplier makes two suppliers one: the second stays. Errors: Invalid, NotFound.
+// edited returns what is stored when a person changes old to s.
+func edited(old, s site.Supplier) site.Supplier {
+	s = clone(s)
+	s.Blocked = cmp.Or(s.Blocked, old.Blocked)
+	for i := range s.Accounts {
+		a := &s.Accounts[i]
+		at := accountIndex(old.Accounts, a.Number)
+		if at < 0 { // a person who types an account vouches for it
+			a.From, a.Trusted = site.FromPerson, true
+			continue
+		}
+		was := old.Accounts[at]
+		if !a.Former && a.ValidUntil == "" {
+			a.Former, a.ValidUntil = was.Former, was.ValidUntil
+		}
+		sameExpiry := a.Former == was.Former && a.ValidUntil == was.ValidUntil
+		a.From, a.Confirmed = cmp.Or(a.From, was.From), was.Confirmed && a.Trusted && sameExpiry
+	}
+	return withoutSeenAccounts(s)
+}
+
+// withoutSeenAccounts drops the accounts that only invoices show. Stored with an edit, they would outlast these invoices.
+func withoutSeenAccounts(s site.Supplier) site.Supplier {
+	s.Accounts = slices.DeleteFunc(slices.Clone(s.Accounts), func(a site.Account) bool {
+		return a.From == site.FromPaper && !a.Trusted && !a.Former && a.ValidUntil == ""
+	})
+	return s
+}
+
+// SameSupplier merges the supplier id into the supplier as. Errors: Invalid, NotFound.
 func (b *Books) SameSupplier(ctx context.Context, id, as string) error {
 	return b.change(ctx, func(k *known, e *edits) error {
-		from, ok := k.byID[id]
-		to, ok2 := k.byID[as]
-		if !ok || !ok2 || id == as {
+		from, _, err := b.supplier(k, id)
+		to, _, err2 := b.supplier(k, as)
+		if err != nil || err2 != nil || from.id == to.id {
 			return doc.Errorf(doc.NotFound, "name two suppliers that there are")
 		}
-		s := clone(k.suppliers[to].Supplier)
-		merge(&s, k.suppliers[from].Supplier)
-		e.Changed[as], e.Same[id] = s, as
-		delete(e.Changed, id)
+		s := clone(to.Supplier)
+		merge(&s, from.Supplier)
+		e.Changed[to.id], e.Same[from.id] = withoutSeenAccounts(s), to.id
+		delete(e.Changed, from.id)
 		return nil
 	})
 }
@@ -128,13 +158,13 @@ func (b *Books) SameSupplier(ctx context.Context, id, as string) error {
 // papers stay.
 func (b *Books) Forget(ctx context.Context, id string) error {
 	k := b.known.Load()
-	at, ok := k.byID[id]
-	if !ok {
-		return doc.Errorf(doc.NotFound, "there is no supplier %s", id)
+	found, _, err := b.supplier(k, id)
+	if err != nil {
+		return err
 	}
-	who := k.suppliers[at].Supplier
+	id, who := found.id, found.Supplier
 	isHim := func(s site.Supplier) bool {
-		return idOf(s) == id || k.edits.Same[idOf(s)] == id || nameKey(s.Name) == nameKey(who.Name) && sharesVAT(s, who)
+		return k.resolve(idOf(s)) == id || site.NameKey(s.Name) == site.NameKey(who.Name) && !differentVAT(s.Identity, who.Identity)
 	}
 	h, _, err := b.holding()
 	if err = errors.Join(err, b.dropRead(ctx)); err != nil {
@@ -174,16 +204,12 @@ func (b *Books) Forget(ctx context.Context, id string) error {
 	})
 }
 
-func sharesVAT(a, b site.Supplier) bool {
-	return len(a.VAT) == 0 || len(b.VAT) == 0 || slices.ContainsFunc(a.VAT, func(v string) bool { return slices.Contains(b.VAT, v) })
-}
-
 // forgotten gives the hash by which a supplier that was forgotten is known again. It says nothing to who
 // has no access to the control state.
 func (h holding) forgotten(s site.Supplier) string {
-	key := "name " + nameKey(s.Name)
-	if len(s.VAT) > 0 {
-		key = "vat " + s.VAT[0]
+	key := "vat " + first(s.VAT)
+	if len(s.VAT) == 0 {
+		key = "name " + nameKey(s.Name)
 	}
 	m := hmac.New(sha256.New, []byte(h.Salt))
 	m.Write([]byte(key))
@@ -200,11 +226,8 @@ func (b *Books) changeAll(ctx context.Context, fn func(k *known, h *holding, e *
 		if err := b.load(ctx); err != nil {
 			return err
 		}
-		h, version, err := b.holding()
-		if err != nil {
-			return err
-		}
 		k := b.known.Load()
+		h, version := k.holding, k.source.suppliers
 		e := edits{Changed: maps.Clone(k.edits.Changed), Same: maps.Clone(k.edits.Same), Forgotten: slices.Clone(k.edits.Forgotten), NotOurs: slices.Clone(k.edits.NotOurs)}
 		if e.Changed == nil {
 			e.Changed = map[string]site.Supplier{}
@@ -217,6 +240,7 @@ func (b *Books) changeAll(ctx context.Context, fn func(k *known, h *holding, e *
 		if err := fn(k, &h, &e); err != nil {
 			return err
 		}
+		var err error
 		if h.Edits, err = b.keep(ctx, e); err != nil {
 			return err
 		}

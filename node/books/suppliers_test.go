@@ -80,7 +80,7 @@ func (c cellar) Keys(_ context.Context, prefix string) (out []string, err error)
 	return out, nil
 }
 
-func officeBooks(t *testing.T) (*Books, *member, *office) {
+func officeBooks(t testing.TB) (*Books, *member, *office) {
 	t.Helper()
 	o := &office{state: map[string][]byte{}, versions: map[string]uint64{}, objects: map[string][]byte{}}
 	m := &member{shelf: newShelf()}
@@ -108,7 +108,7 @@ func anker() site.Supplier {
 	}
 }
 
-func use(t *testing.T, b *Books, name string, all ...site.Supplier) {
+func use(t testing.TB, b *Books, name string, all ...site.Supplier) {
 	t.Helper()
 	digest, err := b.keepAt(t.Context(), readPrefix, all)
 	if err != nil {
@@ -214,7 +214,7 @@ func TestListsAndEdits(t *testing.T) {
 	use(t, b, "a.csv", anker(), brise)
 	moved := anker()
 	moved.Name, moved.Accounts = "Anker Werkzeuge GmbH", []site.Account{{Number: newAccount, From: site.FromList, Trusted: true}}
-	got := b.known.Load().compare([]site.Supplier{moved, {Number: "70007", Identity: site.Identity{Name: "Kranz OHG"}}})
+	got := b.compare(b.known.Load(), []site.Supplier{moved, {Number: "70007", Identity: site.Identity{Name: "Kranz OHG"}}})
 	if got.New != 1 || got.Changed != 1 || got.Missing != 1 || len(got.Accounts) != 1 || got.Accounts[0].Now[0] != newAccount {
 		t.Errorf("a new list: %+v", got)
 	}
@@ -229,7 +229,7 @@ func TestListsAndEdits(t *testing.T) {
 	if all := names(t, b, ""); all != "Anker Werkzeuge KG, Brise Kontor GmbH" {
 		t.Errorf("the old list put back: %s", all)
 	}
-	id := b.known.Load().suppliers[0].id
+	id := idOf(anker())
 	changed := anker()
 	changed.Also = []string{"Ankerwerk"}
 	if _, err := b.SetSupplier(t.Context(), id, changed); err != nil {
@@ -260,19 +260,19 @@ func TestListOfAnotherProgram(t *testing.T) {
 	use(t, b, "datev.csv", anker(), brise)
 	said := anker()
 	said.Phones = []string{"+494066969121"}
-	if _, err := b.SetSupplier(t.Context(), b.known.Load().suppliers[0].id, said); err != nil {
+	if _, err := b.SetSupplier(t.Context(), idOf(anker()), said); err != nil {
 		t.Fatal(err)
 	}
 	other := site.Supplier{Number: "ANKER", Identity: site.Identity{Name: "Anker Werkzeuge", VAT: []string{"DE136695976"}, Town: "Kiel"}}
 	kranz := site.Supplier{Number: "KRANZ", Identity: site.Identity{Name: "Kranz OHG"}}
-	if got := b.known.Load().compare([]site.Supplier{other, kranz}); got.New != 1 || got.Changed != 1 || got.Missing != 1 || len(got.Accounts) != 0 {
+	if got := b.compare(b.known.Load(), []site.Supplier{other, kranz}); got.New != 1 || got.Changed != 1 || got.Missing != 1 || len(got.Accounts) != 0 {
 		t.Errorf("the preview: %+v", got)
 	}
 	use(t, b, "sage.csv", other, kranz)
 	if all := names(t, b, ""); all != "Anker Werkzeuge, Brise Kontor GmbH, Kranz OHG" {
 		t.Errorf("after the list: %s", all)
 	}
-	s, _, err := b.Supplier(b.known.Load().byIdentity(t, other))
+	s, _, err := b.Supplier(supplierID(t, b, other.VAT[0]))
 	if err != nil || s.Number != "ANKER" || s.Town != "Kiel" || len(s.Phones) != 1 || s.Phones[0] != "+494066969121" || len(s.Accounts) != 1 || !s.Accounts[0].Trusted {
 		t.Errorf("%+v, %v", s, err)
 	}
@@ -281,7 +281,7 @@ func TestListOfAnotherProgram(t *testing.T) {
 		t.Errorf("another account: %s", r.State)
 	}
 	other.Accounts = []site.Account{{Number: newAccount, From: site.FromList, Trusted: true}}
-	if got := b.known.Load().compare([]site.Supplier{other}); len(got.Accounts) != 1 {
+	if got := b.compare(b.known.Load(), []site.Supplier{other}); len(got.Accounts) != 1 {
 		t.Errorf("a list with another account: %+v", got)
 	}
 	use(t, b, "sage.csv", other)
@@ -290,13 +290,14 @@ func TestListOfAnotherProgram(t *testing.T) {
 	}
 }
 
-func (k *known) byIdentity(t *testing.T, s site.Supplier) string {
+// supplierID returns the ID of the only supplier that a search finds.
+func supplierID(t *testing.T, b *Books, text string) string {
 	t.Helper()
-	at, ok := k.find(s.Identity)
-	if !ok {
-		t.Fatalf("%s is not known, or twice", s.Name)
+	page, err := b.Suppliers(text, "")
+	if err != nil || len(page.Suppliers) != 1 {
+		t.Fatalf("search for %q: %+v, %v", text, page.Suppliers, err)
 	}
-	return k.suppliers[at].id
+	return page.Suppliers[0].ID
 }
 
 // TestOurselvesInAList: whoever the site turns out to be is no supplier of it.

@@ -33,7 +33,8 @@ type Ledger interface {
 	// Findings returns the reasons that the supplier, the bank account and the addressee of r give.
 	Findings(r doc.Record) []doc.ReviewReason
 	// Reserve claims the invoice number of a document that is about to be done. If another document has
-	// claimed the number in the meantime, Reserve adds a duplicate question to r.
+	// claimed the number in the meantime, Reserve adds a duplicate question to r. Afterwards Findings also
+	// reflects the supplier's invoices that were finished in the meantime.
 	Reserve(ctx context.Context, r *doc.Record) error
 }
 
@@ -91,7 +92,7 @@ func (d *Decider) Decide(ctx context.Context, prev doc.Record, next *doc.Record,
 		if err := d.Ledger.Reserve(ctx, next); err != nil {
 			return err
 		}
-		reasons = duplicateReasons(*next)
+		reasons = d.questions(*next)
 	}
 	if next.ReviewReasons = reasons; len(reasons) == 0 {
 		next.State, next.Assigned, next.ReviewReasons = doc.StateDone, nil, nil

@@ -89,6 +89,9 @@ type Result struct {
 	Unanswered string `json:"unanswered,omitempty"`
 	// Supplier is who sent the document, where the site knows them; nil otherwise.
 	Supplier *Supplier `json:"supplier,omitempty"`
+	// OtherAccounts lists the bank accounts on an invoice besides the one in its iban field: further IBANs, domestic
+	// account numbers and accounts in payment codes. It is nil for other types and in results of earlier releases.
+	OtherAccounts []string `json:"other_accounts,omitzero"`
 	// Company names the company of the site that the document is for; empty where nothing says it.
 	Company string `json:"company,omitempty"`
 	// Flags lists findings on the pages that hold the document for review whatever its values are:

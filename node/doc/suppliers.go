@@ -11,7 +11,8 @@ type SupplierLine struct {
 	VAT      []string       `json:"vat_ids,omitempty"`
 	Country  string         `json:"country,omitempty"`
 	Accounts []KnownAccount `json:"accounts,omitempty"`
-	Learned  bool           `json:"learned,omitempty"` // from papers that people confirmed
+	Learned  bool           `json:"learned,omitempty"` // from finished invoices alone
+	Blocked  bool           `json:"blocked,omitempty"` // its invoices wait for review
 }
 
 // SupplierDetail is all that is known of a supplier.
@@ -33,6 +34,8 @@ type SupplierDetail struct {
 	Accounts  []SupplierAccount `json:"accounts,omitempty"`
 	DaysToPay int               `json:"days_to_pay,omitempty"`
 	Papers    []ID              `json:"papers,omitempty"` // documents that taught something of it
+	// Blocked holds the supplier's invoices for review. In an update, nil keeps the current setting.
+	Blocked *bool `json:"blocked,omitempty"`
 }
 
 // SupplierAccount is an account to which a supplier is paid.
@@ -41,6 +44,12 @@ type SupplierAccount struct {
 	From    string `json:"from"`              // list, person or paper
 	Trusted bool   `json:"trusted,omitempty"` // the site's list or a person vouches for it
 	Shared  bool   `json:"shared,omitempty"`  // others are paid there too
+	// Former marks an account that is no longer valid, where no date is known.
+	Former bool `json:"former,omitempty"`
+	// ValidUntil is the last day on which the account is valid, as YYYY-MM-DD.
+	ValidUntil string `json:"valid_until,omitempty"`
+	// Confirmed marks an account that a reviewer confirmed in answer to the account question. It overrides an expiry.
+	Confirmed bool `json:"confirmed_in_review,omitempty"`
 }
 
 // SupplierPage is one page of the list of suppliers.
@@ -51,6 +60,24 @@ type SupplierPage struct {
 	Total     int            `json:"total"`
 	Unproven  int            `json:"unproven"` // suppliers with an account that nobody vouches for
 	Lists     []SupplierList `json:"lists"`    // that were imported, the latest first
+	// Conflicts lists the finished invoices that contradict the suppliers. Only the first page has it.
+	Conflicts *SupplierConflicts `json:"conflicts,omitempty"`
+}
+
+// SupplierConflicts lists finished invoices that contradict the supplier list.
+type SupplierConflicts struct {
+	Total    int                `json:"total"`
+	Invoices []SupplierConflict `json:"invoices"` // at most 500: account conflicts first, then the most recently received
+}
+
+// SupplierConflict is a finished invoice that the supplier list would have held for review.
+type SupplierConflict struct {
+	Document ID         `json:"document"`
+	Number   string     `json:"number,omitempty"` // of the invoice
+	Issued   string     `json:"issued_on,omitempty"`
+	Supplier string     `json:"supplier"`
+	Reason   ReasonCode `json:"reason"` // new_account, expired_account or blocked_supplier
+	Account  string     `json:"account,omitempty"`
 }
 
 // SupplierList is a list of suppliers that was imported.
@@ -78,6 +105,8 @@ type SupplierImport struct {
 	Left     map[string]int   `json:"left,omitempty"` // rows that are no suppliers, by reason
 	Notes    []ImportNote     `json:"notes"`          // what was left out or looks wrong, values of suppliers first
 	Used     bool             `json:"used"`
+	// Conflicts lists the finished invoices that contradict the suppliers once this list is used.
+	Conflicts *SupplierConflicts `json:"conflicts,omitempty"`
 }
 
 // ImportNote is a row or a value of a list that was left out or looks wrong.
@@ -85,7 +114,7 @@ type ImportNote struct {
 	Sheet  string `json:"sheet,omitempty"` // of a workbook
 	Line   int    `json:"line"`
 	Value  string `json:"value,omitempty"`
-	Reason string `json:"reason"` // account, vat, country, cut-short, twice; customer, ours, total, hidden, no-name, shifted
+	Reason string `json:"reason"` // account, vat, country, cut-short, twice, too-long, date; customer, ours, total, hidden, no-name, shifted
 	Row    bool   `json:"row"`    // the whole row was left out
 }
 

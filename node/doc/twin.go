@@ -127,10 +127,15 @@ type AccountQuestion struct {
 	Country  string         `json:"country,omitempty"` // of the account, where it is none of those of the accounts known
 	Known    []KnownAccount `json:"known"`
 	Phone    string         `json:"phone,omitempty"` // to call, from the site's list and never from the paper
+	// Expired is set if Account is on file but no longer valid.
+	Expired bool `json:"expired,omitempty"`
+	// Others lists further new accounts on the document. The answer applies to them too.
+	Others []string `json:"others,omitempty"`
 }
 
 // KnownAccount is an account that a supplier has.
 type KnownAccount struct {
 	Account string `json:"account"`
 	Trusted bool   `json:"trusted"` // the site's list or a person vouches for it
+	Expired bool   `json:"expired,omitempty"`
 }

@@ -74,6 +74,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		fs, w.incomplete = fs[:maxOpen], true
 	}
 	res := doc.Result{Fields: check.Fields(t, fs), Warnings: append(warnings, notes...)}
+	res.OtherAccounts = otherAccounts(t, res.Fields, w.Reading, q.Site)
 	AtSite(t, &res, q.Site, sender)
 	if res.Company == "" && t.Name == typeInvoice {
 		res.Company = companyOnPage(q.Site, res.Fields, w.Reading.Pages)
@@ -96,6 +97,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		Type: t.Name, TypeRevision: t.Revision(), TypeConfidence: verdict.Confidence, Pages: w.pages,
 		Fields: orEmpty(res.Fields), Route: way, TimingsMS: sw.milliseconds(w.spent), Supplier: res.Supplier, Company: res.Company,
 		Warnings: orEmpty(warnings), Models: append(r.used(w.Reading), q.knowledge().Models(t.Name)...), Split: proposed(w.plan), Flags: flags,
+		OtherAccounts: res.OtherAccounts,
 	}}, nil
 }
 

@@ -26,7 +26,7 @@ func senderOf(s *site.Site, t doc.Type, fs []doc.Field) party.Sender {
 		spec, _ := t.Field(f.Name)
 		k := kinds[spec.Hint]
 		switch {
-		case f.Type == doc.IBAN:
+		case f.Type == doc.IBAN && f.Value != copyOf(fs, debitedField).Value:
 			k = site.ByAccount
 		case f.Name == sellerTaxNo:
 			k = site.ByNumber
@@ -72,6 +72,12 @@ func AtSite(t doc.Type, out *doc.Result, at *site.Site, s party.Sender) {
 	out.Supplier = &doc.Supplier{Number: s.Number, Name: name}
 	if CheckAccounts(out, at, s.Supplier) {
 		out.Warnings = append(out.Warnings, changedAccount(s.Supplier))
+	} else if paysOtherAccount(out, s.Supplier) {
+		out.Route, out.Warnings = doc.RouteReview, append(out.Warnings, changedAccount(s.Supplier))
+	}
+	if s.IsBlocked() && t.Name == typeInvoice {
+		out.Route = doc.RouteReview
+		out.Warnings = append(out.Warnings, fmt.Sprintf("%s is blocked in the supplier list: check whether this invoice may be paid", s.Supplier.Name))
 	}
 }
 
@@ -81,7 +87,7 @@ func AtSite(t doc.Type, out *doc.Result, at *site.Site, s party.Sender) {
 func CheckAccounts(out *doc.Result, at *site.Site, s *site.Supplier) (changed bool) {
 	for i := range out.Fields {
 		f := &out.Fields[i]
-		if f.Type != doc.IBAN || f.Value == "" {
+		if f.Type != doc.IBAN || f.Value == "" || f.Value == copyOf(out.Fields, debitedField).Value {
 			continue
 		}
 		trusted, other := s.Pays(f.Value)

@@ -144,7 +144,10 @@ func (l *Log) withIndexPaused(ctx context.Context, fn func() error) error {
 func (l *Log) apply(revs []Revision) error {
 	before, next := l.before(revs), l.index().Applied()+1
 	changes := make([]cache.Change, 0, len(revs))
-	for _, r := range revs {
+	for i, r := range revs {
+		if l.cfg.Applying != nil && r.Record.Revision >= before[i].Revision {
+			l.cfg.Applying(r.Record)
+		}
 		if r.Seq != next {
 			l.suspect() // what is missing was erased, or lost by the copies that were asked
 		}

@@ -76,6 +76,8 @@ type Config struct {
 	Sinks    []Sink         // beside the archive
 	Members  Members
 	Listener Listener
+	// Applying, if set, receives each new revision just before the index shows it. It may receive one twice.
+	Applying func(doc.Record)
 	Report   func(part Part, s State, detail string) // tells how log and index are
 	Logger   *slog.Logger
 	// OpenAside serves the files of an old log, in a folder that was put aside, until done.

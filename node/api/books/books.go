@@ -47,6 +47,8 @@ type Books interface {
 	Ours
 	Suppliers
 	Lists
+	// WaitLoaded waits briefly for the suppliers after a start. Errors: Unavailable.
+	WaitLoaded(ctx context.Context) error
 }
 
 // The bodies and answers of the routes.
@@ -93,28 +95,41 @@ func Routes(b Books) []api.Route {
 		{Method: "PUT", Path: "/api/v1/site", Perm: auth.Suppliers, Action: "site.set", Summary: "say who the site is", Body: Site{}, Answer: Site{}, Handle: p.setSite},
 		{Method: "GET", Path: base, Perm: auth.Read, Summary: "suppliers by name, 50 at a time", Query: []api.Query{{Name: "q", About: "words in name, number, VAT number or account"}, {Name: "after", About: "cursor from next"}}, Answer: doc.SupplierPage{}, Handle: p.list},
 		{Method: "POST", Path: base + "/import", Perm: auth.Suppliers, Action: "suppliers.import", Summary: "read a list of suppliers as a program exports it, and say what it would change", Query: []api.Query{{Name: "name", About: "name of the file"}}, Upload: octets, Answer: doc.SupplierImport{}, Long: true, Handle: p.read},
-		{Method: "POST", Path: base + "/use", Perm: auth.Suppliers, Action: "suppliers.use", Summary: "use a list that was read, or put an earlier one back", Body: Using{}, Status: 204, Handle: p.use},
+		{Method: "POST", Path: base + "/use", Perm: auth.Suppliers, Action: "suppliers.use", Summary: "use a list that was read, or put an earlier one back", Body: Using{}, Status: 204, Long: true, Handle: p.use},
 		{Method: "POST", Path: base, Perm: auth.Suppliers, Action: "suppliers.add", Summary: "add a supplier", Body: Entered{}, Answer: Detail{}, Handle: func(r *api.Request) error { return p.put(r, "") }},
 		{Method: "GET", Path: base + "/:supplier", Perm: auth.Read, Summary: "one supplier", Answer: Detail{}, Handle: p.get},
 		{Method: "PUT", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.set", Summary: "change a supplier", Body: Entered{}, Answer: Detail{}, Handle: p.set},
 		{Method: "POST", Path: base + "/:supplier/same", Perm: auth.Suppliers, Action: "suppliers.same", Summary: "make a supplier one with another, which stays", Body: SameAs{}, Status: 204, Handle: p.same},
-		{Method: "DELETE", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.forget", Summary: "forget a supplier, in kept lists too", Status: 204, Handle: p.forget},
+		{Method: "DELETE", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.forget", Summary: "forget a supplier, in kept lists too", Status: 204, Long: true, Handle: p.forget},
 		{Method: "GET", Path: "/suppliers", Perm: auth.Read, Page: true, Summary: "suppliers, and who the site is", Handle: func(r *api.Request) error { return p.show(r, view{}) }},
 		{Method: "POST", Path: "/suppliers/import", Perm: auth.Suppliers, Page: true, Action: "suppliers.import", Summary: "read a list of suppliers", Long: true, Handle: p.readForm},
 		{Method: "GET", Path: "/suppliers/import", Perm: auth.Read, Page: true, Summary: "suppliers, where a preview is reloaded", Handle: func(r *api.Request) error { return r.Redirect("/suppliers") }},
-		form("/suppliers/use", "suppliers.use", "use a list of suppliers", p.useForm),
+		long(form("/suppliers/use", "suppliers.use", "use a list of suppliers", p.useForm)),
 		form("/suppliers/us", "site.set", "say who the site is", p.usForm),
 		form("/suppliers", "suppliers.add", "add a supplier", p.addForm),
 		{Method: "GET", Path: "/suppliers/:supplier", Perm: auth.Read, Page: true, Summary: "one supplier", Handle: func(r *api.Request) error { return p.showOne(r, nil, "") }},
 		p.one("", "suppliers.set", "change a supplier", p.changeForm),
 		p.one("/trust", "suppliers.set", "vouch for an account", p.trustForm),
 		p.one("/same", "suppliers.same", "make two suppliers one", p.sameForm),
-		p.one("/forget", "suppliers.forget", "forget a supplier", p.forgetForm),
+		long(p.one("/forget", "suppliers.forget", "forget a supplier", p.forgetForm)),
 	}
 	for i := range routes {
 		routes[i].Of = doc.TypeBooked // what is known of suppliers was read from their invoices
+		handle := routes[i].Handle
+		routes[i].Handle = func(r *api.Request) error {
+			if err := b.WaitLoaded(r.Context()); err != nil {
+				return err
+			}
+			return handle(r)
+		}
 	}
 	return routes
+}
+
+// long lifts the time limit of a route that rewrites whole lists.
+func long(r api.Route) api.Route {
+	r.Long = true
+	return r
 }
 
 func (p pages) site(r *api.Request) error {

@@ -1,6 +1,7 @@
 package books
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strconv"
@@ -38,6 +39,7 @@ func (p pages) show(r *api.Request, x view) error {
 	v := ui.Suppliers{
 		Frame: r.Frame(section), Edit: r.Who().May(auth.Suppliers), Error: x.wrong, Fresh: partyOf(typedParty(x.typed)), Text: r.Query("q"),
 		Total: found.Total, Matched: found.Matched, Unproven: found.Unproven, Next: found.Next, List: rows(found.Suppliers),
+		Conflicts: conflictsOf(found.Conflicts),
 	}
 	v.Fresh.At = -1
 	for i, c := range p.books.Companies() {
@@ -65,9 +67,9 @@ func (p pages) show(r *api.Request, x view) error {
 func rows(all []doc.SupplierLine) []ui.SupplierRow {
 	var out []ui.SupplierRow
 	for _, s := range all {
-		row := ui.SupplierRow{ID: s.ID, Number: s.Number, Name: s.Name, Also: strings.Join(s.Also, ", "), VAT: strings.Join(s.VAT, ", "), Learned: s.Learned}
+		row := ui.SupplierRow{ID: s.ID, Number: s.Number, Name: s.Name, Also: strings.Join(s.Also, ", "), VAT: strings.Join(s.VAT, ", "), Learned: s.Learned, Blocked: s.Blocked}
 		for _, a := range s.Accounts {
-			row.Accounts = append(row.Accounts, ui.KnownAccount{Groups: fours(a.Account), Trusted: a.Trusted})
+			row.Accounts = append(row.Accounts, ui.KnownAccount{Groups: fours(a.Account), Trusted: a.Trusted, Expired: a.Expired})
 		}
 		out = append(out, row)
 	}
@@ -76,6 +78,7 @@ func rows(all []doc.SupplierLine) []ui.SupplierRow {
 
 func importOf(s doc.SupplierImport) *ui.ListImport {
 	out := &ui.ListImport{Digest: s.Digest, Name: s.Name, Rows: s.Rows, Count: s.Count, New: s.New, Changed: s.Changed, Missing: s.Missing, First: rows(s.First)}
+	out.Conflicts = conflictsOf(s.Conflicts)
 	for _, a := range s.Accounts {
 		out.Accounts = append(out.Accounts, ui.ChangedAccount{Supplier: a.Supplier, Before: grouped(a.Before), Now: grouped(a.Now)})
 	}
@@ -92,8 +95,24 @@ func importOf(s doc.SupplierImport) *ui.ListImport {
 	return out
 }
 
+func conflictsOf(c *doc.SupplierConflicts) *ui.Conflicts {
+	if c == nil {
+		return nil
+	}
+	out := &ui.Conflicts{Total: c.Total, More: c.Total - len(c.Invoices)}
+	for _, x := range c.Invoices {
+		out.Invoices = append(out.Invoices, ui.Conflict{
+			ID: string(x.Document), Number: cmp.Or(x.Number, string(x.Document)), Issued: x.Issued, Supplier: x.Supplier, Reason: string(x.Reason), Account: grouped([]string{x.Account}),
+		})
+	}
+	return out
+}
+
 // fours parts an account into groups that the eye can compare.
 func fours(s string) []string {
+	if strings.ContainsAny(s, " -/.") {
+		return []string{s} // a domestic number has its own groups
+	}
 	var out []string
 	for group := range slices.Chunk([]rune(s), 4) {
 		out = append(out, string(group))
@@ -185,8 +204,9 @@ func (p pages) changeForm(r *api.Request, id string, typed values) (string, erro
 	next := typedParty(typed)
 	next.Street, next.Postcode, next.Town, next.Dates, next.Numbers = old.Street, old.Postcode, old.Town, old.Dates, old.Numbers
 	for i, a := range next.Accounts { // who vouches for an account stays
-		if k := slices.IndexFunc(old.Accounts, func(x site.Account) bool { return x.Number == strings.ToUpper(strings.ReplaceAll(a.Number, " ", "")) }); k >= 0 {
+		if k := slices.IndexFunc(old.Accounts, func(x site.Account) bool { return site.SameAccount(x.Number, a.Number) }); k >= 0 {
 			next.Accounts[i] = old.Accounts[k]
+			next.Accounts[i].Number = a.Number
 		}
 	}
 	_, err = p.books.SetSupplier(r.Context(), id, next)
@@ -200,7 +220,7 @@ func (p pages) trustForm(r *api.Request, id string, typed values) (string, error
 		return "", err
 	}
 	for i := range s.Accounts {
-		if s.Accounts[i].Number == typed.Get("account") {
+		if site.SameAccount(s.Accounts[i].Number, typed.Get("account")) {
 			s.Accounts[i].Trusted, s.Accounts[i].From = true, site.FromPerson
 		}
 	}
@@ -238,7 +258,7 @@ func (p pages) showOne(r *api.Request, typed values, wrong string) error {
 		v.Party = partyOf(typedParty(typed))
 	}
 	for _, a := range s.Accounts {
-		v.Known = append(v.Known, ui.KnownAccount{Groups: fours(a.Number), Trusted: a.Trusted})
+		v.Known = append(v.Known, ui.KnownAccount{Groups: fours(a.Number), Trusted: a.Trusted, Expired: a.ExpiredOn(site.Today()), ValidUntil: a.ValidUntil})
 	}
 	for _, d := range papers[:min(len(papers), mostPapers)] {
 		v.Papers = append(v.Papers, string(d))
@@ -257,6 +277,7 @@ func partyOf(s site.Supplier) ui.Party {
 	return ui.Party{
 		Name: s.Name, Also: strings.Join(s.Also, "\n"), VAT: strings.Join(s.VAT, "\n"), Accounts: strings.Join(accounts, "\n"), Domains: strings.Join(s.Domains, "\n"),
 		Phones: strings.Join(s.Phones, "\n"), Street: s.Street, Postcode: s.Postcode, Town: s.Town, Country: s.Country, Currency: s.Currency, Number: s.Number, DaysToPay: s.DaysToPay,
+		Blocked: s.IsBlocked(),
 	}
 }
 
@@ -266,6 +287,10 @@ func typedParty(v values) site.Supplier {
 		Name: v.Get("name"), Also: lines(v.Get("also")), VAT: lines(v.Get("vat")), Domains: lines(v.Get("domains")), Phones: lines(v.Get("phones")),
 		Country: strings.TrimSpace(v.Get("country")), Currency: strings.ToUpper(strings.TrimSpace(v.Get("currency"))),
 	}}
+	if v.Has("blocked") { // the form sends an empty value, and "yes" as well if the box is ticked
+		blocked := slices.Contains(v["blocked"], "yes")
+		s.Blocked = &blocked
+	}
 	if days := strings.TrimSpace(v.Get("days")); days != "" {
 		var err error
 		if s.DaysToPay, err = strconv.Atoi(days); err != nil {

@@ -121,9 +121,9 @@ func (w Workplace) askBooks(ctx context.Context, v *ui.Review, rec doc.Record) e
 		v.Before.Others = append(v.Before.Others, sideBySide(rec, other))
 	}
 	if a := w.Books.Account(rec); a != nil {
-		v.Account = &ui.OtherAccount{Supplier: a.Supplier, Printed: fours(a.Account), Country: a.Country, Phone: a.Phone}
+		v.Account = &ui.OtherAccount{Supplier: a.Supplier, Printed: fours(a.Account), Country: a.Country, Phone: a.Phone, Expired: a.Expired, Others: a.Others}
 		for _, k := range a.Known {
-			v.Account.Known = append(v.Account.Known, ui.KnownAccount{Groups: fours(k.Account), Trusted: k.Trusted})
+			v.Account.Known = append(v.Account.Known, ui.KnownAccount{Groups: fours(k.Account), Trusted: k.Trusted, Expired: k.Expired})
 		}
 	}
 	return nil
@@ -145,6 +145,9 @@ func sideBySide(own, other doc.Record) ui.Other {
 
 // fours parts an account into groups that the eye can compare.
 func fours(s string) []string {
+	if strings.ContainsAny(s, " -/.") {
+		return []string{s} // a domestic number has its own groups
+	}
 	var out []string
 	for len(s) > 4 {
 		out, s = append(out, s[:4]), s[4:]

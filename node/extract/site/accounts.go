@@ -2,6 +2,7 @@ package site
 
 import (
 	"slices"
+	"time"
 
 	"github.com/recto-edge/recto/node/extract/value"
 )
@@ -9,24 +10,67 @@ import (
 // AccountChanged is the check that fails on an account that is not among those of its supplier.
 const AccountChanged = "account-changed"
 
-// Pays says what is known of an account that a paper of this supplier asks to pay to: it is one of those that somebody
-// vouches for, or it differs from those that there are. Where nothing is known of any both are false.
-func (s *Supplier) Pays(account string) (trusted, changed bool) {
-	if s == nil {
-		return false, false
-	}
-	account = value.Compact(account)
-	vouched := slices.ContainsFunc(s.Accounts, func(a Account) bool { return a.Trusted })
-	for _, a := range s.Accounts {
-		if value.Compact(a.Number) == account && (a.Trusted || !vouched) {
-			return a.Trusted, false
-		}
-	}
-	return false, slices.ContainsFunc(s.Accounts, func(a Account) bool { return alike(a.Number, account) })
+// Standing is the result of comparing an account with a supplier's accounts.
+type Standing int
+
+// The results of Supplier.Check.
+const (
+	NoAccounts Standing = iota // the supplier has no account to compare with
+	Trusted                    // the list or a person vouches for the account
+	Seen                       // the account was on a finished invoice, and no list contradicts it
+	Expired                    // the account is on file but no longer valid
+	Unknown                    // the supplier has other accounts
+)
+
+// Today returns the current date as YYYY-MM-DD.
+func Today() string { return time.Now().Format(time.DateOnly) }
+
+// ExpiredOn reports whether the account is no longer valid on a date, given as YYYY-MM-DD.
+func (a Account) ExpiredOn(date string) bool {
+	return !a.Confirmed && (a.Former || a.ValidUntil != "" && a.ValidUntil < date)
 }
 
-// alike says whether two accounts are written in one way: an IBAN does not differ from a number without one.
-func alike(a, b string) bool { return value.IBANHolds(value.Compact(a)) == value.IBANHolds(b) }
+// Check compares an account with the supplier's accounts on a date, given as YYYY-MM-DD. If the list or a person
+// has stated the supplier's accounts, an account that was only seen on invoices is Unknown.
+func (s *Supplier) Check(account, date string) Standing {
+	if s == nil || len(s.Accounts) == 0 {
+		return NoAccounts
+	}
+	stated, seen, expired := false, false, false
+	for _, a := range s.Accounts {
+		stated = stated || a.Trusted && (!a.Confirmed || a.From == FromList)
+		switch {
+		case !SameAccount(a.Number, account):
+		case a.ExpiredOn(date):
+			expired = true
+		case a.Trusted:
+			return Trusted
+		default:
+			seen = true
+		}
+	}
+	switch {
+	case expired:
+		return Expired
+	case seen && !stated:
+		return Seen
+	}
+	return Unknown
+}
+
+// Pays reports whether the list or a person vouches for an account, and whether the account is expired or differs
+// from the supplier's accounts. Both results are false if the supplier has no accounts.
+func (s *Supplier) Pays(account string) (trusted, changed bool) {
+	standing := s.Check(account, Today())
+	return standing == Trusted, standing == Expired || standing == Unknown
+}
+
+// OwnsAccount reports whether an account, in any notation, belongs to one of the site's companies.
+func (s *Site) OwnsAccount(account string) bool {
+	return slices.ContainsFunc(s.Companies(), func(c Company) bool {
+		return slices.ContainsFunc(c.Accounts, func(own string) bool { return SameAccount(own, account) })
+	})
+}
 
 // LikeIBAN says whether an account begins as an IBAN does, whether or not its check digits hold.
 func LikeIBAN(account string) bool {

@@ -2,14 +2,41 @@ package site
 
 import (
 	"slices"
+	"time"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
+// Limits of a company or supplier.
+const (
+	MaxText   = 200 // characters in a name or any other text
+	MaxValues = 500 // names, numbers, domains, telephone numbers or accounts
+)
+
+// checkLengths refuses texts and lists that exceed the limits.
+func checkLengths(id Identity, number string, accounts []string) error {
+	single := []string{id.Name, id.Street, id.Postcode, id.Town, id.Country, id.Currency, string(id.Dates), number}
+	for _, list := range [][]string{single, id.Also, id.VAT, id.Numbers, id.Domains, id.Phones, accounts} {
+		if len(list) > MaxValues {
+			return doc.Errorf(doc.Invalid, "a list has %d entries, and the limit is %d: remove some", len(list), MaxValues)
+		}
+		for _, text := range list {
+			if n := utf8.RuneCountInString(text); n > MaxText {
+				return doc.Errorf(doc.Invalid, "the text that begins with %.30q has %d characters, and the limit is %d: shorten it", text, n, MaxText)
+			}
+		}
+	}
+	return nil
+}
+
 // Clean gives a company in canonical form, as a person typed it. Errors are of code Invalid and name the value.
 func (c Company) Clean() (Company, error) {
-	var err error
+	err := checkLengths(c.Identity, "", c.Accounts)
+	if err != nil {
+		return c, err
+	}
 	if c.Identity, err = c.Identity.clean(); err != nil {
 		return c, err
 	}
@@ -24,7 +51,20 @@ func (c Company) Clean() (Company, error) {
 
 // Clean gives a supplier in canonical form, as a person typed it. Errors are of code Invalid and name the value.
 func (s Supplier) Clean() (Supplier, error) {
-	var err error
+	var accounts []string
+	for _, a := range s.Accounts {
+		if _, err := time.Parse(time.DateOnly, a.ValidUntil); err != nil && a.ValidUntil != "" {
+			return s, doc.Errorf(doc.Invalid, "%.40q is not a date: write the last valid day of an account as YYYY-MM-DD", a.ValidUntil)
+		}
+		if len(a.From) > MaxText {
+			return s, doc.Errorf(doc.Invalid, "%.40q is not an origin of an account: use list, person or paper", a.From)
+		}
+		accounts = append(accounts, a.Number)
+	}
+	err := checkLengths(s.Identity, s.Number, accounts)
+	if err != nil {
+		return s, err
+	}
 	if s.Identity, err = s.Identity.clean(); err != nil {
 		return s, err
 	}

@@ -44,7 +44,7 @@ func (m Mark) key() string {
 	v := ""
 	switch m.Kind {
 	case ByVAT:
-		v = vatKey(m.Value)
+		v = VATKey(m.Value)
 	case ByAccount:
 		v = value.Compact(m.Value)
 	case ByNumber:
@@ -73,8 +73,8 @@ func (m Mark) key() string {
 // taxNames stand behind the numbers of Switzerland, in one of its languages, or not: "CHE-105.838.219 MWST".
 var taxNames = []string{"MWST", "TVA", "IVA"}
 
-// vatKey gives a number for the tax on sales as it is compared.
-func vatKey(s string) string {
+// VATKey returns a VAT ID in the form in which it is compared.
+func VATKey(s string) string {
 	v := value.Compact(s)
 	for _, name := range taxNames {
 		v = strings.TrimSuffix(v, name)

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -56,3 +57,43 @@ func (id Identity) Called(name string) bool {
 
 // lettersPerSlip is of how many letters of a name one may be wrong.
 const lettersPerSlip = 8
+
+// longestForm is the largest number of words in a legal form: "spol. s r. o.".
+const longestForm = 5
+
+// initials matches legal forms that are abbreviated to single letters: "e. K.", "v.o.s.", "I/S".
+var initials = regexp.MustCompile(`^\pL(?:[./] ?\pL)+\.?$`)
+
+// NameKey returns a name in the form in which suppliers are looked up: without case, accents, punctuation, and legal
+// forms at either end.
+func NameKey(name string) string {
+	words, _ := withoutLegalForm(name)
+	if len(words) > 1 && ends()[words[0]] {
+		words = words[1:]
+	}
+	return umlauts.Replace(strings.Join(words, ""))
+}
+
+// HasLegalForm reports whether a name ends with a legal form.
+func HasLegalForm(name string) bool {
+	_, found := withoutLegalForm(name)
+	return found
+}
+
+// withoutLegalForm returns the squashed words of a name up to its legal form, and whether it has one.
+func withoutLegalForm(name string) (rest []string, found bool) {
+	words := strings.Fields(name)
+	squashed := make([]string, len(words))
+	for i, w := range words {
+		squashed[i] = value.Squash(w)
+	}
+	end := len(words)
+	for n := min(longestForm, end-1); n > 0; n-- {
+		form := strings.Join(squashed[end-n:end], "")
+		if form == "" || ends()[form] || len(form) < longestForm && initials.MatchString(strings.Join(words[end-n:end], " ")) {
+			end, found = end-n, found || form != ""
+			n = min(longestForm, end-1) + 1 // another legal form may precede it
+		}
+	}
+	return squashed[:end], found
+}

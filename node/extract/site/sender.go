@@ -51,7 +51,7 @@ var order = []Kind{ByVAT, ByNumber, ByAccount, ByDomain, ByPhone, ByName, ByPost
 // Sender says who sent a paper by what stands on it. What is ours, or stands where the buyer is named, tells nothing.
 // Two who are as likely are none.
 func (s *Site) Sender(marks []Mark) Sender {
-	if s == nil || len(s.suppliers) == 0 {
+	if s == nil || len(s.suppliers) == 0 && s.base == nil {
 		return Sender{}
 	}
 	found := map[int32]*evidence{}
@@ -61,15 +61,15 @@ func (s *Site) Sender(marks []Mark) Sender {
 			continue
 		}
 		if m.Kind == ByVAT {
-			vats = append(vats, vatKey(m.Value))
+			vats = append(vats, VATKey(m.Value))
 		} else if m.Kind == ByPostcode && m.key() != "" {
 			postcodes = append(postcodes, m.key())
 		}
-		for _, at := range s.keys.find(m) {
-			e := found[at.at]
+		for _, at := range s.find(m) {
+			e := found[at]
 			if e == nil {
-				e = &evidence{at: at.at, by: i, kinds: map[Kind]bool{}}
-				found[at.at] = e
+				e = &evidence{at: at, by: i, kinds: map[Kind]bool{}}
+				found[at] = e
 			}
 			e.kinds[m.Kind] = true
 			e.sure = e.sure || m.Kind == ByVAT || m.Kind == ByNumber && m.Captioned
@@ -79,7 +79,7 @@ func (s *Site) Sender(marks []Mark) Sender {
 		}
 	}
 	for _, e := range found {
-		if slices.Contains(postcodes, Mark{Kind: ByPostcode, Value: s.suppliers[e.at].Postcode}.key()) {
+		if slices.Contains(postcodes, Mark{Kind: ByPostcode, Value: s.at(e.at).Postcode}.key()) {
 			e.kinds[ByPostcode] = true
 		}
 	}
@@ -92,11 +92,11 @@ func (s *Site) likeliest(all []*evidence, vats []string) Sender {
 		return Sender{}
 	}
 	slices.SortFunc(all, func(a, b *evidence) int { return cmp.Or(b.weight()-a.weight(), int(a.at-b.at)) })
-	best, supplier := all[0], s.suppliers[all[0].at]
+	best, supplier := all[0], s.at(all[0].at)
 	var next *evidence
 	for _, e := range all[1:] {
-		if o := s.suppliers[e.at]; isSame(supplier, o) { // in the list twice
-			supplier.Accounts = slices.Concat(supplier.Accounts, o.Accounts)
+		if o := s.at(e.at); isSame(supplier, o) { // in the list twice
+			supplier.absorb(o)
 		} else if next == nil {
 			next = e
 		}
@@ -106,7 +106,7 @@ func (s *Site) likeliest(all []*evidence, vats []string) Sender {
 		switch lead := best.weight() - next.weight(); {
 		case lead == 0: // one number for several companies, or a name
 			return Sender{}
-		case next.sure && lead < 2 && !shareVAT(supplier, s.suppliers[next.at]):
+		case next.sure && lead < 2 && !shareVAT(supplier, s.at(next.at)):
 			return out // the paper has numbers of both
 		}
 	}
@@ -130,7 +130,7 @@ func shareVAT(a, b Supplier) bool {
 // another company, though they may share a name, a telephone and a domain.
 func (s Supplier) isSister(vats []string) bool {
 	return slices.ContainsFunc(s.VAT, func(own string) bool {
-		return slices.ContainsFunc(vats, func(v string) bool { return v != vatKey(own) && value.VATCountry(v) == value.VATCountry(own) })
+		return slices.ContainsFunc(vats, func(v string) bool { return v != VATKey(own) && value.VATCountry(v) == value.VATCountry(own) })
 	})
 }
 

@@ -94,7 +94,11 @@ func TestAccounts(t *testing.T) {
 		"known from papers alone":          {[]site.Account{paper}, b, false, false},
 		"changed since":                    {[]site.Account{paper}, c, false, true},
 		"none is known":                    {nil, c, false, false},
-		"the list has no IBANs":            {[]site.Account{{Number: "12345678", Trusted: true}}, c, false, false},
+		"another domestic number":          {[]site.Account{{Number: "12345678", Trusted: true}}, c, false, true},
+		"its domestic number":              {[]site.Account{{Number: "9999000081500", Trusted: true}}, c, true, false},
+		"expired":                          {[]site.Account{{Number: a, Trusted: true, ValidUntil: "2024-12-31"}}, a, false, true},
+		"not expired yet":                  {[]site.Account{{Number: a, Trusted: true, ValidUntil: "2998-12-31"}}, a, true, false},
+		"another one was confirmed":        {[]site.Account{{Number: a, Trusted: true, Confirmed: true}, paper}, b, false, false},
 	} {
 		s := &site.Supplier{Accounts: x.accounts}
 		if trusted, changed := s.Pays(x.printed); trusted != x.trusted || changed != x.changed {

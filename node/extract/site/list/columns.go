@@ -20,7 +20,9 @@ const (
 type columns struct {
 	at      map[Field][]int // columns by field, the surest first
 	heading []string
-	ledger  string // first digits of suppliers among accounts of customers; "" where these stand apart
+	ledger  string      // first digits of suppliers among accounts of customers; "" where these stand apart
+	others  []string    // codes in the column of kinds for rows that are no suppliers
+	ends    map[int]int // by column of accounts, the column with their last valid day
 }
 
 // forms are fields that are known by what stands in them, whatever the heading says.
@@ -71,6 +73,9 @@ func headed(t table) (columns, []row, bool) {
 	}
 	head := t.rows[best]
 	body := slices.DeleteFunc(slices.Clone(t.rows[best+1:]), func(r row) bool { return slices.Equal(r.cells, head.cells) }) // once a page
+	if len(body) > 0 && isHeading(body[0]) {                                                                                // some programs write the names of their database columns below
+		body = body[1:]
+	}
 	c := columns{at: map[Field][]int{}, heading: head.cells}
 	ranks := map[int]int{}
 	for k, h := range head.cells {
@@ -82,12 +87,22 @@ func headed(t table) (columns, []row, bool) {
 	for _, ks := range c.at {
 		slices.SortStableFunc(ks, func(a, b int) int { return ranks[a] - ranks[b] })
 	}
+	c.relate(body)
 	for _, l := range w.Ledgers {
-		if !slices.ContainsFunc(l.Headings, func(h string) bool { return !contains(head.cells, h) }) {
+		if !slices.ContainsFunc(l.Headings, func(h string) bool {
+			return !slices.ContainsFunc(head.cells, func(cell string) bool { return value.Squash(cell) == value.Squash(h) })
+		}) {
 			c.ledger = l.Suppliers
 		}
 	}
 	return c, body, len(c.at[Name])+len(c.at[Legal])+len(c.at[Last]) > 0 || len(c.at[Number]) > 0 && len(c.at[Account]) > 0
+}
+
+// isHeading reports whether a row consists mostly of known headings.
+func isHeading(r row) bool {
+	const least = 3
+	cells := slices.DeleteFunc(slices.Clone(r.cells), func(c string) bool { return c == "" })
+	return len(cells) >= least && share(cells, func(c string) bool { return len(known().meanings(c)) > 0 }) > mostly
 }
 
 // cellsOf gives what stands in a column of the first rows.
@@ -135,13 +150,14 @@ func fieldOf(ms []meaning, cells []string) (Field, int) {
 
 // plausible says of fields that a heading alone doesn't make what stands in them.
 var plausible = map[Field]func(string) bool{
-	Account:  longNumber,
-	Country:  func(s string) bool { _, ok := value.CanonicalCountry(s); return ok },
-	Currency: func(s string) bool { _, ok := value.Canonical(doc.Currency, s, value.Hints{}); return ok },
-	Phone:    longNumber,
-	Mail:     func(s string) bool { return strings.Contains(s, "@") },
-	Town:     func(s string) bool { return value.HasLetters(s, 2) },
-	Name:     func(s string) bool { return value.HasLetters(s, 2) },
+	Account:    longNumber,
+	Country:    func(s string) bool { _, ok := value.CanonicalCountry(s); return ok },
+	Currency:   func(s string) bool { _, ok := value.Canonical(doc.Currency, s, value.Hints{}); return ok },
+	Phone:      longNumber,
+	IsSupplier: isFlag,
+	Mail:       func(s string) bool { return strings.Contains(s, "@") },
+	Town:       func(s string) bool { return value.HasLetters(s, 2) },
+	Name:       func(s string) bool { return value.HasLetters(s, 2) },
 }
 
 // longNumber says whether a text has the digits of an account, a telephone or a tax number.

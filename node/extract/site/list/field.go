@@ -26,7 +26,17 @@ const (
 	Days     Field = "days"     // to pay
 	Customer Field = "customer" // number as a customer
 	Kind     Field = "kind"     // customer or supplier, in words
-	Nothing  Field = ""         // known, and of no use here
+
+	NameRest     Field = "namerest"     // second line of the name
+	IsSupplier   Field = "issupplier"   // yes or no, in a list that also has customers
+	Blocked      Field = "blocked"      // payment or posting block
+	BlockedUntil Field = "blockeduntil" // last day of a block
+	Active       Field = "active"       // yes or no; an inactive supplier counts as blocked
+	Status       Field = "status"       // in words
+	Former       Field = "former"       // account that is no longer valid
+	ValidUntil   Field = "validuntil"   // last valid day of an account
+
+	Nothing Field = "" // known, and of no use here
 )
 
 // Reason says why something was left out.
@@ -45,4 +55,6 @@ const (
 	BadCountry Reason = "country"   // there is none of this name
 	Twice      Reason = "twice"     // the same number stands on another row, with another name
 	Cut        Reason = "cut-short" // a spreadsheet rounded the number: 4.99E+11
+	TooLong    Reason = "too-long"  // the value exceeds site.MaxText
+	BadDate    Reason = "date"      // the end of a block or of an account is no date
 )

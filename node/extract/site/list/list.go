@@ -71,6 +71,9 @@ func Read(name string, b []byte, o Options) (Report, error) {
 		if !ok {
 			continue
 		}
+		if out.Rows+len(rows) > maxRows {
+			return out, tooMany()
+		}
 		out.Columns = append(out.Columns, c.taken(x.sheet, rows)...)
 		t.take(x.sheet, c, rows)
 	}
@@ -102,7 +105,7 @@ func (c columns) taken(sheet string, rows []row) []Column {
 	var out []Column
 	for f, ks := range c.at {
 		for _, k := range ks {
-			col := Column{Sheet: sheet, Place: k + 1, Field: f, Example: cmp.Or(cellsOf(rows, k)...)}
+			col := Column{Sheet: sheet, Place: k + 1, Field: f, Example: clip(cmp.Or(cellsOf(rows, k)...))}
 			if k < len(c.heading) {
 				col.Heading = c.heading[k]
 			}

@@ -107,7 +107,7 @@ func split(text string, sep byte, most, line int) ([]row, error) {
 		if slices.ContainsFunc(r.cells, func(c string) bool { return strings.ContainsFunc(c, value.IsAlnum) }) {
 			out = append(out, r)
 		}
-		if len(out) > maxRows {
+		if len(out) > maxRows+headFrom { // Read counts the rows below the headings
 			return nil, tooMany()
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"unicode/utf8"
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/locale"
@@ -39,7 +40,15 @@ func (c columns) cells(r row, f Field) []string {
 func (c columns) first(r row, f Field) string { return cmp.Or(c.cells(r, f)...) }
 
 func (t *taker) skip(r row, v string, why Reason) {
-	t.Skipped = append(t.Skipped, Skip{t.sheet, r.line, v, why})
+	t.Skipped = append(t.Skipped, Skip{t.sheet, r.line, clip(v), why})
+}
+
+// clip shortens a value for a note.
+func clip(v string) string {
+	if len(v) > site.MaxText {
+		return short(v)
+	}
+	return v
 }
 
 func (t *taker) doubt(r row, v string, why Reason) {
@@ -56,6 +65,7 @@ func (t *taker) take(sheet string, c columns, rows []row) {
 	}
 	usual := filledMostly(rows)
 	for _, r := range rows {
+		t.dropLongValues(r)
 		switch name := c.name(r); {
 		case r.filled() == 0:
 			continue
@@ -70,6 +80,26 @@ func (t *taker) take(sheet string, c columns, rows []row) {
 			t.row(r, name)
 		}
 		t.Rows++
+	}
+}
+
+// dropLongValues empties the cells that are too long to be stored, and reports them.
+func (t *taker) dropLongValues(r row) {
+	const accountsPerCell = 10
+	for k, cell := range r.cells {
+		if len(cell) <= site.MaxText {
+			continue
+		}
+		for field, columns := range t.at {
+			limit := site.MaxText
+			if field == Account || field == Former {
+				limit *= accountsPerCell
+			}
+			if field != Blocked && slices.Contains(columns, k) && utf8.RuneCountInString(cell) > limit {
+				t.doubt(r, short(cell), TooLong)
+				r.cells[k] = ""
+			}
+		}
 	}
 }
 
@@ -107,7 +137,20 @@ func isTotal(s string) bool {
 
 // name gives the name of a row: the legal one, that of a company, or that of a person.
 func (c columns) name(r row) string {
-	return cmp.Or(c.first(r, Legal), c.first(r, Name), strings.TrimSpace(c.first(r, First)+" "+c.first(r, Last)))
+	return cmp.Or(c.first(r, Legal), c.companyName(r), strings.TrimSpace(c.first(r, First)+" "+c.first(r, Last)))
+}
+
+// companyName returns the name with its second line where that continues it. A department or an addressee does not.
+func (c columns) companyName(r row) string {
+	name, rest := c.first(r, Name), c.first(r, NameRest)
+	if name == "" || rest == "" {
+		return cmp.Or(name, rest)
+	}
+	open := strings.ContainsAny(name[len(name)-1:], "&+-,") || strings.HasPrefix(rest, "&")
+	if whole := name + " " + rest; (open || site.HasLegalForm(whole) && (!site.HasLegalForm(name) || site.NameKey(whole) == site.NameKey(name))) && utf8.RuneCountInString(whole) <= site.MaxText {
+		return whole
+	}
+	return name
 }
 
 func (t *taker) row(r row, name string) {
@@ -122,6 +165,9 @@ func (t *taker) row(r row, name string) {
 	switch {
 	case number != "" && again && (name == "" || k < t.earlier || site.SameName(name, t.Suppliers[k].Name)):
 		t.add(k, accounts)
+		if blocked := t.blocked(r); blocked != nil && !t.Suppliers[k].IsBlocked() {
+			t.Suppliers[k].Blocked = blocked
+		}
 		return
 	case name == "" && number == "" && len(accounts) > 0 && t.last >= 0: // a row that only adds an account
 		t.add(t.last, accounts)
@@ -136,9 +182,9 @@ func (t *taker) row(r row, name string) {
 	case number != "" && again:
 		t.doubt(r, number, Twice)
 	}
-	s := site.Supplier{Number: number, Accounts: accounts, DaysToPay: daysIn(t.first(r, Days))}
+	s := site.Supplier{Number: number, Accounts: accounts, DaysToPay: daysIn(t.first(r, Days)), Blocked: t.blocked(r)}
 	s.Name, s.Street, s.Town, s.Country = name, t.first(r, Street), t.first(r, Town), country
-	if short := t.first(r, Name); short != "" && short != name {
+	if short := t.companyName(r); short != "" && short != name {
 		s.Also = []string{short}
 	}
 	if said := t.first(r, Currency); said != "" {
@@ -243,28 +289,45 @@ func wholeNumber(s string) (string, bool) {
 // cutShort is how a spreadsheet writes a long number of which it has lost the end.
 var cutShort = regexp.MustCompile(`^\d([.,]\d+)?E\+?\d+$|^#+$`)
 
+// slashedAccount is a domestic account whose bank code follows a slash.
+var slashedAccount = regexp.MustCompile(`^[\d -]+/ ?\d{4}$`)
+
 // accounts gives the accounts of a row. Where there are IBANs, older numbers of the same accounts are left out.
 func (t *taker) accounts(r row) []site.Account {
-	var ibans, others []site.Account
-	for _, cell := range t.cells(r, Account) {
-		for _, v := range strings.FieldsFunc(cell, func(r rune) bool { return strings.ContainsRune(",;|/", r) }) {
-			number := value.Compact(v)
-			switch {
-			case value.IBANHolds(number):
-				ibans = append(ibans, site.Account{Number: number, From: site.FromList, Trusted: true})
+	var out []site.Account
+	hasIBAN := false
+	for _, k := range slices.Concat(t.at[Account], t.at[Former]) {
+		if k >= len(r.cells) || r.cells[k] == "" {
+			continue
+		}
+		a := site.Account{From: site.FromList, Trusted: true}
+		a.Former, a.ValidUntil = t.expiry(r, k)
+		parts := []string{r.cells[k]}
+		if !slashedAccount.MatchString(r.cells[k]) {
+			parts = strings.FieldsFunc(r.cells[k], func(r rune) bool { return strings.ContainsRune(",;|/", r) })
+		}
+		for _, v := range parts {
+			switch a.Number = value.Compact(v); {
+			case value.IBANHolds(a.Number):
+				out, hasIBAN = append(out, a), hasIBAN || !a.Former
 			case cutShort.MatchString(strings.TrimSpace(v)):
 				t.doubt(r, v, Cut)
-			case site.LikeIBAN(number):
+			case site.LikeIBAN(a.Number):
 				t.doubt(r, v, BadAccount)
+			case len(a.Number) > site.MaxText:
+				t.doubt(r, short(v), TooLong)
 			case longNumber(v):
-				others = append(others, site.Account{Number: value.Compact(t.first(r, Sort)) + number, From: site.FromList, Trusted: true})
+				if !slashedAccount.MatchString(v) {
+					a.Number = t.bankCode(r, k) + a.Number
+				}
+				out = append(out, a)
 			}
 		}
 	}
-	if len(ibans) > 0 {
-		return ibans
+	if hasIBAN {
+		out = slices.DeleteFunc(out, func(a site.Account) bool { return !value.IBANHolds(a.Number) })
 	}
-	return others
+	return out
 }
 
 func (t *taker) add(k int, accounts []site.Account) {
@@ -279,7 +342,13 @@ func (t *taker) add(k int, accounts []site.Account) {
 
 // isCustomer says whether a row is about somebody who only buys.
 func (c columns) isCustomer(r row, number string) bool {
+	if len(c.at[IsSupplier]) > 0 {
+		return isNo(c.first(r, IsSupplier))
+	}
 	if kind := c.first(r, Kind); kind != "" {
+		if contains(c.others, kind) {
+			return true
+		}
 		said := strings.FieldsFunc(kind, func(r rune) bool { return !value.IsAlnum(r) })
 		if len(said) > 0 && !slices.ContainsFunc(said, func(w string) bool { return !contains(known().Customers, w) }) {
 			return true

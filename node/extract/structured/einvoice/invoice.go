@@ -22,6 +22,7 @@ func (b *builder) invoice(root *markup.Node) {
 	b.party(seller.name, root.First(b.path(seller)))
 	b.party(buyer.name, root.First(b.path(buyer)))
 	b.accounts(b.text(root, payee), b.text(root, payer))
+	b.furtherAccounts(root)
 	b.entries("", root, body)
 	if b.ubl {
 		b.ublAlone(root)
@@ -149,6 +150,19 @@ func (b *builder) accounts(to, from string) {
 	}
 	b.add(payee.name, payee.kind, cmp.Or(to, from))
 	b.add(payer.name, payer.kind, from)
+}
+
+// furtherAccounts records the accounts of further payment means as alternatives of the iban field.
+func (b *builder) furtherAccounts(root *markup.Node) {
+	f := b.find(payee.name)
+	if f == nil {
+		return
+	}
+	for _, n := range root.All(b.path(payee)) {
+		if account := strings.ToUpper(noBlanks(n.Value())); account != f.Value && doc.ValidIBAN(account) {
+			f.Alternatives = append(f.Alternatives, doc.Alternative{Value: account})
+		}
+	}
 }
 
 // looksIBAN says whether an account number starts as an IBAN does.

@@ -1,0 +1,119 @@
+package extract
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// Fields of an invoice that hold accounts. Only e-invoices have the last two.
+const (
+	ibanField     = "iban"
+	debitedField  = "debited_iban"
+	domesticField = "account_number"
+)
+
+// maxAccounts bounds the accounts that are recorded for one invoice.
+const maxAccounts = 50
+
+// otherAccounts returns the bank accounts on an invoice besides the one in its iban field, except for accounts that
+// are debited or belong to the site. The result is nil only if the document is no invoice.
+func otherAccounts(t doc.Type, fs []doc.Field, reading doc.Reading, at *site.Site) []string {
+	if t.Name != typeInvoice {
+		return nil
+	}
+	var found []string
+	iban := copyOf(fs, ibanField)
+	if iban.Source == doc.FromXML {
+		for _, a := range iban.Alternatives {
+			found = append(found, a.Value)
+		}
+	}
+	if number := copyOf(fs, domesticField).Value; len(number) <= site.MaxText && value.HasDigit(number) {
+		found = append(found, strings.TrimSpace(bankCode(fs)+" "+number))
+	}
+	for _, p := range reading.Pages {
+		for _, s := range p.Symbols {
+			found = append(found, findIBANs(s.Text)...)
+		}
+	}
+	lines := accountLines(reading)
+	for _, l := range lines {
+		found = append(found, findIBANs(l.Text)...)
+	}
+	const skipped = 2
+	out := []string{iban.Value, copyOf(fs, debitedField).Value}
+	for _, account := range append(found, site.DomesticAccounts(lines)...) {
+		if len(out) < skipped+maxAccounts && !at.OwnsAccount(account) && !slices.ContainsFunc(out, func(o string) bool { return site.SameAccount(o, account) }) {
+			out = append(out, account)
+		}
+	}
+	return out[skipped:]
+}
+
+// bankCode returns the domestic bank code that an e-invoice states in place of a BIC, if any.
+func bankCode(fs []doc.Field) string {
+	if code := value.Compact(copyOf(fs, "bic").Value); len(code) <= site.MaxText && value.DigitsOnly(code) {
+		return code
+	}
+	return ""
+}
+
+// accountLines returns the text that may hold an account to pay: each row with a digit, and each number joined
+// to the label above it.
+func accountLines(reading doc.Reading) []site.Line {
+	reading, _ = layout.Straight(reading)
+	text := layout.Of(reading)
+	var out []site.Line
+	for _, row := range text.Rows {
+		if digits, _ := value.Counts(row.Text); digits < leastAccountDigits || locale.Has("accounts debited", row.Text) {
+			continue
+		}
+		var cells []string
+		for _, cell := range row.Cells {
+			own, above := row.TextOf(cell), ""
+			if value.HasDigit(own) {
+				above = text.TextOver(row, cell)
+			}
+			if above != "" && locale.Has("accounts debited", above) {
+				continue
+			}
+			if cells = append(cells, own); above != "" && value.LeadingDigits(own) > 0 && !value.HasDigit(above) {
+				out = append(out, site.Line{Row: row.Index, Text: above + " " + own})
+			}
+		}
+		out = append(out, site.Line{Row: row.Index, Text: strings.Join(cells, "\t")})
+	}
+	return out
+}
+
+// leastAccountDigits is the length of the shortest bank code.
+const leastAccountDigits = 4
+
+var ibanStart = pattern.New(`\b[A-Z]{2} ?\d{2}`)
+
+// findIBANs returns the IBANs with valid check digits in a text.
+func findIBANs(text string) []string {
+	var out []string
+	for _, m := range ibanStart.FindAllStringIndex(text, -1) {
+		n := value.IBANLength(text[m[0] : m[0]+2])
+		if v := value.Compact(text[m[0]:min(len(text), m[0]+2*n)]); n > 0 && len(v) >= n && value.IBANHolds(v[:n]) {
+			out = append(out, v[:n])
+		}
+	}
+	return out
+}
+
+// paysOtherAccount reports whether an invoice without an IBAN names only accounts that differ from its supplier's.
+func paysOtherAccount(r *doc.Result, s *site.Supplier) bool {
+	return copyOf(r.Fields, ibanField).Value == "" && len(r.OtherAccounts) > 0 && !slices.ContainsFunc(r.OtherAccounts, func(account string) bool {
+		_, changed := s.Pays(account)
+		return !changed
+	})
+}

@@ -1,0 +1,214 @@
+package site
+
+import (
+	"cmp"
+	_ "embed" // for domestic.json
+	"encoding/json"
+	"slices"
+	"strings"
+	"sync"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/recto-edge/recto/node/extract/pattern"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// domesticFile describes how countries print bank accounts without an IBAN. Its patterns match text in lower case
+// without accents.
+//
+//go:embed domestic.json
+var domesticFile []byte
+
+// notation is one way to print a domestic account.
+type notation struct {
+	Whole     string `json:"whole"`     // an account in one piece; the groups are its parts
+	Number    string `json:"number"`    // an account number, which counts only near a bank code
+	Bank      string `json:"bank"`      // that bank code
+	BankLast  bool   `json:"bank last"` // the bank code follows the number
+	Separator string `json:"separator"` // between the parts; a space by default
+	Check     string `json:"check"`     // "mod 11": the number has Czech check digits
+
+	whole, number, bank *pattern.Pattern
+}
+
+var notations = sync.OnceValue(func() []notation {
+	var all []notation
+	if err := json.Unmarshal(domesticFile, &all); err != nil {
+		panic("site: domestic.json: " + err.Error()) // a broken build, found by the package's tests
+	}
+	compile := func(expr string) *pattern.Pattern {
+		if expr == "" {
+			return nil
+		}
+		return pattern.New(expr)
+	}
+	for i := range all {
+		n := &all[i]
+		n.whole, n.number, n.bank = compile(n.Whole), compile(n.Number), compile(n.Bank)
+	}
+	return all
+})
+
+// Line is a piece of text on a page, with the number of its row.
+type Line struct {
+	Row  int
+	Text string
+}
+
+// maxRowsApart is the largest distance between a bank code and its account number.
+const maxRowsApart = 3
+
+// DomesticAccounts returns the domestic bank accounts in the lines of a document. It may return an account twice.
+func DomesticAccounts(lines []Line) []string {
+	lines = slices.Clone(lines)
+	for i := range lines {
+		lines[i].Text = strings.Map(func(r rune) rune {
+			if unicode.Is(unicode.Mn, r) {
+				return -1
+			}
+			return unicode.ToLower(r)
+		}, norm.NFKD.String(lines[i].Text))
+	}
+	var out []string
+	for _, n := range notations() {
+		for _, m := range matches(n.whole, lines) {
+			out = n.appendAccount(out, m.parts...)
+		}
+		banks := matches(n.bank, lines)
+		if len(banks) == 0 {
+			continue
+		}
+		numbers := matches(n.number, lines)
+		for _, bank := range banks {
+			number, ok := takeNearest(&numbers, bank.row)
+			switch {
+			case ok && n.BankLast:
+				out = n.appendAccount(out, number.parts[0], bank.parts[0])
+			case ok:
+				out = n.appendAccount(out, bank.parts[0], number.parts[0])
+			}
+		}
+	}
+	return out
+}
+
+type match struct {
+	row   int
+	parts []string
+}
+
+func matches(p *pattern.Pattern, lines []Line) []match {
+	if p == nil {
+		return nil
+	}
+	var out []match
+	for _, l := range lines {
+		for _, m := range p.FindAllStringSubmatch(l.Text, -1) {
+			out = append(out, match{l.Row, slices.DeleteFunc(m[1:], func(part string) bool { return part == "" })})
+		}
+	}
+	return out
+}
+
+// takeNearest removes and returns the match that is closest to a row. Of two equally close ones it prefers the first.
+func takeNearest(all *[]match, row int) (match, bool) {
+	best, least := -1, maxRowsApart+1
+	for i, m := range *all {
+		if d := max(m.row-row, row-m.row); d < least {
+			best, least = i, d
+		}
+	}
+	if best < 0 {
+		return match{}, false
+	}
+	m := (*all)[best]
+	*all = slices.Delete(*all, best, best+1)
+	return m, true
+}
+
+func (n notation) appendAccount(out []string, parts ...string) []string {
+	for i := range parts {
+		parts[i] = strings.ToUpper(strings.ReplaceAll(parts[i], " ", ""))
+	}
+	if n.Check != "" && slices.ContainsFunc(strings.Split(parts[0], "-"), failsMod11) {
+		return out
+	}
+	return append(out, strings.Join(parts, cmp.Or(n.Separator, " ")))
+}
+
+// failsMod11 reports whether the digits, weighted by the powers of two from the right, are no multiple of 11.
+func failsMod11(number string) bool {
+	sum := 0
+	for _, d := range number {
+		sum = (2*sum + int(d-'0')) % 11
+	}
+	return sum != 0
+}
+
+// domesticForm returns a compact account as it is written within its country, and whether it was an IBAN.
+func domesticForm(account string) (form string, iban bool) {
+	if !value.IBANHolds(account) {
+		return account, false
+	}
+	bban := account[4:]
+	switch account[:2] {
+	case "CZ", "SK": // bank code, prefix, number
+		if len(bban) == 20 {
+			return bban[4:10] + trimZeros(bban[10:]) + bban[:4], true
+		}
+	case "HU":
+		return strings.TrimSuffix(bban, "00000000"), true
+	}
+	return strings.TrimLeftFunc(bban, unicode.IsLetter), true // some countries start with letters of the BIC
+}
+
+func trimZeros(s string) string { return strings.TrimLeft(s, "0") }
+
+// bankCodeLengths are the lengths of the bank codes and prefixes after which an account number may be padded with zeros.
+var bankCodeLengths = []int{2, 3, 4, 5, 6, 8, 9}
+
+// SameAccount reports whether a and b are the same bank account. Either may be an IBAN or a domestic number, with or
+// without separators, padding zeros or the bank code.
+func SameAccount(a, b string) bool {
+	if a == b {
+		return a != ""
+	}
+	a, b = value.Compact(a), value.Compact(b)
+	x, xIBAN := domesticForm(a)
+	y, yIBAN := domesticForm(b)
+	if xIBAN && yIBAN || x == "" || y == "" {
+		return a == b && a != ""
+	}
+	return samePadded(x, y) || samePadded(trimZeros(x), trimZeros(y)) || isPartOf(x, y) || isPartOf(y, x)
+}
+
+// samePadded reports whether two domestic numbers differ at most in the zeros after the bank code.
+func samePadded(x, y string) bool {
+	return x == y || slices.ContainsFunc(bankCodeLengths, func(n int) bool {
+		return len(x) > n && len(y) > n && x[:n] == y[:n] && trimZeros(x[n:]) == trimZeros(y[n:])
+	})
+}
+
+// isPartOf reports whether part is the number of whole without its bank code, or with a trailing bank code moved to the front.
+func isPartOf(part, whole string) bool {
+	const trailing = 4 // digits of a bank code that follows the number
+	number := trimZeros(part)
+	if len(number) < LeastDigits || len(whole) <= trailing {
+		return false
+	}
+	front, code := trimZeros(whole[:len(whole)-trailing]), whole[len(whole)-trailing:]
+	if rest, ok := strings.CutPrefix(part, code); number == front || ok && trimZeros(rest) == front {
+		return true
+	}
+	return slices.ContainsFunc(bankCodeLengths, func(n int) bool { return n >= trailing && len(whole) > n && trimZeros(whole[n:]) == number })
+}
+
+// AccountKey returns a short key that the usual notations of an account share. Different accounts may share it too:
+// compare candidates with SameAccount.
+func AccountKey(account string) string {
+	const keyLength = 7
+	form, _ := domesticForm(value.Compact(account))
+	return form[max(0, len(form)-keyLength):]
+}

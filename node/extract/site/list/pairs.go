@@ -1,0 +1,141 @@
+package list
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// relate resolves the columns whose meaning depends on other columns.
+func (c *columns) relate(body []row) {
+	c.separateAccountNumber(body)
+	// One column numbers the suppliers. Falling back to another would mix two numberings.
+	if at := slices.IndexFunc(c.at[Number], func(k int) bool { return len(cellsOf(body, k)) > 0 }); at >= 0 {
+		c.at[Number] = c.at[Number][at : at+1]
+	}
+	if len(c.at[Name])+len(c.at[Legal]) == 0 {
+		c.at[Name], c.at[NameRest] = c.at[NameRest], nil
+	}
+	c.at[IsSupplier] = slices.DeleteFunc(c.at[IsSupplier], func(k int) bool { return len(cellsOf(body, k)) == 0 })
+	for _, k := range slices.Clone(c.at[Account]) {
+		if known().isFormer(c.heading[k]) {
+			c.move(k, Account, Former)
+		}
+	}
+	c.ends = map[int]int{}
+	accounts := slices.Concat(c.at[Account], c.at[Former])
+	for _, k := range accounts {
+		if at, ok := c.endOf(k, accounts); ok {
+			c.ends[k] = at
+		}
+	}
+	for _, k := range c.at[Kind] {
+		for _, kind := range known().Kinds {
+			if contains(kind.Headings, c.heading[k]) {
+				c.others = append(c.others, kind.Others...)
+			}
+		}
+	}
+}
+
+func (c *columns) move(k int, from, to Field) {
+	c.at[from] = slices.DeleteFunc(c.at[from], func(o int) bool { return o == k })
+	c.at[to] = append(c.at[to], k)
+}
+
+const (
+	// bankColumnsApart is how far an account number may stand from its bank code.
+	bankColumnsApart = 2
+	// leastBankDigits is the length from which a number without a bank code is a bank account, not a ledger account.
+	leastBankDigits = 7
+)
+
+// separateAccountNumber finds the column that has a heading such as "Account number" and holds bank accounts, not
+// supplier numbers.
+func (c *columns) separateAccountNumber(body []row) {
+	isIBAN := func(s string) bool { return value.IBANHolds(value.Compact(s)) }
+	if slices.ContainsFunc(c.at[Account], func(k int) bool {
+		cells := cellsOf(body, k)
+		return len(cells) > 0 && share(cells, isIBAN) < some
+	}) {
+		return // another column has the domestic numbers
+	}
+	for _, k := range slices.Backward(slices.Sorted(slices.Values(c.at[Number]))) {
+		if !known().isAmbiguous(c.heading[k]) {
+			continue
+		}
+		code, hasCode := nearest(c.at[Sort], k)
+		besideCode := hasCode && k > 0 && distance(code, k) <= bankColumnsApart
+		long := share(cellsOf(body, k), func(s string) bool { digits, _ := value.Counts(s); return digits >= leastBankDigits }) >= mostly
+		if besideCode || k != c.at[Number][0] && (hasCode || long) {
+			c.move(k, Number, Account)
+			if !hasCode || len(c.at[Sort]) == 1 {
+				return
+			}
+		}
+	}
+}
+
+func distance(a, b int) int { return max(a-b, b-a) }
+
+// nearest returns the column that is closest to column k.
+func nearest(columns []int, k int) (int, bool) {
+	if len(columns) == 0 {
+		return 0, false
+	}
+	return slices.MinFunc(columns, func(a, b int) int { return distance(a, k) - distance(b, k) }), true
+}
+
+// ordinal returns the digits in a heading: 2 for "IBAN 2".
+func ordinal(heading string) string {
+	return strings.Map(func(r rune) rune {
+		if value.IsDigit(r) {
+			return r
+		}
+		return -1
+	}, heading)
+}
+
+// numbered returns the column among some whose heading has the same number as that of column k.
+func (c *columns) numbered(columns []int, k int) (int, bool) {
+	if k >= len(c.heading) || ordinal(c.heading[k]) == "" {
+		return 0, false
+	}
+	at := slices.IndexFunc(columns, func(o int) bool { return ordinal(c.heading[o]) == ordinal(c.heading[k]) })
+	if at < 0 {
+		return 0, false
+	}
+	return columns[at], true
+}
+
+// endOf returns the column with the last valid day of the accounts in column k: the one with the same number in its
+// heading, the next one to the right, or the only one.
+func (c *columns) endOf(k int, accounts []int) (int, bool) {
+	ends := slices.Sorted(slices.Values(c.at[ValidUntil]))
+	if at, ok := c.numbered(ends, k); ok {
+		return at, true
+	}
+	ends = slices.DeleteFunc(ends, func(o int) bool { return ordinal(c.heading[o]) != "" && ordinal(c.heading[k]) != "" })
+	for _, end := range ends {
+		if end > k && !slices.ContainsFunc(accounts, func(o int) bool { return k < o && o < end }) {
+			return end, true
+		}
+	}
+	if len(ends) == 1 && len(accounts) == 1 {
+		return ends[0], true
+	}
+	return 0, false
+}
+
+// bankCode returns the bank code for the account number in column k.
+func (c *columns) bankCode(r row, k int) string {
+	at, ok := c.numbered(c.at[Sort], k)
+	if !ok {
+		at, ok = nearest(c.at[Sort], k)
+	}
+	if !ok || at >= len(r.cells) {
+		return ""
+	}
+	return value.Compact(r.cells[at])
+}
