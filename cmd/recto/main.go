@@ -70,7 +70,7 @@ func commands() []command {
 		{"eval", "DIR", "measure accuracy on a folder with labels.jsonl", runEval},
 		{"train", "DIR…", "train a model on folders with labels.jsonl", runTrain},
 		{"site", "[set NAME | rm NAME]", "show or set your own companies", runSite},
-		{"suppliers", "[ls [TEXT] | show WHO | add NAME | set WHO | forget WHO | import FILE | lists | use LIST]", "list, change or import suppliers", runSuppliers},
+		{"suppliers", "[ls [TEXT] | show WHO | add NAME | set WHO | forget WHO | import FILE | lists | use LIST | conflicts]", "list, change or import suppliers", runSuppliers},
 		{"separator", "[flags]", "create a printable separator sheet for batch scans", runSeparator},
 		{"status", "", "show the status of a node", runStatus},
 		{"nodes", "[flags]", "show the nodes of the cluster, alarms and current tasks", runNodes},

@@ -267,9 +267,9 @@ func (b *Books) checkAccounts(r *doc.Record) bool {
 		f.FailedChecks = slices.DeleteFunc(slices.Clone(f.FailedChecks), func(s string) bool { return s == site.AccountChanged })
 		f.Accepted = len(f.FailedChecks) == 0
 	}
-	if q == nil {
-		result.Warnings = slices.DeleteFunc(slices.Clone(result.Warnings), func(w string) bool { return strings.HasPrefix(w, warnedAccount) })
-	}
+	result.Warnings = slices.DeleteFunc(slices.Clone(result.Warnings), func(w string) bool {
+		return q == nil && strings.HasPrefix(w, warnedAccount) || strings.HasSuffix(w, site.BlockedWarning) // SupplierReasons reports a block
+	})
 	r.Result = &result
 	return q != nil
 }

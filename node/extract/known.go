@@ -77,7 +77,7 @@ func AtSite(t doc.Type, out *doc.Result, at *site.Site, s party.Sender) {
 	}
 	if s.IsBlocked() && t.Name == typeInvoice {
 		out.Route = doc.RouteReview
-		out.Warnings = append(out.Warnings, fmt.Sprintf("%s is blocked in the supplier list: check whether this invoice may be paid", s.Supplier.Name))
+		out.Warnings = append(out.Warnings, s.Supplier.Name+site.BlockedWarning)
 	}
 }
 

@@ -10,6 +10,9 @@ import (
 // AccountChanged is the check that fails on an account that is not among those of its supplier.
 const AccountChanged = "account-changed"
 
+// BlockedWarning follows the supplier's name in the warning on an invoice of a blocked supplier.
+const BlockedWarning = " is blocked in the supplier list: check whether this invoice may be paid"
+
 // Standing is the result of comparing an account with a supplier's accounts.
 type Standing int
 
