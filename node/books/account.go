@@ -133,8 +133,10 @@ func (d *directory) candidates(p *profile) []candidate {
 		}
 		add(ids)
 	}
-	for _, key := range keysOf(p.supplier.Identity) {
-		add(d.suppliersWith(key, p))
+	for _, key := range p.keys {
+		if !strings.HasPrefix(key, accountKey) {
+			add(d.suppliersWith(key, p))
+		}
 	}
 	for _, a := range p.supplier.Accounts {
 		if len(out) == 0 {

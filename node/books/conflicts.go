@@ -2,6 +2,7 @@ package books
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -30,27 +31,32 @@ type suspect struct {
 }
 
 // overview returns the current overview.
-func (b *Books) overview(d *directory) *overview {
-	if v := b.cached.Load(); v != nil && v.known == d.known && v.version == d.history.version && v.date == site.Today() {
+func (b *Books) overview() *overview {
+	k := b.known.Load()
+	version, _ := b.history.status()
+	if v := b.cached.Load(); v != nil && v.known == k && v.version == version && v.date == site.Today() {
 		return v
 	}
-	v := &overview{known: d.known, version: d.history.version, date: site.Today(), suspects: d.suspects()}
+	v := &overview{known: k, version: version, date: site.Today(), suspects: b.suspects(k)}
 	owned := map[string][]*profile{}
-	for _, p := range d.history.profiles {
+	readEach(b, k, b.history.snapshot(), func(d *directory, p *profile) {
 		if p.id != "" {
-			owned[d.owner(p)] = append(owned[d.owner(p)], p)
+			id := d.owner(p)
+			owned[id] = append(owned[id], p)
 		}
-	}
-	for id, profiles := range owned {
-		sortProfiles(profiles)
-		if e := d.visible(id, profiles); e != nil {
-			e.sortKey = value.Squash(e.Name)
+	})
+	readEach(b, k, slices.Collect(maps.Keys(owned)), func(d *directory, id string) {
+		sortProfiles(owned[id])
+		if e := d.visible(id, owned[id]); e != nil {
+			if e.learned {
+				e.sortKey = value.Squash(e.Name)
+			}
 			v.entries = append(v.entries, e)
 		}
-	}
-	for _, x := range []*index{d.edited, d.listed} {
+	})
+	for _, x := range []*index{k.edited, k.listed} {
 		for at := range x.entries {
-			if e := &x.entries[at]; owned[e.id] == nil && (x == d.edited || !d.hidden[at]) {
+			if e := &x.entries[at]; owned[e.id] == nil && (x == k.edited || !k.hidden[at]) {
 				v.entries = append(v.entries, e)
 			}
 		}
@@ -68,16 +74,19 @@ func (b *Books) overview(d *directory) *overview {
 }
 
 // suspects returns the profiles whose supplier is blocked, or whose account the registered suppliers contradict.
-func (d *directory) suspects() []suspect {
-	if len(d.listed.entries)+len(d.edited.entries) == 0 {
+func (b *Books) suspects(k *known) []suspect {
+	if len(k.listed.entries)+len(k.edited.entries) == 0 {
 		return nil
 	}
 	var out []suspect
 	today := site.Today()
-	registered := &directory{known: d.known, history: d.history, counts: func(*profile) bool { return false }}
-	for _, p := range d.history.profiles {
+	readEach(b, k, b.history.snapshot(), func(d *directory, p *profile) {
+		if k.agreesWith(p) {
+			return
+		}
+		d.counts = func(*profile) bool { return false } // registered suppliers only
 		var found *suspect
-		for _, c := range registered.candidates(p) {
+		for _, c := range d.candidates(p) {
 			s := suspect{p, c.Supplier}
 			s.listed.Accounts = slices.Concat(c.Accounts, p.supplier.Accounts) // seen, unless the list says otherwise
 			if reason, account := s.conflict(today); account != "" || reason != "" && found == nil {
@@ -87,8 +96,19 @@ func (d *directory) suspects() []suspect {
 		if found != nil {
 			out = append(out, *found)
 		}
-	}
+	})
 	return out
+}
+
+// agreesWith is a quick test that rules out most profiles: every registered supplier to which p leads is unblocked,
+// and has the IBAN of p without an expiry.
+func (k *known) agreesWith(p *profile) bool {
+	objects := func(e *entry) bool {
+		return e != nil && (e.IsBlocked() || p.iban+p.others != "" && !slices.ContainsFunc(e.Accounts, func(a site.Account) bool {
+			return a.Number == p.iban && a.Trusted && !a.Former && a.ValidUntil == ""
+		}))
+	}
+	return !objects(k.numbered(p.number)) && !slices.ContainsFunc(p.keys, func(key string) bool { return slices.ContainsFunc(k.withKey(key), objects) })
 }
 
 // conflict returns what contradicts the list on an invoice with the given date, if anything.
@@ -109,8 +129,7 @@ func (s suspect) conflict(date string) (reason doc.ReasonCode, account string) {
 }
 
 // conflictsOf lists the invoices of suspects. An invoice from before its account expired is no conflict.
-// The history must be locked for reading.
-func conflictsOf(suspects []suspect) *doc.SupplierConflicts {
+func (b *Books) conflicts(suspects []suspect) *doc.SupplierConflicts {
 	type ranked struct {
 		doc.SupplierConflict
 		blocked  int
@@ -118,7 +137,7 @@ func conflictsOf(suspects []suspect) *doc.SupplierConflicts {
 	}
 	var all []ranked
 	today := site.Today()
-	for _, s := range suspects {
+	readEach(b, nil, suspects, func(_ *directory, s suspect) {
 		reasonToday, accountToday := s.conflict(today)
 		for id, invoice := range s.invoices {
 			reason, account := reasonToday, accountToday
@@ -135,7 +154,7 @@ func conflictsOf(suspects []suspect) *doc.SupplierConflicts {
 				all = append(all, c)
 			}
 		}
-	}
+	})
 	if len(all) == 0 {
 		return nil
 	}

@@ -26,6 +26,17 @@ func (b *Books) read(k *known, fn func(d *directory)) {
 	fn(&directory{known: k, history: b.history, owners: map[*profile]string{}})
 }
 
+// readEach calls fn for each item. It releases the history between batches, so that the log is not held up.
+func readEach[T any](b *Books, k *known, items []T, fn func(d *directory, item T)) {
+	for batch := range slices.Chunk(items, atOnce) {
+		b.read(k, func(d *directory) {
+			for _, item := range batch {
+				fn(d, item)
+			}
+		})
+	}
+}
+
 // profileOf returns the profile of a document that need not be in the history.
 func (d *directory) profileOf(o observation) *profile {
 	p := &profile{observation: o}
@@ -55,7 +66,7 @@ func matches(key string, a, b site.Supplier) bool {
 		return false
 	}
 	return !strings.HasPrefix(key, accountKey) || slices.ContainsFunc(a.Accounts, func(x site.Account) bool {
-		return keyOfAccount(x.Number) == key && accountIndex(b.Accounts, x.Number) >= 0
+		return accountIndex(b.Accounts, x.Number) >= 0 && (len(a.Accounts) == 1 || keyOfAccount(x.Number) == key)
 	})
 }
 
@@ -122,9 +133,8 @@ func (d *directory) owned(id string) []*profile {
 		keys = append(keys, idKey+from)
 	}
 	if e := d.registered(id); e != nil {
-		keys = append(append(keys, idKey+idOf(e.Supplier)), keysOf(e.Identity)...)
-		for _, a := range e.Accounts {
-			keys = append(keys, keyOfAccount(a.Number))
+		if keys = append(keys, e.keys...); e.Number != "" {
+			keys = append(keys, idKey+idOf(e.Supplier))
 		}
 	}
 	var out []*profile

@@ -2,6 +2,7 @@ package books
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -201,6 +202,13 @@ func (h *history) status() (version uint64, complete bool) {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	return h.version, h.followed == nil
+}
+
+// snapshot returns the profiles. Lock the history to read them.
+func (h *history) snapshot() []*profile {
+	h.mu.RLock()
+	defer h.mu.RUnlock()
+	return slices.Collect(maps.Values(h.profiles))
 }
 
 func (h *history) set(r doc.Record) {

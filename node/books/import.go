@@ -76,34 +76,30 @@ func (b *Books) dropRead(ctx context.Context) error {
 func (b *Books) compare(k *known, all []site.Supplier) doc.SupplierImport {
 	out := doc.SupplierImport{Accounts: []doc.AccountChange{}, First: []doc.SupplierLine{}, Columns: []doc.ImportedColumn{}}
 	listed := map[int]bool{}
-	for chunk := range slices.Chunk(all, atOnce) { // a long list must not keep the history locked
-		b.read(k, func(d *directory) {
-			for _, s := range chunk {
-				at, inList := k.listed.same(s)
-				var current *entry
-				if inList {
-					listed[at], current = true, k.registered(k.listed.entries[at].id)
-				} else {
-					current = d.lookup(s)
-				}
-				if current == nil {
-					out.New++
-					continue
-				}
-				old := current.Supplier
-				if inList {
-					old = k.listed.entries[at].Supplier
-				}
-				complete(&s, old)
-				if !sameSupplier(old, s) {
-					out.Changed++
-				}
-				if len(old.Accounts) > 0 && hasNewAccount(s, current.Supplier) && len(out.Accounts) < mostAccounts {
-					out.Accounts = append(out.Accounts, doc.AccountChange{Supplier: s.Name, Before: numbers(old.Accounts), Now: numbers(s.Accounts)})
-				}
-			}
-		})
-	}
+	readEach(b, k, all, func(d *directory, s site.Supplier) {
+		at, inList := k.listed.same(s)
+		var current *entry
+		if inList {
+			listed[at], current = true, k.registered(k.listed.entries[at].id)
+		} else {
+			current = d.lookup(s)
+		}
+		if current == nil {
+			out.New++
+			return
+		}
+		old := current.Supplier
+		if inList {
+			old = k.listed.entries[at].Supplier
+		}
+		complete(&s, old)
+		if !sameSupplier(old, s) {
+			out.Changed++
+		}
+		if len(old.Accounts) > 0 && hasNewAccount(s, current.Supplier) && len(out.Accounts) < mostAccounts {
+			out.Accounts = append(out.Accounts, doc.AccountChange{Supplier: s.Name, Before: numbers(old.Accounts), Now: numbers(s.Accounts)})
+		}
+	})
 	out.Missing = len(k.listed.entries) - len(listed)
 	return out
 }
@@ -118,14 +114,13 @@ func hasNewAccount(s, current site.Supplier) bool {
 }
 
 // conflictsWith returns the finished invoices that would contradict the suppliers if a list were used.
-func (b *Books) conflictsWith(k *known, all []site.Supplier) (out *doc.SupplierConflicts) {
+func (b *Books) conflictsWith(k *known, all []site.Supplier) *doc.SupplierConflicts {
 	next := known{companies: k.companies, holding: k.holding, edits: k.edits, list: withEarlier(slices.Clone(all), k.list)}
 	next.edits.Changed = maps.Clone(k.edits.Changed)
 	next.edits.carry(k.list, next.list)
 	next.indexList()
 	next.indexEdits()
-	b.read(&next, func(d *directory) { out = conflictsOf(d.suspects()) })
-	return out
+	return b.conflicts(b.suspects(&next))
 }
 
 func sameSupplier(a, b site.Supplier) bool {

@@ -54,8 +54,9 @@ func differentVAT(a, b site.Identity) bool {
 type entry struct {
 	id string
 	site.Supplier
-	learned bool   // known from invoices alone
-	sortKey string // of its name
+	learned bool     // known from invoices alone
+	sortKey string   // of its name
+	keys    []string // of its identity and its accounts
 }
 
 // index holds suppliers for lookup by ID and by key.
@@ -80,6 +81,7 @@ func newIndex(entries []entry) *index {
 				keys = append(keys, key)
 			}
 		}
+		e.keys = keys
 		for _, key := range keys {
 			x.byKey[key] = append(x.byKey[key], at)
 		}
@@ -267,5 +269,8 @@ func hasName(id site.Identity, name string) bool {
 
 // accountIndex returns the position of an account, in any notation, or -1.
 func accountIndex(all []site.Account, number string) int {
+	if at := slices.IndexFunc(all, func(a site.Account) bool { return a.Number == number }); at >= 0 {
+		return at
+	}
 	return slices.IndexFunc(all, func(a site.Account) bool { return site.SameAccount(a.Number, number) })
 }

@@ -23,20 +23,16 @@ const pageSize = 50
 
 // Suppliers gives a page of the suppliers whose name, number, VAT number or account has text in it, by name.
 func (b *Books) Suppliers(text, cursor string) (doc.SupplierPage, error) {
-	k := b.known.Load()
 	from, err := strconv.Atoi(cmp.Or(cursor, "0"))
 	if err != nil || from < 0 {
 		return doc.SupplierPage{}, doc.Errorf(doc.Invalid, "not a cursor of this list: %q", cursor)
 	}
-	out := doc.SupplierPage{Suppliers: []doc.SupplierLine{}, Lists: slices.Clone(k.holding.Kept)}
-	var found []*entry
-	b.read(k, func(d *directory) {
-		v := b.overview(d)
-		found, out.Total, out.Unproven = v.entries, len(v.entries), v.unproven
-		if from == 0 {
-			out.Conflicts = conflictsOf(v.suspects)
-		}
-	})
+	v := b.overview()
+	out := doc.SupplierPage{Suppliers: []doc.SupplierLine{}, Total: len(v.entries), Unproven: v.unproven, Lists: slices.Clone(v.known.holding.Kept)}
+	if from == 0 {
+		out.Conflicts = b.conflicts(v.suspects)
+	}
+	found := v.entries
 	if words := strings.Fields(strings.ToLower(text)); len(words) > 0 {
 		found = slices.DeleteFunc(slices.Clone(found), func(e *entry) bool {
 			all := strings.ToLower(strings.Join(slices.Concat([]string{e.Name, e.Number, e.Town}, e.Also, e.VAT, e.Numbers, numbers(e.Accounts)), "\n"))

@@ -14,10 +14,10 @@ func pageWithRows(rows ...string) doc.Page {
 	p := doc.Page{Number: 1, Width: 1000, Height: 1000}
 	for y, row := range rows {
 		for column, cell := range strings.Split(row, "\t") {
-			x := 50 + 450*float64(column)
+			x := 50 + 450*column
 			for word := range strings.FieldsSeq(cell) {
-				width := 6 * float64(len(word))
-				p.Words = append(p.Words, doc.Word{Text: word, Box: doc.Box{x, 100 + 16*float64(y), x + width, 112 + 16*float64(y)}})
+				width := 6 * len(word)
+				p.Words = append(p.Words, doc.Word{Text: word, Confidence: 1, Line: y, Box: doc.Box{x, 100 + 16*y, x + width, 112 + 16*y}})
 				x += width + 4
 			}
 		}

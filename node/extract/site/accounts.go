@@ -76,7 +76,8 @@ func (s *Site) OwnsAccount(account string) bool {
 }
 
 // LikeIBAN says whether an account begins as an IBAN does, whether or not its check digits hold.
-func LikeIBAN(account string) bool {
-	v := value.Compact(account)
+func LikeIBAN(account string) bool { return startsAsIBAN(value.Compact(account)) }
+
+func startsAsIBAN(v string) bool {
 	return len(v) > 4 && value.IBANLength(v[:2]) > 0 && value.IsDigit(rune(v[2])) && value.IsDigit(rune(v[3]))
 }

@@ -147,9 +147,11 @@ func failsMod11(number string) bool {
 	return sum != 0
 }
 
+const shortestIBAN = 15
+
 // domesticForm returns a compact account as it is written within its country, and whether it was an IBAN.
 func domesticForm(account string) (form string, iban bool) {
-	if !value.IBANHolds(account) {
+	if len(account) < shortestIBAN || !startsAsIBAN(account) {
 		return account, false
 	}
 	bban := account[4:]
