@@ -53,10 +53,18 @@ func (d *directory) profiles(key string) []*profile {
 	if len(all) > maxSharing && (strings.HasPrefix(key, numberKey) || strings.HasPrefix(key, accountKey)) {
 		return nil
 	}
+	if strings.HasPrefix(key, numberKey) && hasSeveralVATs(all) {
+		return nil // probably the buyer's number, extracted as the seller's
+	}
 	if d.counts == nil {
 		return all
 	}
 	return slices.DeleteFunc(slices.Clone(all), func(p *profile) bool { return !d.counts(p) })
+}
+
+func hasSeveralVATs(all []*profile) bool {
+	at := slices.IndexFunc(all, func(p *profile) bool { return len(p.supplier.VAT) > 0 })
+	return at >= 0 && slices.ContainsFunc(all, func(p *profile) bool { return differentVAT(all[at].supplier.Identity, p.supplier.Identity) })
 }
 
 // matches reports whether a key that a and b share makes them one supplier. Different VAT IDs always separate

@@ -79,6 +79,7 @@ func TestAccountsOfFinishedInvoices(t *testing.T) {
 		"sole trader by tax number":      {[]doc.Record{bill(1, "Jana Ohlsen", taxNo, old)}, bill(9, "Tischlerei Ohlsen", taxNo, next), held},
 		"sole trader by account":         {[]doc.Record{bill(1, "Jana Ohlsen", "other="+oldDomestic)}, bill(9, "Tischlerei Ohlsen", "other="+oldDomestic, next), held},
 		"buyer's number as seller's":     {[]doc.Record{bill(1, "Jana Ohlsen", "seller_tax_no=811907980", "buyer_vat_id="+otherVAT, old)}, bill(9, "Brise AG", "seller_tax_no=811907980", next), ""},
+		"one number for many suppliers":  {[]doc.Record{bill(1, ankerName, vat, taxNo, old), bill(2, "Brise AG", "vat="+otherVAT, taxNo)}, bill(9, "Jana Ohlsen", taxNo, next), ""},
 		"one factor for two suppliers":   {[]doc.Record{usual}, bill(9, "Brise AG", "vat="+otherVAT, next, "other="+oldAccount), ""},
 		"domestic form of a known IBAN":  {[]doc.Record{usual}, bill(9, ankerName, "other="+oldDomestic), ""},
 		"IBAN of a domestic account":     {[]doc.Record{bill(1, ankerName, "other="+oldDomestic)}, bill(9, ankerName, old), ""},
