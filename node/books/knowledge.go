@@ -163,7 +163,7 @@ func (b *Books) publish(k known, old *known) {
 		b.history.setCompanies(k.companies)
 	}
 	k.listed, k.listSite = old.listed, old.listSite
-	if newCompanies || k.holding.used() != old.holding.used() || len(k.edits.Forgotten) != len(old.edits.Forgotten) {
+	if newCompanies || k.holding.used() != old.holding.used() || !slices.Equal(k.edits.Forgotten, old.edits.Forgotten) {
 		k.indexList()
 		plain := make([]site.Supplier, len(k.listed.entries))
 		for i, e := range k.listed.entries {
