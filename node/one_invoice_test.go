@@ -116,7 +116,7 @@ func TestANewSiteSetsItselfUp(t *testing.T) {
 		document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: files, bubbles: true, cancelable: true }));
 		return true;
 	})()`, nordlicht))
-	b.do("use the list", chromedp.WaitReady(chromedp.CSS(`form[action="/suppliers/use"] button`)), chromedp.Click(chromedp.CSS(`form[action="/suppliers/use"] button`)), chromedp.WaitReady(chromedp.CSS(`.folk td`)))
+	b.do("use the list", chromedp.WaitReady(chromedp.CSS(`form[action="/suppliers/use"] button`)), chromedp.Click(chromedp.CSS(`form[action="/suppliers/use"] button`)), chromedp.WaitReady(chromedp.CSS(`.column-side .badge[data-state="done"]`)))
 	b.shot("site-suppliers")
 	var site struct {
 		Companies []doc.Company `json:"companies"`
@@ -124,7 +124,8 @@ func TestANewSiteSetsItselfUp(t *testing.T) {
 	p.ask(http.MethodGet, "/api/v1/site", "", http.StatusOK, &site)
 	var known doc.SupplierPage
 	p.ask(http.MethodGet, "/api/v1/suppliers", "", http.StatusOK, &known)
-	if len(site.Companies) != 1 || site.Companies[0].Name != "Brise Kontor GmbH" || len(known.Suppliers) != 1 || known.Suppliers[0].Number != "70001" || len(p.all()) != len(sellers) {
+	listed := slices.DeleteFunc(slices.Clone(known.Suppliers), func(s doc.SupplierLine) bool { return s.Learned })
+	if len(site.Companies) != 1 || site.Companies[0].Name != "Brise Kontor GmbH" || len(listed) != 1 || listed[0].Number != "70001" || len(p.all()) != len(sellers) {
 		t.Errorf("the site is %+v and knows %+v; %d documents", site.Companies, known.Suppliers, len(p.all()))
 	}
 }
