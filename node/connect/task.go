@@ -210,6 +210,17 @@ func (t *Task) Answered(ctx context.Context) {
 	t.save(ctx, true)
 }
 
+// Degraded reports a problem that does not stop the work. Works and Answered clear it.
+func (t *Task) Degraded(ctx context.Context, cause *doc.Cause) {
+	if t.now.Cause == nil || t.now.Cause.Error() != cause.Error() {
+		t.failed(ctx, cause)
+	}
+	t.save(ctx, false)
+}
+
+// Edited reports whether the system's setting was changed after the system was added.
+func (t *Task) Edited() bool { return !t.set.At.Equal(t.now.Of) }
+
 // save keeps how far the system is: now and then, or at once.
 func (t *Task) save(ctx context.Context, now bool) {
 	if !t.dirty || !now && time.Since(t.saved) < savePeriod {

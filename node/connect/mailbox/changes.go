@@ -3,13 +3,12 @@ package mailbox
 import (
 	"cmp"
 	"context"
+	"errors"
 	"net/http"
 	"net/url"
 	"slices"
 
-	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/doc"
 )
 
 // mark is the category that messages have in Outlook which were taken. It is kept there, so that none is taken twice even when
@@ -29,6 +28,13 @@ type change struct {
 	} `json:"from"`
 }
 
+// graphFolder is a source that is reached by Microsoft Graph.
+type graphFolder struct {
+	*graph
+	task     *connect.Task
+	from, to string // folder IDs; to is empty if messages stay
+}
+
 // followGraph works for a mailbox until ctx ends.
 func (m Mailbox) followGraph(ctx context.Context, t *connect.Task, at *place) error {
 	g, err := m.graph(at)
@@ -36,39 +42,44 @@ func (m Mailbox) followGraph(ctx context.Context, t *connect.Task, at *place) er
 		return err
 	}
 	defer g.client.CloseIdleConnections()
-	from, err := g.folder(ctx, m.folder(), false)
-	to := ""
+	f := &graphFolder{graph: g, task: t}
+	f.from, err = g.folder(ctx, m.folder(), false)
 	if err == nil && m.Move != "" {
-		to, err = g.folder(ctx, m.Move, true)
+		f.to, err = g.folder(ctx, m.Move, true)
 	}
-	for err == nil && ctx.Err() == nil {
-		if err = g.fetch(ctx, t, from, to); err == nil {
-			t.Works(ctx)
-			background.Pause(ctx, period)
-		}
+	if err != nil {
+		return cmp.Or(ctx.Err(), g.explained(err))
 	}
-	return cmp.Or(ctx.Err(), g.explained(err))
+	return (&importer{task: t, state: at, source: f}).run(ctx)
 }
 
-// fetch takes all messages that came since the last call.
-func (g *graph) fetch(ctx context.Context, t *connect.Task, from, to string) error {
-	for _, id := range slices.Clone(g.at.Taken) { // the work ended between the two
-		x := change{ID: id}
-		err := g.call(ctx, http.MethodGet, g.user()+"/messages/"+url.PathEscape(id)+"?$select=categories", nil, &x)
-		if err == nil || is(err, http.StatusNotFound) {
-			err = g.settle(ctx, t, x, to)
-		}
-		if err != nil {
+func (g *graphFolder) folderURL() string { return g.user() + "/mailFolders/" + url.PathEscape(g.from) }
+
+func (g *graphFolder) messageURL(id string) string {
+	return g.user() + "/messages/" + url.PathEscape(id)
+}
+
+func (g *graphFolder) check(ctx context.Context) error {
+	return g.call(ctx, http.MethodGet, g.folderURL()+"/messages/delta?$select=categories", nil, nil)
+}
+
+func (g *graphFolder) explain(err error) error { return g.explained(err) }
+
+func (g *graphFolder) listNew(ctx context.Context, handle func(message) error) error {
+	for _, id := range slices.Clone(g.at.Taken) { // the work ended between importing and marking
+		if err := handle(message{ID: id, Imported: true}); err != nil {
 			return err
 		}
+		g.clearTaken(ctx, id) // marked, or on the retry list
 	}
-	first := g.user() + "/mailFolders/" + url.PathEscape(from) + "/messages/delta?$select=categories"
+	first := g.folderURL() + "/messages/delta?$select=categories"
 	if g.m.filter() != "" {
 		first += ",from,subject"
 	}
 	if g.at.Folder != first {
 		g.at.Folder, g.at.Delta = first, ""
 	}
+	var roundOver error // later pages are still read, for removals that make room on the retry list
 	for link := cmp.Or(g.at.Delta, first); ; {
 		var page struct {
 			Value []change `json:"value"`
@@ -77,71 +88,111 @@ func (g *graph) fetch(ctx context.Context, t *connect.Task, from, to string) err
 		}
 		err := g.call(ctx, http.MethodGet, link, nil, &page)
 		if is(err, http.StatusGone) && link != first { // Microsoft forgot how far we were: the marks say it
+			// The full listing has the failed messages that are still in the folder.
+			g.at.Failed = slices.DeleteFunc(g.at.Failed, func(msg message) bool { return !msg.Imported })
 			g.at.Delta, link = "", first
 			continue
 		}
-		if err != nil {
+		if err == nil {
+			err = g.handleChanges(ctx, page.Value, handle)
+		}
+		if errors.Is(err, errRoundOver) {
+			roundOver, handle = err, func(message) error { return nil }
+		} else if err != nil {
 			return err
 		}
-		for _, x := range page.Value {
-			if x.Removed == nil && !slices.Contains(x.Categories, mark) && g.m.wants(x.From.EmailAddress.Address, x.Subject) {
-				if err := g.take(ctx, t, x, to); err != nil {
-					return err
-				}
-			}
-		}
 		if link = page.Next; link == "" {
-			if g.at.Delta != page.Delta {
+			if roundOver == nil && g.at.Delta != page.Delta {
 				g.at.Delta = page.Delta
-				t.Keep(ctx, *g.at)
+				g.task.Keep(ctx, *g.at)
 			}
-			return nil
+			return roundOver
 		}
 	}
 }
 
-// take makes a document of a message, and then moves or marks it. One that can never be taken is flagged, and stays.
-func (g *graph) take(ctx context.Context, t *connect.Task, x change, to string) error {
-	resp, err := g.ask(ctx, http.MethodGet, g.user()+"/messages/"+url.PathEscape(x.ID)+"/$value", nil)
-	if is(err, http.StatusNotFound) {
-		return nil // somebody removed it
+// handleChanges calls handle for each new message in a page of changes, and takes messages that
+// left the folder off the retry list. It returns the first error of handle.
+func (g *graphFolder) handleChanges(ctx context.Context, changes []change, handle func(message) error) (err error) {
+	for _, x := range changes {
+		switch {
+		case x.Removed != nil:
+			if g.at.forget(x.ID) {
+				g.task.Keep(ctx, *g.at)
+			}
+		case err == nil && !slices.Contains(x.Categories, mark) && g.m.wants(x.From.EmailAddress.Address, x.Subject):
+			err = handle(message{ID: x.ID})
+		}
 	}
-	if err != nil {
-		return err
-	}
-	defer resp.Body.Close()
-	name, whole, err := connect.Message(resp.Body)
-	if err == nil {
-		_, err = t.Take(ctx, whole, doc.Delivery{Name: name, Channel: "email", Type: g.m.Type})
-	}
-	if code := doc.CodeOf(err); code == doc.Invalid || code == doc.TooLarge || code == doc.Conflict {
-		t.Skipped(g.m.folder(), err)
-		return g.change(ctx, x, map[string]any{"flag": map[string]string{"flagStatus": "flagged"}})
-	}
-	if err != nil {
-		return err
-	}
-	g.at.Taken = append(g.at.Taken, x.ID)
-	t.Keep(ctx, *g.at)
-	return g.settle(ctx, t, x, to)
+	return err
 }
 
-// settle moves or marks a message that is durable here.
-func (g *graph) settle(ctx context.Context, t *connect.Task, x change, to string) error {
-	err := g.change(ctx, x, map[string]any{"isRead": true})
-	if err == nil && to != "" {
-		err = g.call(ctx, http.MethodPost, g.user()+"/messages/"+url.PathEscape(x.ID)+"/move", map[string]string{"destinationId": to}, nil)
-	}
-	if err != nil && !is(err, http.StatusNotFound) { // somebody removed it meanwhile
+// take imports a message, and then moves or marks it. A message that can never be imported is
+// flagged and stays.
+func (g *graphFolder) take(ctx context.Context, msg *message) error {
+	err := g.importAndMark(ctx, msg)
+	if err != nil && !is(err, http.StatusNotFound) { // not found: the message was deleted
 		return err
 	}
-	g.at.Taken = slices.DeleteFunc(g.at.Taken, func(id string) bool { return id == x.ID })
-	t.Keep(ctx, *g.at)
+	g.clearTaken(ctx, msg.ID)
 	return nil
 }
 
-// change changes a message, and marks it as taken.
-func (g *graph) change(ctx context.Context, x change, with map[string]any) error {
-	with["categories"] = append(slices.Clone(x.Categories), mark)
-	return g.call(ctx, http.MethodPatch, g.user()+"/messages/"+url.PathEscape(x.ID), with, nil)
+func (g *graphFolder) importAndMark(ctx context.Context, msg *message) error {
+	if !msg.Imported {
+		resp, err := g.ask(ctx, http.MethodGet, g.messageURL(msg.ID)+"/$value", nil)
+		if err != nil {
+			return err
+		}
+		rejected, err := g.m.submit(ctx, g.task, resp.Body)
+		_ = resp.Body.Close() // only read from
+		if err != nil {
+			return err
+		}
+		if rejected {
+			return g.markTaken(ctx, msg.ID, flagged())
+		}
+		msg.Imported, g.at.Taken = true, append(g.at.Taken, msg.ID)
+		g.task.Keep(ctx, *g.at)
+	}
+	if err := g.markTaken(ctx, msg.ID, map[string]any{"isRead": true}); err != nil || g.to == "" {
+		return err
+	}
+	return g.call(ctx, http.MethodPost, g.messageURL(msg.ID)+"/move", map[string]string{"destinationId": g.to}, nil)
+}
+
+func (g *graphFolder) clearTaken(ctx context.Context, id string) {
+	if i := slices.Index(g.at.Taken, id); i >= 0 {
+		g.at.Taken = slices.Delete(g.at.Taken, i, i+1)
+		g.task.Keep(ctx, *g.at)
+	}
+}
+
+// markTaken adds the category mark to a message, and sets the given properties.
+func (g *graphFolder) markTaken(ctx context.Context, id string, properties map[string]any) error {
+	var x change
+	if err := g.call(ctx, http.MethodGet, g.messageURL(id)+"?$select=categories", nil, &x); err != nil {
+		return err
+	}
+	if !slices.Contains(x.Categories, mark) {
+		x.Categories = append(x.Categories, mark)
+	}
+	properties["categories"] = x.Categories
+	return g.call(ctx, http.MethodPatch, g.messageURL(id), properties, nil)
+}
+
+func flagged() map[string]any {
+	return map[string]any{"flag": map[string]string{"flagStatus": "flagged"}}
+}
+
+func (g *graphFolder) flag(ctx context.Context, id string) error {
+	return g.call(ctx, http.MethodPatch, g.messageURL(id), flagged(), nil)
+}
+
+func (g *graphFolder) describe(ctx context.Context, id string) string {
+	var x change
+	if g.call(ctx, http.MethodGet, g.messageURL(id)+"?$select=from,subject", nil, &x) != nil {
+		return ""
+	}
+	return messageName(x.Subject, x.From.EmailAddress.Address)
 }

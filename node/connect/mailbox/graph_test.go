@@ -1,6 +1,7 @@
 package mailbox
 
 import (
+	"cmp"
 	"encoding/json"
 	"encoding/pem"
 	"fmt"
@@ -39,6 +40,9 @@ type microsoft struct {
 	log      []change // what changed, in its order
 	in       []string // folder of each change
 	fetched  int
+
+	failsAfterListing bool // an outage begins with the next download
+	down              bool
 }
 
 type graphMessage struct {
@@ -46,6 +50,7 @@ type graphMessage struct {
 	categories   []string
 	read         bool
 	flag         string
+	opaque       bool // S/MIME mail that Exchange cannot convert
 }
 
 func newMicrosoft(t *testing.T) *microsoft {
@@ -118,6 +123,9 @@ func (s *microsoft) serve(w http.ResponseWriter, r *http.Request) {
 		s.busy--
 		w.Header().Set("Retry-After", "0.128")
 		s.fail(w, http.StatusTooManyRequests, "TooManyRequests", "Please retry again later.")
+	case s.down || s.failsAfterListing && strings.HasSuffix(path, "/$value"):
+		s.down = true
+		s.fail(w, http.StatusInternalServerError, "ErrorInternalServerError", "An internal server error occurred. The operation failed.")
 	case !mine:
 		s.fail(w, http.StatusNotFound, "ErrorInvalidUser", "The requested user is invalid.")
 	case s.denied:
@@ -215,6 +223,10 @@ func (s *microsoft) message(w http.ResponseWriter, r *http.Request, call, id str
 	switch call {
 	case "GET messages/$value":
 		s.fetched++
+		if m.opaque {
+			s.fail(w, http.StatusInternalServerError, "ErrorMimeContentConversionFailed", "MIME content conversion failed.")
+			return
+		}
 		w.Header().Set("Content-Type", "text/plain")
 		if s.cut {
 			s.cut = false
@@ -224,7 +236,15 @@ func (s *microsoft) message(w http.ResponseWriter, r *http.Request, call, id str
 		}
 		fmt.Fprint(w, m.text)
 	case "GET messages":
-		s.say(w, http.StatusOK, map[string]any{"id": id, "categories": m.categories})
+		head, err := mail.ReadMessage(strings.NewReader(m.text))
+		if err != nil {
+			s.t.Error(err)
+			return
+		}
+		s.say(w, http.StatusOK, map[string]any{
+			"id": id, "categories": m.categories,
+			"subject": connect.Subject(head.Header.Get("Subject")), "from": map[string]any{"emailAddress": map[string]string{"address": head.Header.Get("From")}},
+		})
 	case "PATCH messages":
 		var in struct {
 			IsRead     bool
@@ -232,7 +252,10 @@ func (s *microsoft) message(w http.ResponseWriter, r *http.Request, call, id str
 			Flag       struct{ FlagStatus string }
 		}
 		s.read(r, &in)
-		m.read, m.categories, m.flag = m.read || in.IsRead, in.Categories, in.Flag.FlagStatus
+		m.read, m.flag = m.read || in.IsRead, cmp.Or(in.Flag.FlagStatus, m.flag)
+		if in.Categories != nil {
+			m.categories = in.Categories
+		}
 		s.changed(id)
 		s.say(w, http.StatusOK, map[string]any{"id": id, "categories": m.categories})
 	case "POST messages/move":

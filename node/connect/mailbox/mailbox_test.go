@@ -248,7 +248,13 @@ func (d *door) all() (out []string) {
 // run works for a mailbox as a node does, until it is stopped.
 func run(t *testing.T, d *door, kept state, m Mailbox) connect.Connection {
 	t.Helper()
-	raw, err := json.Marshal(map[string]any{"setting": m, "made": time.Unix(1, 0).UTC()})
+	return runSaved(t, d, kept, m, time.Time{})
+}
+
+// runSaved is run for a setting that was last edited at saved.
+func runSaved(t *testing.T, d *door, kept state, m Mailbox, saved time.Time) connect.Connection {
+	t.Helper()
+	raw, err := json.Marshal(map[string]any{"setting": m, "made": time.Unix(1, 0).UTC(), "saved": map[string]any{"at": saved}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -76,11 +76,24 @@ const mostToken = 64 << 10 // bytes of an answer
 
 // token gets one that is good for an hour or so: longer than signing in takes.
 func (m Mailbox) token(ctx context.Context, at *place) (string, error) {
+	token, err := m.requestToken(ctx, at, cmp.Or(at.Refresh, m.RefreshToken))
+	var cause *doc.Cause
+	if errors.As(err, &cause) && cause.Code == codeNoToken && at.Refresh != "" && at.Refresh != m.RefreshToken {
+		return m.requestToken(ctx, at, m.RefreshToken) // the stored token may be older than the settings
+	}
+	return token, err
+}
+
+const codeNoToken = "no_token"
+
+// requestToken requests an access token with a refresh token or, if that is empty, with the
+// client's credentials. It stores the refresh token to use next in at.
+func (m Mailbox) requestToken(ctx context.Context, at *place, refresh string) (string, error) {
 	form := url.Values{"client_id": {m.Client}}
 	if m.ClientSecret != "" {
 		form.Set("client_secret", m.ClientSecret)
 	}
-	if refresh := cmp.Or(at.Refresh, m.RefreshToken); refresh != "" {
+	if refresh != "" {
 		form.Set("grant_type", "refresh_token")
 		form.Set("refresh_token", refresh)
 	} else {
@@ -113,9 +126,9 @@ func (m Mailbox) token(ctx context.Context, at *place) (string, error) {
 	}
 	if err := json.NewDecoder(io.LimitReader(resp.Body, mostToken)).Decode(&answer); err != nil || answer.AccessToken == "" {
 		why, _, _ := strings.Cut(cmp.Or(answer.Description, answer.Error, resp.Status), "\n")
-		return "", doc.NewCause("no_token", "no token was issued: %[1]s", "check the settings of OAuth 2", why)
+		return "", doc.NewCause(codeNoToken, "no token was issued: %[1]s", "check the settings of OAuth 2", why)
 	}
-	if answer.RefreshToken != "" {
+	if answer.RefreshToken != "" || refresh != at.Refresh {
 		at.Refresh = answer.RefreshToken
 	}
 	return answer.AccessToken, nil

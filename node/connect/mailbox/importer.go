@@ -1,0 +1,289 @@
+package mailbox
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/recto-edge/recto/node/background"
+	"github.com/recto-edge/recto/node/connect"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+const (
+	maxFailed        = 300              // messages on the retry list, which must fit into the shared state
+	maxRoundFailures = 10               // in a row, after which a round ends
+	outageFailures   = 3                // messages that fail with no success since: the server is suspected
+	flagAfter        = 3                // failed attempts
+	maxRetryDelay    = 10 * time.Minute // between two attempts
+	maxNamed         = 5                // failed messages in the connection's state
+	maxText          = 120              // bytes of a stored name or cause
+)
+
+// source is a mail folder, reached by IMAP or Microsoft Graph.
+type source interface {
+	// listNew calls handle for each message after the stored position, and advances the position.
+	listNew(ctx context.Context, handle func(message) error) error
+	// take imports a message unless it is Imported, and then marks or moves it. A message that
+	// no longer exists is no error.
+	take(ctx context.Context, msg *message) error
+	// check returns an error if the server or the folder is unavailable. It reconnects if necessary.
+	check(ctx context.Context) error
+	// describe returns the subject and sender of a message, or "".
+	describe(ctx context.Context, id string) string
+	// flag flags a message for the people who read the mailbox.
+	flag(ctx context.Context, id string) error
+	// explain turns an error of the server into a message for an admin.
+	explain(err error) error
+}
+
+// message is a message that is being imported, or that is on the retry list.
+type message struct {
+	ID       string `json:"id"`                 // IMAP UID or Graph ID
+	Imported bool   `json:"imported,omitempty"` // durable here; only marking or moving it remains
+	Name     string `json:"name,omitempty"`
+	Cause    string `json:"cause,omitempty"`
+	Attempts int    `json:"attempts,omitempty"`
+	Isolated bool   `json:"isolated,omitempty"` // another message succeeded after its first failure
+	Flagged  bool   `json:"flagged,omitempty"`
+
+	retryAt time.Time
+}
+
+// intakeError is a failure of this node, such as a full disk. It ends the round, because it
+// would affect every message.
+type intakeError struct{ error }
+
+// Unwrap returns the underlying error.
+func (e intakeError) Unwrap() error { return e.error }
+
+// errRoundOver ends a round early; the next round continues at the same position.
+var errRoundOver = errors.New("too many messages failed")
+
+// importer imports the messages of a source. A message that fails goes on a retry list, and stays
+// there until it is imported or leaves the folder.
+type importer struct {
+	task   *connect.Task
+	state  *place
+	source source
+
+	failures int // in a row, in this part of the round
+}
+
+// run imports messages until ctx ends or the whole mailbox fails.
+func (im *importer) run(ctx context.Context) error {
+	for ; ctx.Err() == nil; background.Pause(ctx, period) {
+		if err := im.round(ctx); err != nil {
+			return cmp.Or(ctx.Err(), im.source.explain(err))
+		}
+		if cause := im.status(); cause != nil {
+			im.task.Degraded(ctx, cause)
+		} else {
+			im.task.Answered(ctx)
+		}
+	}
+	return ctx.Err()
+}
+
+// round imports the new messages, and then retries the failed messages that are due.
+func (im *importer) round(ctx context.Context) error {
+	im.failures = 0
+	err := im.source.listNew(ctx, func(msg message) error {
+		if im.state.failedIndex(msg.ID) >= 0 {
+			return nil
+		}
+		if len(im.state.Failed) >= maxFailed {
+			return errRoundOver
+		}
+		return im.process(ctx, msg)
+	})
+	if err != nil && !errors.Is(err, errRoundOver) {
+		return err
+	}
+	im.failures = 0
+	for _, listed := range slices.Clone(im.state.Failed) {
+		msg := im.state.Failed[im.state.failedIndex(listed.ID)] // a success may have made it due
+		if time.Now().Before(msg.retryAt) {
+			continue
+		}
+		if err := im.process(ctx, msg); errors.Is(err, errRoundOver) {
+			break
+		} else if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// process makes one attempt at a message. It blames the message for a failure only if the
+// server is available afterwards.
+func (im *importer) process(ctx context.Context, msg message) error {
+	for repeat := msg.Attempts == 0; ; repeat = false {
+		err := im.source.take(ctx, &msg)
+		if err == nil {
+			im.recordSuccess(ctx, msg)
+			return nil
+		}
+		if ctx.Err() != nil || errors.As(err, new(intakeError)) {
+			return err
+		}
+		if outage := im.source.check(ctx); outage != nil {
+			return outage
+		}
+		if !repeat { // a single dropped connection is not worth a report
+			return im.recordFailure(ctx, msg, err)
+		}
+	}
+}
+
+func (im *importer) recordSuccess(ctx context.Context, msg message) {
+	changed := im.state.forget(msg.ID)
+	if msg.Imported {
+		im.failures = 0
+		for i := range im.state.Failed {
+			if other := &im.state.Failed[i]; !other.Isolated { // an outage may have ended
+				other.Isolated, other.retryAt, changed = true, time.Time{}, true
+			}
+		}
+	}
+	if changed {
+		im.task.Keep(ctx, *im.state)
+	}
+}
+
+func (im *importer) recordFailure(ctx context.Context, msg message, cause error) error {
+	msg.Attempts++
+	msg.Cause = clip(cause.Error())
+	msg.retryAt = time.Now().Add(min(period<<min(msg.Attempts-1, 10), maxRetryDelay))
+	if msg.Attempts == 1 {
+		msg.Name = clip(cmp.Or(im.source.describe(ctx, msg.ID), "ID "+msg.ID))
+		im.task.Skipped("message "+msg.ID, cause)
+	}
+	if msg.Attempts >= flagAfter && !msg.Flagged && !msg.Imported && !im.suspectsOutage() {
+		msg.Flagged = im.source.flag(ctx, msg.ID) == nil // the state names the message in any case
+	}
+	if i := im.state.failedIndex(msg.ID); i >= 0 {
+		im.state.Failed[i] = msg
+	} else {
+		im.state.Failed = append(im.state.Failed, msg)
+	}
+	im.task.Keep(ctx, *im.state)
+	if err := im.source.check(ctx); err != nil { // describing the message may have dropped the connection
+		return err
+	}
+	if im.failures++; im.failures >= maxRoundFailures {
+		return errRoundOver
+	}
+	return nil
+}
+
+// suspectsOutage reports whether several messages failed and none has succeeded since.
+func (im *importer) suspectsOutage() bool {
+	n := 0
+	for _, msg := range im.state.Failed {
+		if !msg.Isolated {
+			n++
+		}
+	}
+	return n >= outageFailures
+}
+
+// status describes the failed messages for the connection's state. It is nil if there are none.
+func (im *importer) status() *doc.Cause {
+	failed := im.state.Failed
+	if len(failed) == 0 {
+		return nil
+	}
+	var named []string
+	for _, msg := range failed[:min(len(failed), maxNamed)] {
+		named = append(named, msg.Name+" ("+msg.Cause+")")
+	}
+	if len(failed) > maxNamed {
+		named = append(named, "…")
+	}
+	count, list := strconv.Itoa(len(failed)), strings.Join(named, "; ")
+	switch {
+	case len(failed) >= maxFailed:
+		return doc.NewCause("retry_list_full", "no new mail is imported, because %[1]s messages have failed: %[2]s", "check the mail server, or move these messages out of the folder", count, list)
+	case im.suspectsOutage():
+		return doc.NewCause("server_failing", "the mail server fails on every message, %[1]s so far: %[2]s", "check the mail server; Recto keeps retrying", count, list)
+	}
+	return doc.NewCause("messages_failed", "some messages cannot be fetched or moved, %[1]s in all: %[2]s", "Recto keeps retrying; or upload their attachments and move them out of the folder", count, list)
+}
+
+func (p *place) failedIndex(id string) int {
+	return slices.IndexFunc(p.Failed, func(msg message) bool { return msg.ID == id })
+}
+
+// forget removes a message from the retry list, and reports whether it was there.
+func (p *place) forget(id string) bool {
+	i := p.failedIndex(id)
+	if i >= 0 {
+		p.Failed = slices.Delete(p.Failed, i, i+1)
+	}
+	return i >= 0
+}
+
+// clip makes text from a server or a sender safe to store and to print. It also replaces the
+// characters that JSON would escape, so that the size of the retry list is bounded.
+func clip(text string) string {
+	text = strings.Map(func(r rune) rune {
+		if !unicode.IsPrint(r) || strings.ContainsRune(`<>&"\`, r) {
+			return ' '
+		}
+		return r
+	}, text)
+	if text = strings.Join(strings.Fields(text), " "); len(text) > maxText {
+		text = strings.ToValidUTF8(text[:maxText], "") + "…"
+	}
+	return text
+}
+
+// messageName returns how a message is named in the connection's state.
+func messageName(subject, sender string) string {
+	if subject == "" || sender == "" {
+		return subject + sender
+	}
+	return sender + ", " + subject
+}
+
+// submit stores the message that body streams as a document. rejected reports that the message
+// can never be imported, for example because it is too large.
+func (m Mailbox) submit(ctx context.Context, t *connect.Task, body io.Reader) (rejected bool, err error) {
+	in := &errorRecorder{Reader: body}
+	name, whole, err := connect.Message(in)
+	if err == nil {
+		_, err = t.Take(ctx, whole, doc.Delivery{Name: name, Channel: "email", Type: m.Type})
+	}
+	switch code := doc.CodeOf(err); {
+	case err == nil:
+		return false, nil
+	case in.err != nil:
+		return false, in.err
+	case code == doc.Invalid || code == doc.TooLarge || code == doc.Conflict:
+		t.Skipped(m.folder(), err)
+		return true, nil
+	}
+	return false, intakeError{err}
+}
+
+// errorRecorder records a read error, to distinguish the server's failures from the node's.
+type errorRecorder struct {
+	io.Reader
+	err error
+}
+
+// Read implements io.Reader.
+func (r *errorRecorder) Read(p []byte) (int, error) {
+	n, err := r.Reader.Read(p)
+	if err != nil && !errors.Is(err, io.EOF) {
+		r.err = err
+	}
+	return n, err
+}
