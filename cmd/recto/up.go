@@ -74,7 +74,7 @@ func runUp(ctx context.Context, s streams, args []string) error {
 	fs.StringVar(&f.station.SFTP, "sftp", "", "take them by SFTP at this address, such as 0.0.0.0:2222")
 	fs.StringVar(&f.station.FTPS, "ftps", "", "take them by FTPS at this address, such as 0.0.0.0:2121")
 	fs.StringVar(&f.logLevel, "log", "", "debug, info, warn or error")
-	fs.StringVar(&f.cluster.Join, "join", "", "at the first start: join the cluster of the member at this address, host:port")
+	fs.StringVar(&f.cluster.Join, "join", "", "at the first start: join the cluster of the node at this address, host:port; separate several with commas")
 	fs.StringVar(&f.cluster.Token, "token", "", "with --join: what recto token create gave, or the path of a file with it")
 	fs.StringVar(&f.cluster.Name, "name", "", "how people call this machine (default: its host name)")
 	fs.StringVar(&f.cluster.Listen, "peer-listen", "", "address for other members (default: the host of --listen, port 8421); the next port is used, too")

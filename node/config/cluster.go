@@ -22,10 +22,10 @@ type Cluster struct {
 	Advertise string `toml:"advertise"`
 	// Name is how people call this machine. Empty: its host name.
 	Name string `toml:"name"`
-	// Join is the address of a member of the cluster to join at the first start,
-	// host:port, and Token what recto token create gave, or the path of a file with it.
-	// A machine that belongs to a cluster already looks at neither, and one whose own
-	// address (Advertise) is that of Join is the first.
+	// Join is the comma-separated addresses (host:port) of the nodes to join at the first
+	// start, and Token the output of recto token create, or the path of a file with it. A
+	// node that belongs to a cluster ignores both. The node whose Advertise is the first
+	// address founds the cluster, unless it has a token or another node answers.
 	Join  string `toml:"join"`
 	Token string `toml:"token"`
 	// HolderPatience is for tests, see members.Config.
@@ -53,9 +53,12 @@ func (c Cluster) validate() error {
 	if (c.Join == "") != (c.Token == "") {
 		return fmt.Errorf("cluster.join and cluster.token: give both or neither; recto token create, on a member, prints them")
 	}
-	if c.Join != "" {
-		if host, port, err := members.SplitPort(c.Join); err != nil || host == "" || port == 0 {
-			return fmt.Errorf("cluster.join: %q is not host:port of a member (port 8421 unless you chose another)", c.Join)
+	if c.Join == "" {
+		return nil
+	}
+	for _, addr := range members.SplitJoin(c.Join) {
+		if host, port, err := members.SplitPort(addr); err != nil || host == "" || port == 0 {
+			return fmt.Errorf("cluster.join: %q is not host:port of a member (port 8421 unless you chose another)", addr)
 		}
 	}
 	return nil

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"syscall"
@@ -45,20 +44,14 @@ func (m *Members) openControl(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if join := m.cfg.Join; join != "" && join != m.cfg.Address.Advertise { // who is told to join itself is the first
-		token, missing := m.joinToken()
-		joined, err := cluster.Join(ctx, cfg, join, token)
-		switch {
-		case errors.Is(err, cluster.ErrMember):
-			m.log.Info("this machine is a member already: --join is ignored")
-		case missing != nil:
-			return fmt.Errorf("join %s: %w; recto token create, on a member, prints a token", join, missing)
-		case err != nil:
-			return fmt.Errorf("join %s: %w", join, err)
-		default:
-			m.log.Info("let into the cluster: it says joined when this machine counts as a member", "cluster", joined.ClusterID, "members", len(joined.Members))
+	if m.cfg.Join != "" {
+		joined, err := m.joinCluster(ctx, cfg)
+		if err != nil {
+			return err
 		}
-		cfg.ClusterID = "" // whatever this machine called itself before
+		if joined {
+			cfg.ClusterID = "" // whatever this machine called itself before
+		}
 	}
 	m.control, err = cluster.Open(ctx, cfg)
 	if errors.Is(err, syscall.EADDRINUSE) && m.cfg.Address.Peer == "" {
@@ -71,15 +64,6 @@ func (m *Members) openControl(ctx context.Context) error {
 	}
 	m.route = cfg.Route
 	return err
-}
-
-// joinToken gives the token for a join, which may be in a file.
-func (m *Members) joinToken() (string, error) {
-	if !filepath.IsAbs(m.cfg.Token) {
-		return m.cfg.Token, nil
-	}
-	raw, err := os.ReadFile(m.cfg.Token)
-	return string(raw), err
 }
 
 // ControlConfig says how this member's control plane is opened.

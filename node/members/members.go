@@ -32,7 +32,7 @@ type Config struct {
 	Cluster string // ID of its cluster, as far as the data folder knows it
 	Version string
 	Address Address
-	Join    string // address of a member of the cluster to join at the first start, host:port
+	Join    string // comma-separated addresses (host:port) of the nodes to join at the first start
 	Token   string // that lets this machine in
 	Workers int    // documents that it reads at the same time
 

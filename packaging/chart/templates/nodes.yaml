@@ -66,13 +66,14 @@ spec:
       containers:
         - name: recto
           image: {{ .Values.image }}
-          args: # the first node begins a cluster, the others join it, each by a token of its own
+          args: # the first node founds the cluster unless one exists; every other start with an empty volume needs a token
             - up
             - --config=/etc/recto/recto.toml
             - --name=$(POD)
             - --peer-listen=:8421
             - --peer-advertise=$(POD).{{ $name }}-nodes:8421
-            - --join={{ $name }}-0.{{ $name }}-nodes:8421
+            # All five possible nodes, so that changing their number restarts no pod.
+            - --join={{ range $i := until 5 }}{{ if $i }},{{ end }}{{ $name }}-{{ $i }}.{{ $name }}-nodes:8421{{ end }}
             - --token=/run/tokens/$(POD)
           env:
             - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}

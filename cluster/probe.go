@@ -1,0 +1,38 @@
+package cluster
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+)
+
+// MemberAnswers reports whether a member of any cluster answers on the peer port at addr.
+// A node that is still joining is no member. A port that accepts the connection and then
+// stays silent counts as a member, because a member does so while it starts.
+func MemberAnswers(ctx context.Context, cfg Config, addr string) bool {
+	cfg.fill()
+	dial, cancel := context.WithTimeout(ctx, handshakeTime)
+	defer cancel()
+	raw, err := cfg.Dial(dial, "tcp", addr)
+	if err != nil {
+		return false
+	}
+	defer func() { _ = raw.Close() }() // no data was sent
+	ctx, cancel = context.WithTimeout(ctx, handshakeTime)
+	defer cancel()
+	conn := tls.Client(raw, &tls.Config{
+		MinVersion: tls.VersionTLS13, ServerName: serverName, NextProtos: []string{protoHTTP},
+		InsecureSkipVerify: true, // the authority is unknown, and nothing is sent or trusted
+	})
+	if err := conn.HandshakeContext(ctx); err != nil {
+		return errors.Is(err, context.DeadlineExceeded)
+	}
+	// A member presents its authority too; a joining node has only a self-signed certificate.
+	return len(conn.ConnectionState().PeerCertificates) > 1
+}
+
+// IsToken reports whether text has the form of a join token.
+func IsToken(text string) bool {
+	_, _, err := splitToken(text)
+	return err == nil
+}

@@ -1,0 +1,160 @@
+package members
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/recto-edge/recto/cluster"
+)
+
+// SplitJoin returns the addresses in a comma-separated value of --join.
+func SplitJoin(join string) []string {
+	addrs := strings.Split(join, ",")
+	for i := range addrs {
+		addrs[i] = strings.TrimSpace(addrs[i])
+	}
+	return addrs
+}
+
+// firstPod matches the address of the first pod of a StatefulSet, such as recto-0.recto-nodes:8421.
+var firstPod = regexp.MustCompile(`^([a-z][a-z0-9-]*)-0(\.[a-z0-9-]+-nodes[.:].*)$`)
+
+// maxPods is the largest number of nodes that the Helm chart runs.
+const maxPods = 5
+
+// joinTargets returns the addresses of the other nodes in join, and whether the node with the
+// address self is named first. Only that node may found a cluster.
+func joinTargets(join, self string) (peers []string, first bool) {
+	addrs := SplitJoin(join)
+	first = addrs[0] == self
+	peers = slices.DeleteFunc(addrs, func(addr string) bool { return addr == self })
+	if pod := firstPod.FindStringSubmatch(self); pod != nil && len(peers) == 0 {
+		// Earlier Helm charts name only the first pod.
+		for i := 1; i < maxPods; i++ {
+			peers = append(peers, fmt.Sprintf("%s-%d%s", pod[1], i, pod[2]))
+		}
+	}
+	return peers, first
+}
+
+// joinCluster acts on --join. It reports whether the data folder belongs to a cluster that it
+// joined, now or earlier. If it does not and the error is nil, the node is its cluster's founder.
+func (m *Members) joinCluster(ctx context.Context, cfg cluster.Config) (joined bool, err error) {
+	peers, first := joinTargets(m.cfg.Join, m.cfg.Address.Advertise)
+	token, unreadable := m.joinToken()
+	result, err := joinAny(ctx, cfg, peers, token)
+	switch {
+	case err == nil:
+		m.log.Info("let into the cluster: it says joined when this machine counts as a member", "cluster", result.ClusterID, "members", len(result.Members))
+		return true, nil
+	case errors.Is(err, cluster.ErrMember):
+		m.log.Info("this machine is a member already: --join is ignored")
+		return true, nil
+	case first && errors.Is(err, cluster.ErrNotEmpty):
+		return false, nil // the founder starts again
+	case first && errors.Is(err, cluster.ErrToken) && m.lacksToken(token, unreadable):
+		return false, m.checkNoCluster(ctx, cfg, peers)
+	case unreadable != nil && errors.Is(err, cluster.ErrToken):
+		return false, fmt.Errorf("join %s: %w; recto token create, on a member, prints a token", m.cfg.Join, unreadable)
+	case first && errors.Is(err, cluster.ErrUnreachable):
+		return false, fmt.Errorf("join %s: %w\nA node that has a join token does not found a cluster. Name the other nodes in --join or, for a new installation, delete the token", m.cfg.Join, err)
+	}
+	return false, fmt.Errorf("join %s: %w", m.cfg.Join, err)
+}
+
+// joinAny joins through the first of the addresses that admits this node.
+func joinAny(ctx context.Context, cfg cluster.Config, addrs []string, token string) (cluster.Joined, error) {
+	if len(addrs) == 0 {
+		addrs = []string{cfg.Advertise} // nothing answers there, but Join first reports the state of the folder
+	}
+	var failures []error
+	for _, addr := range addrs {
+		joined, err := cluster.Join(ctx, cfg, addr, token)
+		tryNext := slices.ContainsFunc([]error{cluster.ErrUnreachable, cluster.ErrOtherCluster, cluster.ErrRemoved, cluster.ErrNoQuorum},
+			func(target error) bool { return errors.Is(err, target) })
+		if !tryNext {
+			return joined, err
+		}
+		if !slices.ContainsFunc(failures, func(e error) bool { return e.Error() == err.Error() }) {
+			failures = append(failures, err)
+		}
+	}
+	return cluster.Joined{}, errors.Join(failures...)
+}
+
+// joinToken returns the token for a join, which may be in a file.
+func (m *Members) joinToken() (string, error) {
+	if !filepath.IsAbs(m.cfg.Token) {
+		return m.cfg.Token, nil
+	}
+	raw, err := os.ReadFile(m.cfg.Token)
+	return string(raw), err
+}
+
+// lacksToken reports whether the admin gave this node no token. A truncated or unreadable
+// token counts as a token. Since --join requires --token, a founder may have a placeholder.
+func (m *Members) lacksToken(token string, readErr error) bool {
+	switch {
+	case readErr != nil:
+		return errors.Is(readErr, fs.ErrNotExist)
+	case filepath.IsAbs(m.cfg.Token):
+		return strings.TrimSpace(token) == ""
+	}
+	return !strings.HasPrefix(strings.TrimSpace(token), "rc")
+}
+
+// checkNoCluster returns an error if there is evidence of a cluster that this node, whose data
+// folder is empty, should join instead of founding a second one.
+func (m *Members) checkNoCluster(ctx context.Context, cfg cluster.Config, peers []string) error {
+	answers := make([]bool, len(peers))
+	var probes sync.WaitGroup
+	for i, addr := range peers {
+		probes.Go(func() { answers[i] = cluster.MemberAnswers(ctx, cfg, addr) })
+	}
+	probes.Wait()
+	if err := context.Cause(ctx); err != nil {
+		return err
+	}
+	const refusal = "this node has an empty data folder and no join token, and does not found a second cluster"
+	remedy := fmt.Sprintf("On another node, run recto remove %s and recto token create, and give this node the token (--token)", cfg.Name)
+	if i := slices.Index(answers, true); i >= 0 {
+		return fmt.Errorf("%s: a node answers at %s. %s", refusal, peers[i], remedy)
+	}
+	if file := siblingToken(m.cfg.Token); file != "" {
+		return fmt.Errorf("%s: the join token in %s shows that a cluster exists. %s. For a new installation, delete the old tokens", refusal, file, remedy)
+	}
+	return nil
+}
+
+// maxTokenFile is the size in bytes above which a file is not read as a join token.
+const maxTokenFile = 256
+
+// siblingToken returns a file that holds another node's join token in the folder of
+// tokenPath, or "". Only a running cluster issues tokens, so such a file reveals the cluster
+// even while all its nodes are down.
+func siblingToken(tokenPath string) string {
+	if !filepath.IsAbs(tokenPath) {
+		return ""
+	}
+	dir := filepath.Dir(tokenPath)
+	entries, _ := os.ReadDir(dir) // a missing folder has no tokens
+	for _, e := range entries {
+		path := filepath.Join(dir, e.Name())
+		info, err := os.Stat(path) // follows the symbolic links of a Kubernetes secret
+		if err != nil || !info.Mode().IsRegular() || info.Size() > maxTokenFile {
+			continue
+		}
+		if raw, err := os.ReadFile(path); err == nil && cluster.IsToken(string(raw)) {
+			return path
+		}
+	}
+	return ""
+}
