@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -186,6 +187,9 @@ func TestSite_RecoversAlone(t *testing.T) {
 	}
 	left.Start()
 	readEverywhere(t, s, ids...)
+	if events, _, err := left.Deeds(t.Context(), url.Values{"action": {"member.remove"}}); err != nil || len(events) != 2 {
+		t.Errorf("the audit log has the removals %+v, want two: %v", events, err)
+	}
 	ids = append(ids, submit(t, left, "V-after").ID)
 	if err := s.Members[0].TryStart(t.Context()); err == nil || !strings.Contains(err.Error(), "removed") {
 		t.Errorf("a member that was given up starts again: %v", err)

@@ -73,6 +73,9 @@ func Recover(ctx context.Context, cfg config.Config, confirm func(RecoverPlan) b
 	if !confirm(plan) {
 		return nil
 	}
+	if err := saveRecoveryEvents(n.cfg.Data, rescue.Lost); err != nil {
+		return err
+	}
 	// The broker's group counts members that are gone. The files know everything it
 	// does, so it begins anew, alone, and the log is made from them. It is put aside
 	// first: a recovery that breaks off here can be asked for again.

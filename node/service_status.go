@@ -7,6 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
@@ -46,6 +47,7 @@ func (s status) Status(ctx context.Context) (api.NodeStatus, error) {
 type maintenance struct{ n *Node }
 
 func (m maintenance) Backup(ctx context.Context, w io.Writer, after time.Time) error {
+	ctx, _ = blob.AllowGaps(ctx) // an admin can always save what is reachable
 	return m.n.Backup(ctx, w, after)
 }
 

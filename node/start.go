@@ -39,6 +39,7 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 		{"other members", n.startPeers},
 		{"state of connections", n.startBoard},
 		{"api", func(ctx context.Context) error { return n.startAPI(ctx, out) }},
+		{"recovery audit", n.startRecoveryAudit},
 		{"arrivals", n.startKinds(true)},
 		{partBroker, n.startBroker},
 		{"members", n.startMembers},

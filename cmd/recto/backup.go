@@ -57,7 +57,8 @@ func runBackup(ctx context.Context, s streams, args []string) error {
 		}
 	}
 	p := progress(s.err)
-	n, err := io.Copy(out, &counted{body, func(n int64) { p.show(fmt.Sprintf("%.1f MB", float64(n)/1e6), 0, 0) }, 0})
+	var n int64
+	gaps, err := copyBackup(out, &counted{body, func(read int64) { n = read; p.show(fmt.Sprintf("%.1f MB", float64(n)/1e6), 0, 0) }, 0})
 	p.done()
 	if err == nil {
 		err = out.Close()
@@ -73,6 +74,9 @@ func runBackup(ctx context.Context, s streams, args []string) error {
 	}
 	if err != nil {
 		return fmt.Errorf("the backup is not whole: %w", err)
+	}
+	if len(gaps) > 0 {
+		return incompleteBackup(files[0], gaps)
 	}
 	_, err = fmt.Fprintf(s.out, "%s: %.1f MB\n", files[0], float64(n)/1e6)
 	return err

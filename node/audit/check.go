@@ -15,7 +15,11 @@ import (
 )
 
 // later gives the last entry of this member that the store has behind one that its disk knows.
+//
+// It does not require unreachable members, or a dead member could never be removed: each entry that this member
+// wrote is on its own disk or on two others.
 func (j *Journal) later(ctx context.Context, behind chain.Last) (*chain.Last, error) {
+	ctx, _ = blob.AllowGaps(ctx)
 	days, err := j.days(ctx)
 	if err != nil {
 		return nil, err

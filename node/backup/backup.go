@@ -42,6 +42,10 @@ type Source struct {
 
 // Write writes all objects of store and the control state to w; with after, only those
 // objects that came since a backup that was begun then.
+//
+// If ctx was made by blob.AllowGaps, Write leaves out damaged objects and those that only
+// unreachable nodes hold. It then finishes the backup, marks it as incomplete, and returns
+// ErrIncomplete.
 func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, after time.Time) error {
 	tw := tar.NewWriter(w)
 	mark := Manifest{Format: 1, Version: from.Version, Node: from.Node, At: time.Now().UTC(), After: after}
@@ -54,6 +58,10 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 			return nil
 		}
 		f, err := store.Open(ctx, i.Key)
+		if gaps := blob.GapsOf(ctx); gaps != nil && errors.Is(err, blob.ErrDamaged) {
+			gaps.Add(i.Key + " is damaged and was left out")
+			return nil
+		}
 		if err != nil {
 			return fmt.Errorf("back up %s: %w", i.Key, err)
 		}
@@ -72,6 +80,7 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 	if err := from.Control(&control); err != nil {
 		return fmt.Errorf("back up control state: %w", err)
 	}
+	mark.Incomplete = blob.GapsOf(ctx).Reasons()
 	last, err := json.Marshal(mark)
 	if err != nil {
 		return err
@@ -87,8 +96,14 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 			return err
 		}
 	}
-	return tw.Close()
+	if err := tw.Close(); err != nil || len(mark.Incomplete) == 0 {
+		return err
+	}
+	return fmt.Errorf("%w: %s", ErrIncomplete, strings.Join(mark.Incomplete, "; "))
 }
+
+// ErrIncomplete reports a backup that was written to its end but may lack objects.
+var ErrIncomplete = errors.New("the backup may be incomplete")
 
 // Objects is where a backup is brought: a blob.Store, as far as it takes part.
 type Objects interface {

@@ -20,6 +20,8 @@ type Manifest struct {
 	At      time.Time `json:"at"` // when the backup began
 	Objects int       `json:"objects"`
 	After   time.Time `json:"after,omitzero"` // when its base began; zero for a full backup
+
+	Incomplete []string `json:"incomplete,omitempty"` // why objects may be missing
 }
 
 // ReadManifest returns the manifest of a backup. If r is an io.Seeker, the

@@ -43,7 +43,8 @@ func (m *Members) extentOf(id string) copies.Extent {
 }
 
 // addExtents says how far the files are copied to the members of today: as far as the one is
-// that has most left. Who does not answer, or sees other members, may lack anything.
+// that has most left. Who does not answer, or sees other members, may lack anything. The
+// files count as whole only when every member has also recorded that the others' are.
 func (m *Members) addExtents(v *doc.ClusterView) {
 	var keep []string
 	for _, x := range v.Members {
@@ -54,6 +55,7 @@ func (m *Members) addExtents(v *doc.ClusterView) {
 	set, all := copies.SetOf(keep), &v.Copies
 	all.Whole, all.Due = true, 0
 	counted := true
+	var unconfirmed []string
 	for i := range v.Members {
 		x := &v.Members[i]
 		if x.State == doc.MemberJoining || x.State == doc.MemberRemoved {
@@ -62,12 +64,18 @@ func (m *Members) addExtents(v *doc.ClusterView) {
 		e := m.extentOf(x.ID)
 		x.CopiesDue = e.Due
 		all.Due += e.Due
-		all.Whole = all.Whole && e.Whole && e.Set == set
+		all.Whole = all.Whole && e.Whole && e.Set == set && len(e.Unconfirmed) == 0
+		unconfirmed = append(unconfirmed, e.Unconfirmed...)
 		counted = counted && (e.Whole || e.Bytes > 0)
 		if left, most := e.Bytes-e.Copied, all.Bytes-all.Copied; left > most || left == most && e.Bytes > all.Bytes {
 			all.Bytes, all.Copied = e.Bytes, e.Copied
 		}
 		if o, _ := m.control.Member(x.ID); len(keep) > 1 && m.has.Bucket == nil && !m.spare(o, e) {
+			x.Needed = "files are"
+		}
+	}
+	for i := range v.Members {
+		if x := &v.Members[i]; len(keep) > 1 && m.has.Bucket == nil && slices.Contains(unconfirmed, x.ID) {
 			x.Needed = "files are"
 		}
 	}

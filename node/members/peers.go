@@ -149,6 +149,9 @@ func (m *Members) askOthers(ctx context.Context) {
 				return
 			}
 			m.known.hear(o.ID, h)
+			if err := m.has.Copies.Confirm(o.ID, h.Extent); err != nil {
+				m.log.Warn("cannot record the replication state of a node; retrying", "member", o.Name, "error", err)
+			}
 		})
 	}
 	wg.Wait()

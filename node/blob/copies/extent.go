@@ -3,6 +3,7 @@ package copies
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -18,6 +19,10 @@ type Extent struct {
 	Due    int    `json:"due"`    // objects that lack copies or were not compared yet; above 0 unless Whole
 	Bytes  int64  `json:"bytes"`  // of all objects; 0: not counted yet
 	Copied int64  `json:"copied"` // of those whose copies are all there
+
+	// Unconfirmed lists the other members whose objects this member has not yet recorded as
+	// replicated. If one of them fails, this member cannot list objects.
+	Unconfirmed []string `json:"unconfirmed,omitempty"`
 }
 
 // tally is some objects.
@@ -37,9 +42,10 @@ type spread struct {
 // Extent says how far what this member has is copied.
 func (c *Copies) Extent() Extent {
 	v, s := c.now.Load(), &c.repair
+	unconfirmed := c.strangers()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	e := Extent{Set: v.set, Spare: s.spread.among(v), Bytes: s.spread.all.Bytes}
+	e := Extent{Set: v.set, Spare: s.spread.among(v), Bytes: s.spread.all.Bytes, Unconfirmed: unconfirmed}
 	if len(v.members) == 0 {
 		return e // who the members are is not known yet
 	}
@@ -58,6 +64,27 @@ func (c *Copies) Extent() Extent {
 	e.Due = max(1, s.spread.all.Objects-s.spread.passed.Objects+len(s.due))
 	e.Copied = min(e.Bytes, max(0, s.spread.passed.Bytes-due))
 	return e
+}
+
+// Confirm durably records that the objects of member id are replicated, if the extent
+// that the member reported shows that.
+func (c *Copies) Confirm(id string, reported Extent) error {
+	v := c.now.Load()
+	if !reported.Spare || reported.Set != v.set || c.placed(id) {
+		return nil
+	}
+	s := &c.repair
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if _, member := v.members[id]; !member || c.now.Load().set != v.set {
+		return nil
+	}
+	s.placedBy[id] = true
+	if err := c.keepNote(placedFile, slices.Sorted(maps.Keys(s.placedBy))); err != nil {
+		delete(s.placedBy, id) // so that the next report is recorded again
+		return fmt.Errorf("record that the objects of %s are replicated: %w", v.name(id), err)
+	}
+	return nil
 }
 
 // among says whether those that had everything between them all stay. While one leaves, what

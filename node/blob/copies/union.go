@@ -12,7 +12,8 @@ import (
 )
 
 // List implements Store: what any member has, each key once. When members that do
-// not answer may alone have objects, it is Unavailable instead of incomplete.
+// not answer may alone have objects, it is Unavailable instead of incomplete, unless
+// ctx was made by blob.AllowGaps.
 func (c *Copies) List(ctx context.Context, prefix, after string, fn func(blob.Info) error) error {
 	if err := blob.CheckPrefix(prefix); err != nil {
 		return err
@@ -27,7 +28,7 @@ func (c *Copies) List(ctx context.Context, prefix, after string, fn func(blob.In
 	if !c.covered(v, silent) {
 		ask, silent = append(ask, silent...), nil
 	}
-	m := &merge{c: c, v: v, silent: silent}
+	m := &merge{c: c, v: v, silent: silent, gaps: blob.GapsOf(ctx)}
 	defer m.end()
 	m.add("", all(ctx, c.local, prefix, after))
 	for _, id := range ask {
@@ -36,6 +37,9 @@ func (c *Copies) List(ctx context.Context, prefix, after string, fn func(blob.In
 	err := m.run(fn)
 	if errors.Is(err, blob.Stop) {
 		return nil
+	}
+	if err == nil {
+		err = context.Cause(ctx) // a cancelled remote listing ends early, without an error
 	}
 	return err
 }
@@ -128,7 +132,8 @@ type merge struct {
 	c      *Copies
 	v      *view
 	from   []*drawn
-	silent []string // members whose listing is not or not wholly there
+	silent []string   // members whose listing is not or not wholly there
+	gaps   *blob.Gaps // nil: the listing must be complete
 }
 
 // drawn is one listing with its next object.
@@ -162,10 +167,7 @@ func (m *merge) advance(d *drawn) error {
 	case err != nil:
 		d.over = true
 		m.silent = append(m.silent, d.id)
-		if !m.c.covered(m.v, m.silent) {
-			return &doc.Error{Code: doc.Unavailable, Err: err, Message: fmt.Sprintf(
-				"objects cannot be listed without %s: bring it back, or remove it from the cluster", m.v.names(m.silent))}
-		}
+		return m.checkCoverage(err)
 	case !ok:
 		d.over = true
 	default:
@@ -174,9 +176,25 @@ func (m *merge) advance(d *drawn) error {
 	return nil
 }
 
+// checkCoverage returns an error, or records a gap, if the silent members may hold the
+// only copy of an object.
+func (m *merge) checkCoverage(cause error) error {
+	if m.c.covered(m.v, m.silent) {
+		return nil
+	}
+	if m.gaps == nil {
+		return &doc.Error{Code: doc.Unavailable, Err: cause, Message: fmt.Sprintf(
+			"objects cannot be listed without %s: bring it back, or remove it from the cluster", m.v.names(m.silent))}
+	}
+	for _, id := range m.silent {
+		m.gaps.Add(fmt.Sprintf("node %s is unreachable and may hold the only copy of some files (start it, or remove it with recto remove --force)", m.v.name(id)))
+	}
+	return nil
+}
+
 func (m *merge) run(fn func(blob.Info) error) error {
-	if !m.c.covered(m.v, m.silent) {
-		return doc.Errorf(doc.Unavailable, "objects cannot be listed without %s: bring it back, or remove it from the cluster", m.v.names(m.silent))
+	if err := m.checkCoverage(nil); err != nil {
+		return err
 	}
 	for _, d := range m.from {
 		if err := m.advance(d); err != nil {
