@@ -212,10 +212,11 @@ chaos-scenarios: build ## Growth, rolling upgrade, failover and spread of work, 
 SAFE_SEEDS ?= 10
 SAFE_FIRST ?= 1
 SAFE_BOXES ?= 3
+SAFE_MB ?= 64
 .PHONY: safe
-safe: build ## Boxes grown from one with 460 MB under load, the first lost at SAFE_SEEDS=10 moments: what nodes --wait called safe is there (SAFE_BOXES=3 or 2; SAFE_FIRST=4: go on there)
+safe: build ## Grow a cluster from one node with SAFE_MB=64 under a load of PDFs, kill that node at SAFE_SEEDS=10 moments, then remove it and verify a backup (SAFE_BOXES=3 or 2; SAFE_FIRST=4: go on there)
 	@$(GO) build -o $(CACHE)/chaos-run ./lab/chaos/cmd/chaos
-	@mkdir -p $(CHAOS_OUT) && $(CACHE)/chaos-run -scenario safe -bin $(BIN) -members $(SAFE_BOXES) -first $(SAFE_FIRST) -seeds $(SAFE_SEEDS) -out $(CHAOS_OUT)
+	@mkdir -p $(CHAOS_OUT) && $(CACHE)/chaos-run -scenario safe -bin $(BIN) -members $(SAFE_BOXES) -mb $(SAFE_MB) -first $(SAFE_FIRST) -seeds $(SAFE_SEEDS) -out $(CHAOS_OUT)
 
 .PHONY: eval
 eval: build ## Accuracy on the development data, as in docs/benchmarks.md

@@ -153,6 +153,7 @@ func (l *Lane) play(ctx context.Context, c *Cluster, p Plan, rep *Report) histor
 	if w, ok := c.cfg.System.(interface{ Waited(*Cluster) string }); ok {
 		rep.Waited = w.Waited(c)
 	}
+	rep.Violations = append(rep.Violations, checkAdminChanges(ctx, c)...)
 	if !rep.Broken() && (p.Seed%renewEvery == 0 || l.runs >= l.fresh()) {
 		rep.Violations = append(rep.Violations, l.renew(ctx, c, p, h, rep)...)
 	}

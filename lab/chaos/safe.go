@@ -9,6 +9,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"os/exec"
@@ -22,14 +23,15 @@ import (
 )
 
 // Safe is what came of losing the first box of a cluster that grows: whatever recto nodes
-// --wait had called safe must still be there.
+// --wait had called safe must still be there, the dead node must be removable, and a backup
+// must be possible before and after its removal.
 type Safe struct {
 	Seed   uint64          `json:"seed"`
 	Boxes  int             `json:"boxes"`
 	Bytes  int64           `json:"bytes"` // on the first box before the others came
 	Moment string          `json:"moment"`
-	Waits  []time.Duration `json:"waits"`  // from the start of each further box until --wait ended with 0
-	Joined []time.Duration `json:"joined"` // and until the box said that it had joined
+	Waits  []time.Duration `json:"waits"`  // from the start of the last box until --wait ended with 0; empty: it did not
+	Joined []time.Duration `json:"joined"` // from the start of each further box until it said that it had joined
 	Killed time.Duration   `json:"killed"` // after the start of the last box
 	// Resumed is when the next document was taken after that; below 0: none for a minute.
 	Resumed time.Duration `json:"resumed"`
@@ -37,7 +39,12 @@ type Safe struct {
 	Called  int           `json:"called"` // documents that were called safe
 	Lost    []string      `json:"lost"`   // of these
 	Early   []string      `json:"early"`  // called safe, and on too few disks in that moment
-	Error   string        `json:"error,omitempty"`
+
+	Removal    string        `json:"removal"`    // the command that removed the dead node
+	Incomplete bool          `json:"incomplete"` // the backup before the removal was marked as incomplete
+	BackedUp   int           `json:"backed_up"`  // originals in the backup after the removal
+	Took       time.Duration `json:"took"`
+	Error      string        `json:"error,omitempty"`
 }
 
 // Broken says whether a promise was broken.
@@ -67,6 +74,7 @@ func LoseFirst(ctx context.Context, cfg Config, r *Recto, seed uint64, boxes int
 	cfg.System, cfg.Members = r, 1
 	g := &growing{r: r, rand: rand.New(rand.NewPCG(seed, 7)), had: map[doc.ID]string{},
 		out: Safe{Seed: seed, Boxes: boxes, Moment: moments[seed%uint64(len(moments))], Resumed: -1, Lost: []string{}, Early: []string{}}}
+	start := time.Now()
 	var err error
 	if g.c, err = Start(ctx, cfg); err != nil {
 		return g.out, err
@@ -74,6 +82,7 @@ func LoseFirst(ctx context.Context, cfg Config, r *Recto, seed uint64, boxes int
 	if err := g.run(ctx, size); err != nil {
 		g.out.Error = err.Error()
 	}
+	g.out.Took = time.Since(start)
 	if g.out.Broken() {
 		err = g.c.keepLogs()
 	}
@@ -84,22 +93,27 @@ func (g *growing) run(ctx context.Context, size int64) error {
 	if err := g.fill(ctx, size); err != nil {
 		return err
 	}
-	g.load = NewLoad(g.c, Plan{Seed: g.out.Seed, Rate: 4})
+	g.load = NewLoad(g.c, Plan{Seed: g.out.Seed, Rate: 2})
+	g.load.next = func(i int) paper.Paper {
+		if i == backlog {
+			g.load.Thin() // or a slow machine would fall behind without bound
+		}
+		return paper.MakePDF(g.out.Seed, backlog+i)
+	}
 	sending, stop := context.WithCancel(ctx)
 	sent := make(chan struct{})
 	go func() { defer close(sent); g.load.Run(sending) }()
+	defer func() { stop(); <-sent }()
 	called, err := g.grow(ctx)
-	killed := time.Now()
-	if err == nil {
-		err = g.c.Shrink(g.c.Members()[0])
-	}
-	if err == nil && g.out.Boxes > 2 { // one that is left alone takes nothing
-		g.resume(ctx, killed)
-	}
-	stop()
-	<-sent
 	if err != nil {
 		return err
+	}
+	dead, killed := g.c.Members()[0], time.Now()
+	if err := g.c.Shrink(dead); err != nil {
+		return err
+	}
+	if len(g.out.Joined) == 0 && len(g.out.Waits) == 0 {
+		return nil // no other node had joined: no cluster is left
 	}
 	// Since two boxes answer for a document, each that was acknowledged is safe, too.
 	if len(g.out.Waits) > 0 {
@@ -110,11 +124,19 @@ func (g *growing) run(ctx context.Context, size int64) error {
 		}
 	}
 	g.out.Acked, g.out.Called = len(g.had)+g.load.History().Acked(), len(called)
+	quorum := g.out.Boxes > 2 && g.awaitLeader(ctx, dead)
+	if quorum { // one that is left alone takes nothing
+		g.resume(ctx, killed)
+	}
 	g.out.Lost = g.missing(ctx, called)
-	return nil
+	return g.removeAndBackUp(ctx, dead, quorum, called)
 }
 
-// fill has the first box take size bytes.
+// backlog is the number of PDFs that the first node receives before the others join. As many
+// follow at the full rate while they join.
+const backlog = 30
+
+// fill has the first box take size bytes, and then a backlog of PDFs.
 func (g *growing) fill(ctx context.Context, size int64) error {
 	ballast := bytes.Repeat([]byte("ballast "), heavy/8)
 	for i := 0; g.out.Bytes < size; i++ {
@@ -122,70 +144,93 @@ func (g *growing) fill(ctx context.Context, size int64) error {
 		p.Body = fmt.Appendf(p.Body, "\n<!-- %s-->", ballast)
 		sum := sha256.Sum256(p.Body)
 		p.SHA256, p.ID = hex.EncodeToString(sum[:]), doc.IDFromDigest(sum)
-		send, cancel := context.WithTimeout(ctx, time.Minute)
-		a := g.r.Deliver(send, g.c.Members()[0], p)
-		cancel()
-		if !a.Acked {
-			return fmt.Errorf("fill the first box: %w", a.Err)
+		if err := g.preload(ctx, p); err != nil {
+			return err
 		}
-		g.had[a.ID] = a.SHA256
-		g.out.Bytes += int64(len(p.Body))
 	}
+	for i := range backlog {
+		if err := g.preload(ctx, paper.MakePDF(g.out.Seed, i)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// preload submits one document to the first node.
+func (g *growing) preload(ctx context.Context, p paper.Paper) error {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	a := g.r.Deliver(ctx, g.c.Members()[0], p)
+	if !a.Acked {
+		return fmt.Errorf("fill the first box: %w", a.Err)
+	}
+	g.had[a.ID] = a.SHA256
+	g.out.Bytes += int64(len(p.Body))
 	return nil
 }
 
 // paperKinds apart documents are XML files, which may carry a comment.
 const paperKinds = 24
 
-// grow adds the other boxes and comes back at the moment of the kill, with what had been
-// called safe by then.
-func (g *growing) grow(ctx context.Context) (called map[doc.ID]string, err error) {
-	called = map[doc.ID]string{}
-	for len(g.c.Members()) < g.out.Boxes {
+// grow adds the other nodes as the manual does, each when the previous one has joined. It
+// returns at the moment of the kill, with the documents that were reported as safe by then.
+func (g *growing) grow(ctx context.Context) (map[doc.ID]string, error) {
+	ctx, cancel := context.WithTimeout(ctx, settleTime)
+	defer cancel()
+	for {
 		m, err := g.invite(ctx)
 		if err != nil {
-			return called, err
+			return nil, err
 		}
-		from, last := time.Now(), len(g.c.Members()) == g.out.Boxes
-		wait, cancel := context.WithCancel(ctx)
-		ended := make(chan error, 1)
-		go func() { ended <- g.wait(wait) }()
-		die := g.moment(ctx, m, from, last)
-		select {
-		case err = <-ended:
-		case <-die:
-			cancel()
-			err = <-ended
-			g.out.Killed = time.Since(from)
-			g.note(m, from)
-			if err != nil { // it had not called anything safe yet
-				return called, nil
+		from := time.Now()
+		if len(g.c.Members()) == g.out.Boxes {
+			return g.awaitKill(ctx, m, from)
+		}
+		for joinedAt(m, from) == 0 {
+			if !pause(ctx, 20*time.Millisecond) {
+				return nil, fmt.Errorf("%s did not join: %w", m.Name, context.Cause(ctx))
 			}
-		}
-		cancel()
-		if err != nil {
-			return called, fmt.Errorf("recto nodes --wait: %w", err)
-		}
-		g.out.Waits = append(g.out.Waits, time.Since(from))
-		for id, s := range g.load.History().Documents() {
-			if s.Acked > 0 {
-				called[id] = s.SHA256
-			}
-		}
-		for id, sum := range g.had {
-			called[id] = sum
-		}
-		g.out.Early = append(g.out.Early, g.lacking(called)...)
-		if g.out.Killed > 0 {
-			return called, nil
-		}
-		if last {
-			if g.out.Moment != moments[0] {
-				<-die
-			}
-			g.out.Killed = time.Since(from)
 		}
 		g.note(m, from)
+	}
+}
+
+// awaitKill runs recto nodes --wait after the last node was started at from, and returns at
+// the moment of the kill, with the documents that were reported as safe by then.
+func (g *growing) awaitKill(ctx context.Context, last *Member, from time.Time) (map[doc.ID]string, error) {
+	wait, cancel := context.WithCancel(ctx)
+	defer cancel()
+	ended := make(chan error, 1)
+	go func() {
+		_, err := g.command(wait, "nodes", "--wait", "--members", strconv.Itoa(g.out.Boxes))
+		ended <- err
+	}()
+	defer func() {
+		g.out.Killed = time.Since(from)
+		g.note(last, from)
+	}()
+	called, die := map[doc.ID]string{}, g.moment(ctx, last, from)
+	select {
+	case err := <-ended:
+		if err != nil {
+			return nil, err
+		}
+	case <-die:
+		cancel()
+		if <-ended != nil { // nothing was reported as safe yet
+			return called, nil
+		}
+	}
+	g.out.Waits = append(g.out.Waits, time.Since(from))
+	for id, s := range g.load.History().Documents() {
+		if s.Acked > 0 {
+			called[id] = s.SHA256
+		}
+	}
+	maps.Copy(called, g.had)
+	g.out.Early = append(g.out.Early, g.lacking(called)...)
+	if g.out.Moment != moments[0] {
+		<-die
 	}
 	return called, nil
 }
@@ -215,16 +260,12 @@ func (g *growing) invite(ctx context.Context) (*Member, error) {
 }
 
 // moment gives a channel that is closed when the first box is to die.
-func (g *growing) moment(ctx context.Context, m *Member, from time.Time, last bool) <-chan struct{} {
+func (g *growing) moment(ctx context.Context, m *Member, from time.Time) <-chan struct{} {
 	die := make(chan struct{})
-	if !last || g.out.Moment == moments[0] {
+	if g.out.Moment == moments[0] {
 		return die
 	}
-	after := 20 * time.Second
-	if len(g.out.Waits) > 0 {
-		after = 2 * g.out.Waits[0]
-	}
-	after = time.Duration(g.rand.Float64() * float64(after))
+	after := time.Duration(g.rand.Float64() * float64(20*time.Second))
 	go func() { // ends with ctx at the latest
 		defer close(die)
 		if g.out.Moment == moments[1] {
@@ -238,8 +279,9 @@ func (g *growing) moment(ctx context.Context, m *Member, from time.Time, last bo
 	return die
 }
 
-// wait runs recto nodes --wait, as an admin's script does. Its error is any exit code but 0.
-func (g *growing) wait(ctx context.Context) error {
+// command runs the command line against the cluster, as an admin's script does, and returns
+// its output. Any exit code but 0 is an error.
+func (g *growing) command(ctx context.Context, args ...string) (string, error) {
 	var urls []string
 	for _, m := range g.c.Members() {
 		urls = append(urls, "http://"+m.API)
@@ -247,20 +289,13 @@ func (g *growing) wait(ctx context.Context) error {
 	g.r.mu.Lock()
 	key := g.r.keys[g.c]
 	g.r.mu.Unlock()
-	cmd := exec.CommandContext(ctx, g.r.Bin, "nodes", "--wait", "--members", strconv.Itoa(len(g.c.Members())))
+	cmd := exec.CommandContext(ctx, g.r.Bin, args...)
 	cmd.Env = append(os.Environ(), "HOME="+g.c.base, "RECTO_URL="+strings.Join(urls, ","), "RECTO_KEY="+key)
 	out, err := cmd.CombinedOutput()
-	text := fmt.Appendf(nil, "\n== nodes --wait, %s\n%s", time.Now().Format(time.StampMilli), out)
-	return errors.Join(err, appendTo(filepath.Join(g.c.base, "wait.log"), text))
-}
-
-func appendTo(path string, b []byte) error {
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
-		return err
+		err = fmt.Errorf("recto %s: %w: %s", strings.Join(args, " "), err, bytes.TrimSpace(out))
 	}
-	_, err = f.Write(b)
-	return errors.Join(err, f.Close())
+	return string(out), err
 }
 
 // note notes when a box said that it had joined.

@@ -29,11 +29,14 @@ type Paper struct {
 // fails.
 const cycle = 24
 
+// textPDF is the position in the cycle of the PDF that has only a text layer.
+const textPDF = 19
+
 func kind(i int) func(number string, cents int) (ext string, body []byte) {
 	switch i % cycle {
 	case 7:
 		return hybrid
-	case 19:
+	case textPDF:
 		return text
 	}
 	if i%2 == 0 {
@@ -52,6 +55,9 @@ func Make(seed uint64, i int) Paper {
 		Name: number + ext, Number: number, Body: body, SHA256: hex.EncodeToString(sum[:]), ID: doc.IDFromDigest(sum),
 	}
 }
+
+// MakePDF returns the i-th PDF with a text layer of the run seed.
+func MakePDF(seed uint64, i int) Paper { return Make(seed, i*cycle+textPDF) }
 
 func money(cents int) string { return fmt.Sprintf("%d.%02d", cents/100, cents%100) }
 

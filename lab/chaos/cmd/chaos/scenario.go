@@ -58,7 +58,7 @@ func safe(ctx context.Context, bin, out string, k chaos.Campaign, size int64) er
 		}
 	}
 	if len(failed) > 0 {
-		return fmt.Errorf("%d of %d runs lost what was called safe, or did not go on: seeds %v", len(failed), len(all), failed)
+		return fmt.Errorf("%d of %d runs lost documents, stopped, or could not remove the dead node and make a backup: seeds %v", len(failed), len(all), failed)
 	}
 	return ctx.Err()
 }
