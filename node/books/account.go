@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/extract/site"
 )
 
@@ -300,6 +301,9 @@ func (b *Books) AnswerAccount(ctx context.Context, id doc.ID, a doc.AccountReply
 	case doc.AccountRight:
 		if a.Asked == "" {
 			return r, doc.Errorf(doc.Invalid, "say who at %s confirmed the account", q.Supplier)
+		}
+		if !sight.Of(ctx).Covers(doc.TypeBooked) {
+			return r, doc.Errorf(doc.Forbidden, "confirming an account changes the supplier, which needs access to all invoices: accept the account for this invoice only, or ask a colleague")
 		}
 		if err := b.confirmAccount(ctx, observe(r), q.Account); err != nil {
 			return r, err

@@ -12,6 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
 	"github.com/recto-edge/recto/node/extract/site"
 )
 
@@ -158,6 +159,10 @@ func TestChangedAccountGoesToAPerson(t *testing.T) {
 	}
 	if _, err := b.AnswerAccount(t.Context(), r.ID, doc.AccountReply{Answer: doc.AccountRight}, "user:anna"); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("without who was asked: %v", err)
+	}
+	bySource := sight.With(t.Context(), sight.Sight{Sources: []string{"key:scanner"}})
+	if _, err := b.AnswerAccount(bySource, r.ID, doc.AccountReply{Answer: doc.AccountRight, Asked: "Ms Lund"}, "user:ben"); doc.CodeOf(err) != doc.Forbidden {
+		t.Errorf("confirming with a scope that lacks other invoices: got %v, want Forbidden", err)
 	}
 	once, err := b.AnswerAccount(t.Context(), r.ID, doc.AccountReply{Answer: doc.AccountOnce}, "user:anna")
 	if err != nil || once.State != doc.StateDone || !once.Result.Field("iban").Accepted {
