@@ -109,6 +109,9 @@ var keptReasons = map[string]string{
 
 func formatRestoreReport(report recovery.RestoreReport) string {
 	var lines []string
+	for _, reason := range report.Incomplete {
+		lines = append(lines, "warning: this backup may be incomplete: "+reason+"\n")
+	}
 	if len(report.Kept) > 0 {
 		lines = append(lines, "\nKept from this node:\n")
 	}

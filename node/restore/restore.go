@@ -85,7 +85,7 @@ func (t Target) Restore(ctx context.Context, r io.Reader, opts recovery.RestoreO
 	if err != nil {
 		return 0, report, err
 	}
-	report.Kept = append(report.Kept, objects.kept()...)
+	report.Kept, report.Incomplete = append(report.Kept, objects.kept()...), contents.Incomplete
 	if opts.More {
 		return contents.Objects, report, nil
 	}

@@ -19,6 +19,8 @@ type RestoreOptions struct {
 type RestoreReport struct {
 	Kept       []KeptItem  `json:"kept"`         // state of the node that the backup did not replace
 	SetUpAgain []SetupItem `json:"set_up_again"` // settings that the node cannot decrypt
+	// Incomplete lists why the backup may lack objects, as recorded when it was made.
+	Incomplete []string `json:"incomplete,omitempty"`
 }
 
 // KeptItem is a setting or document whose state on the node took precedence over the backup.
