@@ -240,6 +240,11 @@ func (r *round) one(ctx context.Context, i blob.Info) error {
 		if err != nil {
 			return err
 		}
+		if r.c.now.Load().set != r.v.set {
+			// A receiver may have finished its round for the new members without this object.
+			r.c.repair.lacks(i.Key, i.Size)
+			return errChanged
+		}
 		have += len(sent)
 		unsent = len(slices.DeleteFunc(slices.Clone(lacking), func(id string) bool { return slices.Contains(sent, id) }))
 	}
