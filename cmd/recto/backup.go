@@ -37,6 +37,9 @@ func runBackup(ctx context.Context, s streams, args []string) error {
 		if base, err = readManifest(earlier, identity); err != nil {
 			return fmt.Errorf("%s: %w", earlier, err)
 		}
+		if len(base.Incomplete) > 0 {
+			return fmt.Errorf("%s is marked as incomplete, so a backup based on it could lack files too: make a full backup, without --after", earlier)
+		}
 	}
 	body, err := c.BackupAfter(ctx, base.At)
 	if err != nil {
