@@ -122,9 +122,9 @@ demo-stop: ## Stop the demo node (its data stays in .cache/demo)
 # The packages that take longest begin first. They start browsers and processes, and wait for them most of the
 # time: the others run meanwhile, and so does lint, which gets what is left of the processors.
 .PHONY: test
-test: test-deps minio azurite signon build ## Run all tests (installs what they need)
+test: test-deps lint-deps minio azurite signon build ## Run all tests (installs what they need)
 	$(GO) vet ./... && $(GO) vet -tags chaos ./node
-	@nice -n 19 $(MAKE) --no-print-directory lint > $(CACHE)/lint.log 2>&1 & lint=$$!; \
+	@nice -n 19 $(MAKE) --no-print-directory --keep-going lint apidiff > $(CACHE)/lint.log 2>&1 & lint=$$!; \
 	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -p 3 -timeout 40m ./ui ./node ./node/blob/copies ./node/queue ./...; tests=$$?; \
 	wait $$lint; lint=$$?; cat $(CACHE)/lint.log; exit $$((tests | lint))
 
@@ -262,8 +262,23 @@ LINT_SINCE   := 6101a9e0121ac9030035031f8c16badab316b448
 LINT_VERSION := v2.15.0
 LINT_BIN     := $(CACHE)/golangci-lint/$(LINT_VERSION)/golangci-lint
 .PHONY: lint
-lint: $(LINT_BIN) ## golangci-lint on what is new (a minute the first time, then seconds)
+lint: lint-deps $(LINT_BIN) ## golangci-lint on new Go code; ESLint, ruff, mypy and shellcheck on new scripts
 	@packaging/lint.sh $(LINT_BIN) $(LINT_SINCE)
+	@packaging/lint-scripts.sh $(CACHE)/lint $(LAST_RELEASE)
+
+.PHONY: lint-deps
+lint-deps:
+	$(call debian,shellcheck python3-venv $(if $(shell command -v npm),,nodejs npm))
+
+LAST_RELEASE    := 8239bf1f
+APIDIFF_VERSION := v0.0.0-20261211212107-2c960c75c82f
+APIDIFF_BIN     := $(CACHE)/apidiff/$(APIDIFF_VERSION)/apidiff
+.PHONY: apidiff
+apidiff: $(APIDIFF_BIN) ## Check that the supported Go packages are compatible with the last release
+	@packaging/apidiff.sh $(APIDIFF_BIN) $(CACHE)/apidiff $(LAST_RELEASE)
+
+$(APIDIFF_BIN):
+	GOBIN=$(@D) nice -n 10 $(GO) install golang.org/x/exp/cmd/apidiff@$(APIDIFF_VERSION)
 
 $(LINT_BIN):
 	@echo "building golangci-lint $(LINT_VERSION) (once; some minutes)"
