@@ -491,17 +491,17 @@ func TestSilence(t *testing.T) {
 	boxes := l.cluster(3)
 	lead := l.leader()
 	for _, b := range boxes {
-		eventually(t, b.cfg.Name+" hears the leader", func() bool { return b.Silence() < time.Second })
+		eventually(t, b.cfg.Name+" hears the leader", func() bool { return b.TimeSinceLeaderContact() < time.Second })
 	}
 	cut := boxes[0]
 	if cut == lead {
 		cut = boxes[1]
 	}
 	l.wires.part(true, cut)
-	eventually(t, "the silence is noticed", func() bool { return cut.Silence() > time.Second })
-	if lead.Silence() != 0 {
+	eventually(t, "the silence is noticed", func() bool { return cut.TimeSinceLeaderContact() > time.Second })
+	if lead.TimeSinceLeaderContact() != 0 {
 		t.Error("the leader says that it does not hear itself")
 	}
 	l.wires.mend()
-	eventually(t, "it hears the leader again", func() bool { return cut.Silence() < time.Second })
+	eventually(t, "it hears the leader again", func() bool { return cut.TimeSinceLeaderContact() < time.Second })
 }

@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-// Silence is for how long this member has heard nothing from the leader, so that what
-// was decided since then may be unknown here. It is 0 on the leader, which others
-// confirm several times a second.
-func (c *Cluster) Silence() time.Duration {
+// TimeSinceLeaderContact returns how long ago this node last had contact with the leader; decisions made since
+// then may be unknown here. It returns the maximum duration if there has been no contact, and 0 on the leader,
+// which the other nodes confirm several times a second.
+func (c *Cluster) TimeSinceLeaderContact() time.Duration {
 	if c.Leads() {
 		return 0
 	}

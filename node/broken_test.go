@@ -294,7 +294,7 @@ func (s *brokenSite) postgres() []breakage {
 			done := make(chan struct{})
 			go func() {
 				defer close(done)
-				_, _ = srv.Try(ctx, db, "BEGIN; LOCK TABLE recto.headers, recto.position IN ACCESS EXCLUSIVE MODE; SELECT pg_sleep(600)")
+				_, _ = srv.TryQuery(ctx, db, "BEGIN; LOCK TABLE recto.headers, recto.position IN ACCESS EXCLUSIVE MODE; SELECT pg_sleep(600)")
 			}()
 			unlock = func() { cancel(); <-done }
 			s.sent()

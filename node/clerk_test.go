@@ -92,7 +92,7 @@ func (c *clerk) approve(id doc.ID) {
 // trouble is what happens to the node and to the line while a clerk works.
 type trouble struct {
 	p       *process
-	line    *line.Line
+	line    *line.Proxy
 	random  *rand.Rand
 	working sync.WaitGroup
 	killing sync.Mutex

@@ -21,22 +21,23 @@ import (
 	"github.com/recto-edge/recto/node/record"
 )
 
-// kind is one way to other systems, open on this node.
-type kind struct {
+// openConnector is a kind of connection to other systems, together with its running instance on this node.
+type openConnector struct {
 	connect.Kind
 	connect.Connection
 }
 
-// openKinds makes all that are folders below node/connect.
-func (n *Node) openKinds() {
+// openConnectors opens every kind of connection that the packages under node/connect provide.
+func (n *Node) openConnectors() {
 	for _, k := range all.Kinds() {
-		site := n.site()
+		site := n.connectorServices()
 		site.Logger = n.log.With("component", k.Name)
-		n.kinds = append(n.kinds, kind{k, k.Open(site)})
+		n.kinds = append(n.kinds, openConnector{k, k.Open(site)})
 	}
 }
 
-func (n *Node) site() connect.Site {
+// connectorServices returns the node's services that connectors use.
+func (n *Node) connectorServices() connect.Site {
 	return connect.Site{
 		State: n.secrets, Log: n.record, Document: documents{n}.Get, Documents: documents{n}.List, Types: n.types.List, OnDuty: n.members.OnDuty, How: func() []doc.Connection { return n.connections.All() },
 		Original: func(ctx context.Context, id doc.ID) (io.ReadCloser, error) {
@@ -47,8 +48,8 @@ func (n *Node) site() connect.Site {
 			_, err := documents{n}.Retry(ctx, id, api.RetryOptions{Password: password, By: by})
 			return err
 		},
-		Journal: func() *audit.Journal { return n.journal }, Alarms: n.alarms, Backup: n.Backup, Copied: func(ctx context.Context) (record.Position, time.Time, bool) { return n.postgres.Copied(ctx) },
-		Waiting: func(context.Context) (connect.Waiting, error) { return connect.WaitingIn(n.db.Index()) }, In: all.In, Deliver: connect.Deliver{
+		Journal: func() *audit.Log { return n.journal }, Alarms: n.alarms, Backup: n.Backup, Copied: func(ctx context.Context) (record.Position, time.Time, bool) { return n.postgres.Copied(ctx) },
+		Waiting: func(context.Context) (connect.ReviewBacklog, error) { return connect.CountReviewBacklog(n.db.Index()) }, In: all.Translations, Deliver: connect.Intake{
 			Listen: n.cfg.Station, Member: n.cfg.Address().Called(), MaxBytes: n.cfg.Limits.MaxBytes, Auth: n.auth,
 			Submit: documents{n}.Submit, Unfinished: intake.Unfinished, Foreign: decode.Foreign, Temporary: intake.Temporary,
 			TLS:   func() (*tls.Config, error) { return n.server.TLS() },
@@ -61,7 +62,7 @@ func (n *Node) site() connect.Site {
 	}
 }
 
-// alarms are those of nodes and disks, also on a node of its own.
+// alarms returns the current alarms for nodes and disks. It reports a full disk on a single node too.
 func (n *Node) alarms() []doc.Alarm {
 	out := n.members.Alarms()
 	if len(out) == 0 && n.members.DiskLow() {
@@ -70,9 +71,9 @@ func (n *Node) alarms() []doc.Alarm {
 	return out
 }
 
-// startKinds begins to work for other systems: those by which documents arrive early. One that is away never
-// keeps a node from being ready.
-func (n *Node) startKinds(early bool) func(context.Context) error {
+// startConnectors returns a start-up step that starts the connectors whose Early flag equals early. Connectors
+// that deliver documents start early. An unreachable system never keeps the node from becoming ready.
+func (n *Node) startConnectors(early bool) func(context.Context) error {
 	return func(context.Context) error {
 		for _, k := range n.kinds {
 			if k.Early == early {
@@ -84,32 +85,33 @@ func (n *Node) startKinds(early bool) func(context.Context) error {
 	}
 }
 
-// kindRoutes are those of the API and of the pages.
-func (n *Node) kindRoutes() (out []api.Route) {
+// connectorRoutes returns the API and page routes of all connectors.
+func (n *Node) connectorRoutes() (out []api.Route) {
 	for _, k := range n.kinds {
 		out = append(out, k.Routes()...)
 	}
 	return out
 }
 
-// startBoard begins to look how all connections are: before the log is up, which may take long.
-func (n *Node) startBoard(context.Context) error {
-	parts := []connect.Part{connect.Postgres(n.postgres.Status), connect.Buckets(n.buckets.List), n.gate.Now, n.lookFolders}
+// startConnectionMonitor starts polling the status of all connections. It runs before the document log is opened,
+// which can take a long time.
+func (n *Node) startConnectionMonitor(context.Context) error {
+	parts := []connect.StatusFunc{connect.Postgres(n.postgres.Status), connect.BucketSource(n.buckets.List), n.gate.Now, n.watchedFolderStatus}
 	for _, k := range n.kinds {
 		parts = append(parts, k.Now)
 	}
-	n.connections = connect.NewBoard(n.members, parts...)
+	n.connections = connect.NewMonitor(n.members, parts...)
 	n.members.Handle("GET "+connect.Path, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { members.Answer(w, n.connections.Own()) }))
 	n.connections.Start()
 	n.onStop("state of connections", func(context.Context) error { n.connections.Stop(); return nil })
 	return nil
 }
 
-// lookFolders gives the folders that this member watches, from what readiness says of them.
-func (n *Node) lookFolders(context.Context) (out []doc.Connection) {
+// watchedFolderStatus returns the status of the folders that this node watches, derived from its readiness state.
+func (n *Node) watchedFolderStatus(context.Context) (out []doc.Connection) {
 	for _, e := range n.parts.engines() {
 		if path, ok := strings.CutPrefix(e.Name, partFolder); ok {
-			out = append(out, connect.OfFolder(path, n.cfg.Address().Called(), e.State == partStarting, e.Detail))
+			out = append(out, connect.FolderStatus(path, n.cfg.Address().Called(), e.State == partStarting, e.Detail))
 		}
 	}
 	return out

@@ -45,7 +45,7 @@ func (n *Node) prepareLearning(ctx context.Context) error {
 		shipped[name] = m
 	}
 	n.learner = learn.New(learn.Config{
-		State: n.members.State(), Objects: blob.Whole{Store: n.store}, Own: blob.Whole{Store: n.local},
+		State: n.members.State(), Objects: blob.ByteStore{Store: n.store}, Own: blob.ByteStore{Store: n.local},
 		Documents: learn.Indexed{Index: n.db.Index(), Words: n.worker.Words, Types: n.types}, Shipped: shipped,
 		Usual: doc.Target{Precision: reader.DefaultTarget.Precision, Delta: reader.DefaultTarget.Delta, MinGroups: reader.DefaultTarget.MinGroups, Apart: reader.DefaultTarget.Apart},
 		After: n.cfg.Learn.After, Quiet: n.cfg.Learn.Quiet,
@@ -76,7 +76,7 @@ const maxModels = 4 << 20
 
 // askTrainer asks the member that leads, which trains for all, where that is not
 // this one.
-func (n *Node) askTrainer(ctx context.Context, q learn.Question) (answer doc.ModelList, elsewhere bool, err error) {
+func (n *Node) askTrainer(ctx context.Context, q learn.TrainerRequest) (answer doc.ModelList, elsewhere bool, err error) {
 	leader := n.members.Leader()
 	if leader == "" || leader == n.id.Node {
 		return answer, false, nil

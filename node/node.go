@@ -71,21 +71,21 @@ type Node struct {
 
 	members *members.Members
 	auth    *auth.Auth
-	journal *audit.Journal // of who did what
-	keeper  *keep.Keeper   // how long documents stay
+	journal *audit.Log    // of who did what
+	keeper  *keep.Manager // how long documents stay
 	server  *api.Server
 
 	// Each part of the appliance keeps its own, in the file that starts it.
 	gate  *asking.Service // language models, and the way to them off the site
-	kinds []kind          // the ways to other systems that are folders below node/connect
+	kinds []openConnector // the ways to other systems that are folders below node/connect
 	// connections knows how all of them are, on all members.
-	connections *connect.Board
+	connections *connect.Monitor
 	// secrets are settings of all members that are sealed.
 	secrets seal.Settings
 	recordParts
 	workParts
 	learnParts
-	books   *books.Books // what is booked, and who the site's suppliers are
+	books   *books.Service // what is booked, and who the site's suppliers are
 	decider *decision.Decider
 
 	closers  []closer     // in order of acquisition; run last in, first out
@@ -140,7 +140,7 @@ func Run(ctx context.Context, cfg config.Config, build Build, out, errOut io.Wri
 	if os.Getenv("GOMEMLIMIT") == "" {
 		heap := background.New()
 		defer heap.Stop()
-		heap.Every(memory.Period, new(memory.Watch).Look)
+		heap.Every(memory.Period, new(memory.Limiter).Look)
 	}
 	log := telemetry.NewLogger(errOut, cfg.Log.Format, cfg.Log.Level)
 	n, err := New(cfg, build, log)

@@ -6,8 +6,8 @@ import (
 	"github.com/recto-edge/recto/node/postgres"
 )
 
-// startPostgres begins to use the database that is set, if one is. It never keeps a node
-// from being ready.
+// startPostgres starts replicating to the configured Postgres database, if there is one. It never keeps the node
+// from becoming ready.
 func (n *Node) startPostgres(context.Context) error {
 	n.postgres.Start(n.record)
 	n.onStop(postgres.Name, func(context.Context) error { n.postgres.Stop(); return nil })

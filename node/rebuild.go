@@ -10,9 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/record"
 )
 
-// Rebuild brings log and index of a stopped node to what its blob store holds,
-// whether or not they look damaged: documents with an archived revision come back
-// with it, those with only an intake record are queued to be read.
+// Rebuild rebuilds the log and index of a stopped node from its blob store, whether or not they appear damaged.
+// Documents with an archived revision are restored to that revision, and documents with only an intake record are
+// queued for processing.
 func Rebuild(ctx context.Context, cfg config.Config, progress func(stage string, done, of int)) (rep record.Report, err error) {
 	n, err := New(cfg, Build{}, slog.New(slog.DiscardHandler))
 	if err != nil {
@@ -20,7 +20,7 @@ func Rebuild(ctx context.Context, cfg config.Config, progress func(stage string,
 	}
 	defer func() { err = errors.Join(err, n.Stop(context.WithoutCancel(ctx))) }()
 	for _, step := range []func(context.Context) error{
-		n.openData, n.startControl, n.alone, n.startBlobs, n.startRecord, n.startReading, n.prepareLearning, n.startBroker,
+		n.openData, n.startControl, n.requireSingleNode, n.startBlobs, n.startRecord, n.startReading, n.prepareLearning, n.startBroker,
 	} {
 		if err := step(ctx); err != nil {
 			return rep, err
@@ -34,8 +34,8 @@ func Rebuild(ctx context.Context, cfg config.Config, progress func(stage string,
 	return n.record.Rebuild(ctx, q, progress)
 }
 
-// alone refuses what is only for a node without other members.
-func (n *Node) alone(context.Context) error {
+// requireSingleNode returns a Conflict error if the node belongs to a cluster.
+func (n *Node) requireSingleNode(context.Context) error {
 	if !n.members.Alone() {
 		return doc.Errorf(doc.Conflict, "this machine belongs to a cluster, which repairs its log by itself: start it; if most members are gone for good, see recto recover")
 	}

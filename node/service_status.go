@@ -17,18 +17,19 @@ import (
 	"github.com/recto-edge/recto/node/members"
 )
 
-// status is what the node says of itself.
-type status struct{ n *Node }
+// statusAdapter implements api.Status: it reports the node's readiness, version and document counts.
+type statusAdapter struct{ n *Node }
 
-func (s status) Overview(ctx context.Context) (doc.Overview, error) {
+func (s statusAdapter) Overview(ctx context.Context) (doc.Overview, error) {
 	return s.n.db.Index().For(sight.Of(ctx)).Overview(time.Now().UTC())
 }
 
-func (s status) Missing() []string { return s.n.parts.missing() }
+// Missing returns the names of the components that are not ready.
+func (s statusAdapter) Missing() []string { return s.n.parts.missing() }
 
-func (s status) Status(ctx context.Context) (api.NodeStatus, error) {
+func (s statusAdapter) Status(ctx context.Context) (api.NodeStatus, error) {
 	missing, engines := s.n.parts.missing(), s.n.parts.engines()
-	if sight.Of(ctx).Limited() { // details and connections count and name documents of all types
+	if sight.Of(ctx).Limited() { // details and connections reveal documents of all types
 		for i := range engines {
 			engines[i].Detail = ""
 		}
@@ -43,7 +44,7 @@ func (s status) Status(ctx context.Context) (api.NodeStatus, error) {
 	}, nil
 }
 
-// maintenance is the way of the API to copies of everything.
+// maintenance implements api.Maintenance: backup and restore.
 type maintenance struct{ n *Node }
 
 func (m maintenance) Backup(ctx context.Context, w io.Writer, after time.Time) error {
@@ -56,11 +57,11 @@ func (m maintenance) Restore(ctx context.Context, r io.Reader, opts recovery.Res
 	return api.Restored(out), err
 }
 
-// Interfaces of the API that the node keeps.
+// Compile-time checks of the interfaces that the node implements.
 var (
 	_ api.Documents = documents{}
 	_ api.Events    = events{}
-	_ api.Status    = status{}
+	_ api.Status    = statusAdapter{}
 
 	_ api.Maintenance = maintenance{}
 	_ api.Types       = (*doctypes.Catalogue)(nil)

@@ -35,18 +35,18 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 		{partIndex, n.startRecord},
 		{partModels, n.startReading},
 		{partLearning, n.prepareLearning},
-		{partCloud, n.startCloud},
+		{partLLM, n.startLLM},
 		{"other members", n.startPeers},
-		{"state of connections", n.startBoard},
+		{"state of connections", n.startConnectionMonitor},
 		{"api", func(ctx context.Context) error { return n.startAPI(ctx, out) }},
 		{"recovery audit", n.startRecoveryAudit},
-		{"arrivals", n.startKinds(true)},
+		{"arrivals", n.startConnectors(true)},
 		{partBroker, n.startBroker},
 		{"members", n.startMembers},
 		{"postgres", n.startPostgres},
 		{"buckets", n.startBuckets},
 		{partLog, n.startLog},
-		{"connections", n.startKinds(false)},
+		{"connections", n.startConnectors(false)},
 		{partSuppliers, func(context.Context) error { n.books.Start(); return nil }},
 		{partWorkers, n.startWorkers},
 		{"folders", n.startFolders},
@@ -63,8 +63,8 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 		n.log.Debug("started", "part", step.name, "took", time.Since(from))
 	}
 	checks := background.New()
-	checks.Every(checkPeriod, n.check)
-	checks.Every(usesPeriod, n.saveUses)
+	checks.Every(checkPeriod, n.checkHealth)
+	checks.Every(lastUsedSavePeriod, n.saveLastUsed)
 	n.onStop("checks", func(context.Context) error { checks.Stop(); return nil })
 	// A stop first lets the requests under way end, while all they need is there.
 	n.onStop("requests", n.server.Shutdown)
@@ -79,7 +79,7 @@ func (n *Node) openData(context.Context) error {
 		return err
 	}
 	n.onStop("data folder", func(context.Context) error { return unlock() })
-	n.id, err = datafolder.Open(n.cfg.Data)
+	n.id, err = datafolder.LoadIdentity(n.cfg.Data)
 	return err
 }
 

@@ -23,25 +23,27 @@ import (
 	"github.com/recto-edge/recto/node/telemetry"
 )
 
+// startAPI opens the audit log and the retention service, starts the HTTP server, registers the metrics, writes
+// the local access file and prints the node's URL to out.
 func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
-	n.openJournal()
-	n.openKeeper()
+	n.openAuditLog()
+	n.openRetention()
 	s, err := api.New(api.Config{
 		Deed: n.journal.Write, CanTell: n.journal.Ready, StrictReads: n.cfg.Audit.Strict, Sections: all.Sections(),
 		Addr: n.cfg.Listen, CertFile: n.cfg.TLSCert, KeyFile: n.cfg.TLSKey, CertDir: filepath.Join(n.cfg.Data, "tls"),
 		PlainHTTP: n.cfg.PlainHTTP, Version: n.build.Version, MaxBytes: n.cfg.Limits.MaxBytes,
 		Logger: n.log.With("component", "api"), Metrics: promhttp.HandlerFor(n.metrics.Registry, promhttp.HandlerOpts{}),
 	}, n.auth, api.Ports{
-		Documents: documents{n}, Content: n.content(), Types: n.types, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: status{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members}, Member: n.members, Connections: n.connections.All, Costs: cloud.Costs(n.gate), Ours: booksapi.Ask(n.books),
+		Documents: documents{n}, Content: n.content(), Types: n.types, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members}, Member: n.members, Connections: n.connections.All, Costs: cloud.Costs(n.gate), Ours: booksapi.CompanyPrompt(n.books),
 		More: slices.Concat(
 			cloud.Routes(n.gate, n.types.List),
 			buckets.Routes(n.buckets),
-			n.sitePages(),
+			n.managementRoutes(),
 			booksapi.Routes(n.books),
-			exportsapi.Routes(exports{n}),
-			exportsapi.Bookings{Settings: datev.Settings{State: n.members.State()}, Documents: n.record}.Routes(),
-			n.kindRoutes(),
-			n.deskRoutes(),
+			exportsapi.Routes(exportAdapter{n}),
+			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State()}, Documents: n.record}.Routes(),
+			n.connectorRoutes(),
+			n.reviewAndComplianceRoutes(),
 			postgresapi.Routes(n.postgres),
 		),
 	})
@@ -65,21 +67,21 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	n.members.Control().SetAPI(s.URL())
-	return n.greet(ctx, s.URL(), out)
+	return n.printBanner(ctx, s.URL(), out)
 }
 
-// Routes gives all routes of the API and of the pages, once the node has started.
+// Routes returns all API and page routes. Call it only after the node has started.
 func (n *Node) Routes() []api.Route { return n.server.Table() }
 
-// greet says on the console where the node is, and at the first start how to
-// make the first account.
-func (n *Node) greet(ctx context.Context, url string, out io.Writer) error {
+// printBanner prints the node's URL to out and, on the first start, the one-time link for creating the first
+// account.
+func (n *Node) printBanner(ctx context.Context, url string, out io.Writer) error {
 	fmt.Fprintf(out, "Recto %s is at %s (data in %s)\n", n.build.Version, url, n.cfg.Data)
 	token, err := n.auth.Invite(ctx)
 	switch doc.CodeOf(err) {
 	case doc.Conflict, doc.Unavailable:
-		// Another member that starts in this moment shows its link, or there is no
-		// leader yet. Neither may keep this one from taking documents.
+		// Another node that is starting at the same time prints its link, or there is no leader yet. Neither must
+		// stop this node from accepting documents.
 		n.log.Warn("no link to make the first account from here", "error", err)
 		return nil
 	}
@@ -92,16 +94,17 @@ func (n *Node) greet(ctx context.Context, url string, out io.Writer) error {
 	return nil
 }
 
+// gauges returns the callbacks that supply the node's gauge metrics.
 func (n *Node) gauges() telemetry.Gauges {
 	return telemetry.Gauges{
 		QueueDepth: func() map[string]float64 {
 			ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 			defer cancel()
-			depth, _ := n.record.Depth(ctx) // none while the broker is away; readiness says so
+			depth, _ := n.record.Depth(ctx) // empty while the broker is down; readiness reports that
 			return telemetry.Floats(depth)
 		},
 		ByState: func() map[string]float64 {
-			o, _ := n.db.Index().Overview(time.Now().UTC()) // none where the index cannot be read
+			o, _ := n.db.Index().Overview(time.Now().UTC()) // empty if the index cannot be read
 			return telemetry.Floats(o.ByState)
 		},
 		Refused: func() map[string]float64 {

@@ -12,9 +12,10 @@ import (
 	"github.com/recto-edge/recto/node/seal"
 )
 
-// openSettings gives the settings of all members that hold secrets.
-func (n *Node) openSettings() (seal.Settings, error) {
-	box, err := seal.Open(n.cfg.Data, n.members.State(), others{n}, n.log.With("component", "secrets"))
+// openSecretSettings returns the store for cluster-wide settings that contain encrypted secrets, and registers the
+// endpoint from which peers fetch the encryption keys.
+func (n *Node) openSecretSettings() (seal.Settings, error) {
+	box, err := seal.Open(n.cfg.Data, n.members.State(), peerAdapter{n}, n.log.With("component", "secrets"))
 	if err != nil {
 		return seal.Settings{}, err
 	}
@@ -32,30 +33,31 @@ func (n *Node) openSettings() (seal.Settings, error) {
 
 const pathBuckets = "/buckets"
 
+// newBuckets creates the service that imports documents from buckets and registers its peer endpoint.
 func (n *Node) newBuckets(settings seal.Settings) *bucket.Buckets {
 	b := bucket.New(bucket.Config{
-		Self: n.id.Node, Documents: documents{n}, State: settings, Notes: n.db.Notes("buckets"), Members: others{n},
+		Self: n.id.Node, Documents: documents{n}, State: settings, Notes: n.db.Notes("buckets"), Members: peerAdapter{n},
 		KnownType: n.types.Has, MaxBytes: n.cfg.Limits.MaxBytes, Ready: func() bool { return n.parts.ok(partIndex) && n.parts.ok(partLog) },
 		URL:    func() string { return n.server.URL() },
 		Report: func(doc.Bucket, bool) {}, Logger: n.log.With("component", "buckets"),
 	})
-	n.members.Handle("POST "+pathBuckets, members.Answering(b.Hear))
+	n.members.Handle("POST "+pathBuckets, members.Answering(b.HandlePeerMessage))
 	return b
 }
 
-// startBuckets begins to take documents from buckets. One that is away never keeps a node
-// from being ready.
+// startBuckets starts importing documents from buckets. An unreachable bucket never keeps the node from becoming
+// ready.
 func (n *Node) startBuckets(context.Context) error {
 	n.buckets.Start()
 	n.onStop("buckets", func(context.Context) error { n.buckets.Stop(); return nil })
 	return nil
 }
 
-// others are the other members, for those who share work and secrets with them.
-type others struct{ n *Node }
+// peerAdapter gives the secrets and bucket packages access to the other nodes of the cluster.
+type peerAdapter struct{ n *Node }
 
 // Others implements seal.Others.
-func (o others) Others() []string {
+func (o peerAdapter) Others() []string {
 	var out []string
 	for _, m := range o.n.members.Holders() {
 		if m.ID != o.n.id.Node {
@@ -66,12 +68,12 @@ func (o others) Others() []string {
 }
 
 // Get implements seal.Others.
-func (o others) Get(ctx context.Context, id, path string, limit int64, into any) error {
+func (o peerAdapter) Get(ctx context.Context, id, path string, limit int64, into any) error {
 	return o.n.members.Get(ctx, id, path, limit, into)
 }
 
-// Takers implements bucket.Members.
-func (o others) Takers() []string {
+// AcceptingNodes implements bucket.Members.
+func (o peerAdapter) AcceptingNodes() []string {
 	up := append(o.n.members.Up(), o.n.id.Node)
 	return slices.DeleteFunc(up, func(id string) bool {
 		m, ok := o.n.members.Control().Member(id)
@@ -79,8 +81,8 @@ func (o others) Takers() []string {
 	})
 }
 
-// Tell implements bucket.Members.
-func (o others) Tell(ctx context.Context, news bucket.News) {
+// Broadcast implements bucket.Members.
+func (o peerAdapter) Broadcast(ctx context.Context, news bucket.PeerMessage) {
 	for _, id := range o.n.members.Up() {
 		if err := o.n.members.Post(ctx, id, pathBuckets, news, 1<<10, nil); err != nil {
 			o.n.log.Debug("a member did not hear of a bucket; it finds out by itself", "member", id, "error", err)

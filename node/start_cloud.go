@@ -10,36 +10,38 @@ import (
 	"github.com/recto-edge/recto/node/egress"
 )
 
-const partCloud = "models asked"
+const partLLM = "models asked"
 
-// startCloud makes the way off the site, closed until somebody opens it.
-func (n *Node) startCloud(context.Context) error {
+// startLLM creates the LLM service and its egress gate. No request leaves the node until an administrator enables
+// that.
+func (n *Node) startLLM(context.Context) error {
 	n.gate = asking.New(asking.Config{
 		Gate: egress.Config{
 			Member: n.id.Node, Dir: filepath.Join(n.cfg.Data, "egress"), State: n.members.State(), Store: n.store, Metrics: n.metrics,
-			Silence: n.members.Control().Silence, Key: n.cfg.Cloud.Key, Secrets: n.secrets, Duty: n.members.OnDuty, Logger: n.log.With("component", "egress"),
+			Silence: n.members.Control().TimeSinceLeaderContact, Key: n.cfg.Cloud.Key, Secrets: n.secrets, Duty: n.members.OnDuty, Logger: n.log.With("component", "egress"),
 			Gone: func(id doc.ID) bool { r, ok := n.db.Index().Get(id); return ok && r.State == doc.StateErased },
 			Report: func(text string, well bool) {
 				switch {
 				case text == "":
-					n.parts.remove(partCloud)
+					n.parts.remove(partLLM)
 				case well:
-					n.parts.set(partCloud, partOK, text)
+					n.parts.set(partLLM, partOK, text)
 				default:
-					n.parts.set(partCloud, partBehind, text)
+					n.parts.set(partLLM, partBehind, text)
 				}
 			},
 		},
-		Answers: blob.Whole{Store: n.store}, Documents: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Logger: n.log.With("component", "asking"),
+		Answers: blob.ByteStore{Store: n.store}, Documents: n.record, Reader: n.worker, Types: n.types, Learner: n.learner, Logger: n.log.With("component", "asking"),
 	})
-	n.onStop(partCloud, func(context.Context) error { n.gate.Close(); return nil })
+	n.onStop(partLLM, func(context.Context) error { n.gate.Close(); return nil })
 	return nil
 }
 
-// asker has models complete documents: the worker is there before they are.
-type asker struct{ n *Node }
+// llmCompleter lets the worker complete documents with the LLM service. It looks the service up on each call,
+// because the worker is created first.
+type llmCompleter struct{ n *Node }
 
 // Complete implements worker.Asker.
-func (a asker) Complete(ctx context.Context, r doc.Record, read doc.Result, words func(context.Context) (doc.Reading, error), rest func()) (doc.Result, *doc.Error) {
+func (a llmCompleter) Complete(ctx context.Context, r doc.Record, read doc.Result, words func(context.Context) (doc.Reading, error), rest func()) (doc.Result, *doc.Error) {
 	return a.n.gate.Complete(ctx, r, read, words, rest)
 }

@@ -10,10 +10,12 @@ import (
 	"github.com/recto-edge/recto/node/export/ubl"
 )
 
-// exports is the way of the API to documents as files.
-type exports struct{ n *Node }
+// exportAdapter gives the API access to document exports: tabular files, UBL and DATEV batches.
+type exportAdapter struct{ n *Node }
 
-func (x exports) Export(ctx context.Context, ask doc.Export, say func(group, word string) string) (doc.File, func(context.Context, io.Writer) error, error) {
+// Export prepares an export and returns the file's description and a function that writes its content. say
+// translates the file's labels.
+func (x exportAdapter) Export(ctx context.Context, ask doc.Export, say func(group, word string) string) (doc.File, func(context.Context, io.Writer) error, error) {
 	f, err := export.Open(ctx, x.n.record, x.n.types, ask, say)
 	if err != nil {
 		return doc.File{}, nil, err
@@ -21,17 +23,19 @@ func (x exports) Export(ctx context.Context, ask doc.Export, say func(group, wor
 	return f.File, f.Write, nil
 }
 
-func (x exports) UBL(ctx context.Context, id doc.ID) ([]byte, error) {
+// UBL returns a document as UBL XML. It fails with Conflict if the document was rejected or is a duplicate.
+func (x exportAdapter) UBL(ctx context.Context, id doc.ID) ([]byte, error) {
 	r, err := x.n.record.Get(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	if r.State == doc.StateFailed && r.Reason != nil { // rejected, or the same as another that is booked
+	if r.State == doc.StateFailed && r.Reason != nil { // rejected, or a duplicate of a booked document
 		return nil, &doc.Error{Code: doc.Conflict, Message: "this document is not posted: " + r.Reason.Error()}
 	}
 	return ubl.Write(r)
 }
 
-func (x exports) Datev(ctx context.Context, q doc.Query, set doc.Datev) ([]byte, error) {
+// Datev returns the documents that match q as a DATEV booking batch.
+func (x exportAdapter) Datev(ctx context.Context, q doc.Query, set doc.Datev) ([]byte, error) {
 	return datev.Batch(ctx, x.n.record, q, set)
 }

@@ -14,34 +14,35 @@ import (
 	"github.com/recto-edge/recto/node/members"
 )
 
-// membersConfig says who this member is and how others reach it.
+// membersConfig returns the cluster membership configuration: this node's identity and the address at which peers
+// reach it.
 func (n *Node) membersConfig() members.Config {
 	c := n.cfg.Cluster
 	return members.Config{
 		Dir: n.cfg.Data, Node: n.id.Node, Cluster: n.id.Cluster, Version: n.build.Version, Address: n.cfg.Address(),
 		Join: c.Join, Token: c.Token, Workers: n.cfg.WorkersOrCores(), HolderPatience: cmp.Or(c.HolderPatience, holderPatience),
-		End: n.end, Removed: n.removed, Changed: n.tendWorkers, Logger: n.log,
+		End: n.requestExit, Removed: n.onRemoved, Changed: n.syncWorkerState, Logger: n.log,
 	}
 }
 
-// end ends this process, since only a new one can go on.
-func (n *Node) end(why error) {
+// requestExit asks the process to exit after an error that only a restart can fix. It does not block.
+func (n *Node) requestExit(why error) {
 	select {
 	case n.hopeless <- why:
-	default: // it ends already
+	default: // an exit is already pending
 	}
 }
 
-// removed says that the cluster keeps this member out. While it starts it would wait for
-// others that will never answer it.
-func (n *Node) removed(why error) {
+// onRemoved is called when the cluster has excluded this node. It marks the control part as down and aborts
+// start-up, which would otherwise wait forever for peers.
+func (n *Node) onRemoved(why error) {
 	n.parts.set(partControl, partDown, why.Error())
 	n.endStart(why)
 }
 
-// startPeers answers the other members and asks them how they are.
+// startPeers registers the handlers for requests from other nodes and starts polling their status.
 func (n *Node) startPeers(context.Context) error {
-	n.serveWorker()
+	n.registerWorkerHandlers()
 	n.members.Handle("POST /train", members.Answering(n.models.Answer))
 	a := members.Appliance{Copies: n.copies, Log: n.record, Work: n.worker, Ready: readiness{n.parts}, Workers: n.farm.Machines}
 	if b, ok := n.store.(*copies.Standby); ok {
@@ -52,6 +53,7 @@ func (n *Node) startPeers(context.Context) error {
 	return nil
 }
 
+// startBroker starts the embedded message broker and marks it as ready.
 func (n *Node) startBroker(ctx context.Context) error {
 	stop, err := n.members.StartBroker(ctx)
 	if err != nil {
@@ -62,20 +64,19 @@ func (n *Node) startBroker(ctx context.Context) error {
 	return nil
 }
 
-// startMembers brings the members to their goal. It does so before the log is up: it may
-// not come up without that.
+// startMembers starts reconciling cluster membership with its desired state. It runs before the document log is
+// open, because opening the log may depend on it.
 func (n *Node) startMembers(context.Context) error {
 	keys := background.New()
-	keys.Go(n.keepAccess)
+	keys.Go(n.renewLocalKey)
 	stop := n.members.Start()
 	n.onStop("members", func(context.Context) error { stop(); keys.Stop(); return nil })
 	return nil
 }
 
-// keepAccess makes a new key for programs on this machine when the one they have
-// is no longer known: a backup that was restored on another member brought other
-// keys.
-func (n *Node) keepAccess(ctx context.Context) {
+// renewLocalKey watches the API keys until ctx ends, and creates a new key for local programs when theirs is no
+// longer valid. That happens when a backup restored on another node replaces the keys.
+func (n *Node) renewLocalKey(ctx context.Context) {
 	changed, cancel := n.members.State().Watch(auth.KindKey)
 	defer cancel()
 	for {
@@ -97,16 +98,16 @@ func (n *Node) keepAccess(ctx context.Context) {
 	}
 }
 
-// checkPeriod is how often the node looks after its own parts.
+// checkPeriod is the interval between the node's health checks.
 const checkPeriod = 5 * time.Second
 
-// check looks after the parts that can fail while the node runs.
-func (n *Node) check(ctx context.Context) {
+// checkHealth checks the components that can fail at run time: blob storage and cluster membership.
+func (n *Node) checkHealth(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, checkPeriod)
 	defer cancel()
 	err := n.checkBlobs(ctx)
 	if errors.Is(context.Cause(ctx), context.Canceled) {
-		return // the node stops
+		return // the node is stopping
 	}
 	if n.parts.check(partBlobs, err) {
 		n.log.Warn("a part of this member changed", "part", partBlobs, "error", err)
@@ -114,7 +115,7 @@ func (n *Node) check(ctx context.Context) {
 	n.members.Check(ctx)
 }
 
-// checkBlobs says whether an object could be kept now.
+// checkBlobs returns an error if the blob store cannot store an object now.
 func (n *Node) checkBlobs(ctx context.Context) error {
 	if s, ok := n.store.(interface{ Check(context.Context) error }); ok {
 		return s.Check(ctx)
@@ -122,7 +123,7 @@ func (n *Node) checkBlobs(ctx context.Context) error {
 	return blob.Check(ctx, n.store)
 }
 
-// readiness is how the parts of the node are, as members see it.
+// readiness exposes the health of the node's components to package members.
 type readiness struct{ p *parts }
 
 // Set implements members.Readiness.
@@ -134,7 +135,7 @@ func (r readiness) Works(part string) bool { return r.p.ok(part) }
 // Missing implements members.Readiness.
 func (r readiness) Missing() []string { return r.p.missing() }
 
-// clusterAdmin is the way of the API to the members.
+// clusterAdmin adapts cluster membership to api.Cluster.
 type clusterAdmin struct{ *members.Members }
 
 // Remove implements api.Cluster.

@@ -19,23 +19,25 @@ import (
 	"github.com/recto-edge/recto/node/doctypes"
 )
 
-// sitePages are the pages on which people run the site.
-func (n *Node) sitePages() []api.Route {
-	trials := doctypes.Trials{Types: n.types, Documents: documents{n}, Reader: n.worker, Drafts: n.gate.Draft, Again: n.gate.ReadAgain, Through: func(ctx context.Context, draft doc.Type) (doc.TypeThrough, error) {
+// managementRoutes returns the routes for users, document types, learning, bulk actions, reports, connections and
+// remote workers.
+func (n *Node) managementRoutes() []api.Route {
+	trials := doctypes.DryRunner{Types: n.types, Documents: documents{n}, Reader: n.worker, Drafts: n.gate.Draft, Again: n.gate.ReadAgain, Through: func(ctx context.Context, draft doc.Type) (doc.TypeThrough, error) {
 		return n.models.Through(ctx, draft, n.db.Index())
 	}}
 	curve := func(ctx context.Context, typeName string) (doc.TargetCurve, error) {
 		return n.models.Curve(ctx, typeName, n.db.Index())
 	}
 	return slices.Concat(people.Routes(people.Site{Auth: n.auth, Types: n.types.List, Sources: func() []string { return connect.Sources(n.connections.All()) }, Passkeys: passkey.Keys{Auth: n.auth, Store: n.members.State()}}), catalogue.Routes(n.types, trials, documents{n}, n.auth.Named), learning.Routes(n.types, n.models, curve, n.auth.Named),
-		many.Routes(many.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, Export: exports{n}.Export}), reports.Routes(documents{n}, n.types), destinations.Routes(n.buckets, n.site()), workers.Routes(n.farm, n.record.Depth))
+		many.Routes(many.Ports{Documents: documents{n}, Reviews: reviews{n.reviews, n}, Types: n.types, People: n.auth.ListUsers, Desk: n.reviews, Export: exportAdapter{n}.Export}), reports.Routes(documents{n}, n.types), destinations.Routes(n.buckets, n.connectorServices()), workers.Routes(n.farm, n.record.Depth))
 }
 
-// usesPeriod is how often the members tell each other who was here.
-const usesPeriod = 5 * time.Minute
+// lastUsedSavePeriod is how often a node saves the last-used times of users and API keys.
+const lastUsedSavePeriod = 5 * time.Minute
 
-// saveUses lets lists on all members say when a user or a key was last here.
-func (n *Node) saveUses(ctx context.Context) {
+// saveLastUsed writes the last-used times of users and API keys to the cluster state, so that every node can list
+// them.
+func (n *Node) saveLastUsed(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	if err := n.auth.SaveUses(ctx); err != nil {

@@ -18,21 +18,21 @@ import (
 	"github.com/recto-edge/recto/node/search/pages"
 )
 
-// recordParts is the log of documents, and where bytes are kept.
+// recordParts holds the node's storage components: the document log, its indexes and the blob stores.
 type recordParts struct {
-	store  blob.Store     // of everything that must last
-	local  *blob.Files    // of what this member keeps for itself
-	copies *copies.Copies // of this and the other machines
+	store  blob.Store     // all durable data
+	local  *blob.Files    // data private to this node
+	copies *copies.Copies // replication between nodes
 	db     *cache.DB
-	pages  *pages.Store // the words of documents, to be searched
+	pages  *pages.Store // full-text search index
 	record *record.Log
 
 	postgres *postgres.Sink
 	buckets  *bucket.Buckets
 }
 
-// startRecord opens the index and lets documents be taken in: the log follows when
-// the broker is up.
+// startRecord opens the indexes and creates the document store, so that uploads can be accepted. startLog attaches
+// the log later, once the broker is up.
 func (n *Node) startRecord(context.Context) error {
 	var err error
 	if n.pages, err = pages.Open(filepath.Join(n.cfg.Data, "pages.db"), n.log.With("component", "search")); err != nil {
@@ -49,7 +49,7 @@ func (n *Node) startRecord(context.Context) error {
 	if n.cfg.Blob.Kind != "files" {
 		copies = nil
 	}
-	settings, err := n.openSettings()
+	settings, err := n.openSecretSettings()
 	if err != nil {
 		return err
 	}
@@ -65,11 +65,11 @@ func (n *Node) startRecord(context.Context) error {
 		Applying:  func(r doc.Record) { n.books.Changed(r) },
 		OpenAside: n.members.OpenAside, Members: n.members, Listener: logListener{n}, Report: n.reportLog, Logger: n.log.With("component", "record"),
 	})
-	n.openKinds()
-	return n.openBooks()
+	n.openConnectors()
+	return n.openSuppliers()
 }
 
-// startLog opens the document log and hands it over.
+// startLog opens the document log and starts the document store on it.
 func (n *Node) startLog(ctx context.Context) error {
 	q, err := n.openLog(ctx)
 	if err != nil {
@@ -79,27 +79,29 @@ func (n *Node) startLog(ctx context.Context) error {
 	return n.record.Start(ctx, q)
 }
 
+// openLog opens the broker's queue that holds the document log.
 func (n *Node) openLog(ctx context.Context) (*queue.Queue, error) {
 	return n.members.OpenLog(ctx, queue.Config{Bulk: n.worker.ManyWaiting, Logger: n.log.With("component", "queue")})
 }
 
-// reportLog shows how the log is, and what is made from it.
+// reportLog records the health of the document log, or of a component derived from it, in the node's status.
 func (n *Node) reportLog(part record.Part, s record.State, detail string) {
 	if part == postgres.Name {
-		return // it says more of itself: see lookPostgres
+		return // Postgres reports its own, more detailed status
 	}
 	n.parts.set(string(part), string(s), detail)
 }
 
-// logListener tells learning, and the order of work, what becomes of documents.
+// logListener forwards document changes to the worker, the learner, the search index and the other components that
+// follow the log.
 type logListener struct{ n *Node }
 
 // Waiting implements record.Listener.
-func (l logListener) Waiting(r doc.Record) { l.n.worker.Heard(r) }
+func (l logListener) Waiting(r doc.Record) { l.n.worker.ObserveRevision(r) }
 
 // Changed implements record.Listener.
 func (l logListener) Changed(before, now doc.Record) {
-	l.n.worker.Heard(now)
+	l.n.worker.ObserveRevision(now)
 	l.n.learner.Changed(before, now)
 	l.n.buckets.Changed(now)
 	l.n.pages.Changed(now)
@@ -112,11 +114,11 @@ func (l logListener) Erased(before doc.Record) {
 	l.n.books.Erased(before)
 }
 
-// openBooks makes what knows which invoices there are, and whose.
-func (n *Node) openBooks() (err error) {
+// openSuppliers creates the decider and the service for supplier data and duplicate detection.
+func (n *Node) openSuppliers() (err error) {
 	n.decider = &decision.Decider{Types: n.types, Records: n.record}
 	n.books, err = books.New(books.Config{
-		Records: n.record, List: n.record, Slots: n.record, Decider: n.decider, State: n.members.State(), Objects: blob.Whole{Store: n.store},
+		Records: n.record, List: n.record, Slots: n.record, Decider: n.decider, State: n.members.State(), Objects: blob.ByteStore{Store: n.store},
 		Ours: n.cfg.Site.Companies(), Logger: n.log.With("component", "books"),
 		Latest: n.record.Latest, OnLoaded: func() { n.parts.set(partSuppliers, partOK, "") },
 	})

@@ -15,13 +15,15 @@ import (
 	"github.com/recto-edge/recto/node/worker"
 )
 
-// workParts is the reading of documents.
+// workParts holds the components that process documents.
 type workParts struct {
 	reader *reader.Reader
 	worker *worker.Worker
-	farm   *farm.Pool // machines that only read
+	farm   *farm.Pool // remote workers
 }
 
+// startReading creates the OCR and PDF reader, the pool of remote workers and the local worker. startWorkers
+// starts them.
 func (n *Node) startReading(context.Context) error {
 	reading := reader.Config{
 		EngineDir: filepath.Join(n.cfg.Data, "engines"), Limits: n.cfg.Limits.Reading(), Languages: n.cfg.Reading.Languages,
@@ -35,7 +37,7 @@ func (n *Node) startReading(context.Context) error {
 	n.reader = r
 	n.farm = farm.New(farm.Config{Control: n.members.Control(), Auth: n.auth, Open: n.store.Open, Takes: n.takesDocuments, Version: n.build.Version, Reader: r, Reading: reading})
 	n.worker = worker.New(worker.Config{
-		Reader: r, Log: n.record, Store: n.store, Types: n.types, Learner: workerLearner{n}, Reviews: workerReviews{n}, Books: n.books, Decider: n.decider, Asker: asker{n},
+		Reader: r, Log: n.record, Store: n.store, Types: n.types, Learner: workerLearner{n}, Reviews: workerReviews{n}, Books: n.books, Decider: n.decider, Asker: llmCompleter{n},
 		Members: n.members, Away: n.farm, Metrics: n.metrics, Pictures: n.db.Values(), Full: n.members.DiskLow, Before: delayReading,
 		Slots: n.cfg.WorkersOrCores(), FileTimeout: n.cfg.Limits.FileTimeout, Drain: n.cfg.DrainTimeout, Logger: n.log.With("component", "worker"),
 	})
@@ -44,44 +46,45 @@ func (n *Node) startReading(context.Context) error {
 	return nil
 }
 
-// startWorkers lets this member read documents while it stands as one that does.
+// startWorkers starts the local worker, the remote worker pool, the LLM service and search indexing. Documents are
+// processed only while this node is active or joining.
 func (n *Node) startWorkers(context.Context) error {
 	n.worker.Start()
 	n.farm.Serve()
 	n.gate.Start()
-	n.tendWorkers()
-	n.showWorkers()
-	keep := n.pages.Keep(pages.Config{Documents: n.record, Reader: n.worker, Members: n.members, Self: n.id.Node})
+	n.syncWorkerState()
+	n.reportWorkerStatus()
+	keep := n.pages.StartIndexer(pages.Config{Documents: n.record, Reader: n.worker, Members: n.members, Self: n.id.Node})
 	n.onStop("search", func(context.Context) error { keep(); return nil })
-	// Work drains before it returns, and what it needs is closed after that.
+	// Stop drains work in progress; the worker's dependencies are closed afterwards.
 	n.onStop(partWorkers, func(context.Context) error { n.worker.Stop(); return nil })
 	return nil
 }
 
-// Worker is a machine that only reads documents for a cluster.
+// Worker is a remote worker: a process that only processes documents for a cluster.
 type Worker = farm.Worker
 
-// RunWorker reads documents until ctx ends.
+// RunWorker runs a remote worker until ctx ends.
 func RunWorker(ctx context.Context, w Worker, log *slog.Logger) error {
 	w.Before, w.Logger = delayReading, log
 	return w.Run(ctx)
 }
 
-// tendWorkers has documents taken from the log, or no more, as this member's standing
-// asks for.
-func (n *Node) tendWorkers() {
-	if n.worker.Take(n.takesDocuments()) {
-		n.showWorkers()
+// syncWorkerState starts or stops taking documents from the log, according to this node's membership state.
+func (n *Node) syncWorkerState() {
+	if n.worker.SetConsuming(n.takesDocuments()) {
+		n.reportWorkerStatus()
 	}
 }
 
+// takesDocuments reports whether this node's membership state allows it to process documents.
 func (n *Node) takesDocuments() bool {
 	standing := n.members.Standing()
 	return standing == doc.MemberActive || standing == doc.MemberJoining
 }
 
-// showWorkers says in the status whether documents are taken.
-func (n *Node) showWorkers() {
+// reportWorkerStatus records in the node's status whether the node is processing documents.
+func (n *Node) reportWorkerStatus() {
 	detail := ""
 	if !n.takesDocuments() {
 		detail = "takes no documents: " + string(n.members.Standing())
@@ -90,7 +93,7 @@ func (n *Node) showWorkers() {
 	n.parts.set(partWorkers, partOK, detail)
 }
 
-// workerLearner is learning as the worker sees it.
+// workerLearner adapts the node's learner to worker.Learner.
 type workerLearner struct{ n *Node }
 
 // For implements worker.Learner.
@@ -98,7 +101,7 @@ func (l workerLearner) For(ctx context.Context, r doc.Record) (map[string]lesson
 	return l.n.learner.For(ctx, r)
 }
 
-// workerReviews is what people said as the worker sees it.
+// workerReviews adapts the node's review service to worker.Reviews.
 type workerReviews struct{ n *Node }
 
 // KeepReview implements worker.Reviews.
@@ -106,8 +109,9 @@ func (r workerReviews) KeepReview(ctx context.Context, before doc.Record, next *
 	r.n.reviews.KeepReview(ctx, before, next)
 }
 
-// serveWorker answers what the workers of other members ask.
-func (n *Node) serveWorker() {
+// registerWorkerHandlers registers the peer endpoints that other nodes call to have pages read, fetch cached
+// readings and page text, and pass on document passwords.
+func (n *Node) registerWorkerHandlers() {
 	n.members.Handle("POST "+worker.PathPages, members.Answering(func(ctx context.Context, ask worker.PagesRequest) ([]doc.Page, error) {
 		if n.members.Standing() != doc.MemberActive {
 			return nil, doc.Errorf(doc.Unavailable, "this member takes no documents")
@@ -124,6 +128,6 @@ func (n *Node) serveWorker() {
 	}))
 	n.members.Handle("POST "+pages.PathText, members.Answering(n.pages.Answers(n.record, n.worker)))
 	n.members.Handle("POST "+worker.PathPassword, members.Answering(func(_ context.Context, p worker.Password) (struct{}, error) {
-		return struct{}{}, n.worker.HearPassword(p)
+		return struct{}{}, n.worker.ReceivePassword(p)
 	}))
 }

@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// delayReading does nothing. Fault runs (lab/chaos) compile trial_chaos.go in place
-// of this file, where it waits.
+// delayReading does nothing. Fault-injection builds (lab/chaos) compile trial_chaos.go instead of this file, and
+// there it sleeps.
 func delayReading(context.Context) {}
 
-// holderPatience leaves it to package members how long the only holder of the log may be
-// away.
+// holderPatience is how long the only node that holds the log may be unreachable. Zero selects the default of
+// package members.
 const holderPatience = time.Duration(0)

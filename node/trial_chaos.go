@@ -13,21 +13,17 @@ import (
 	"github.com/recto-edge/recto/node/members"
 )
 
-// What a binary for fault runs can do and the shipped one cannot. lab/chaos builds
-// it with the tag chaos; no release does.
-
-// delayReading makes reading a document take longer without using a core, by the
-// time that RECTO_CHAOS_DELAY says.
+// delayReading sleeps for RECTO_CHAOS_DELAY, which slows document processing without using CPU.
 func delayReading(ctx context.Context) { background.Pause(ctx, readingDelay) }
 
-var readingDelay, _ = time.ParseDuration(os.Getenv("RECTO_CHAOS_DELAY")) // empty: none
+var readingDelay, _ = time.ParseDuration(os.Getenv("RECTO_CHAOS_DELAY")) // unset: no delay
 
-// holderPatience is how long the only holder of the log may be away before the others
-// make a new one, by RECTO_CHAOS_HOLDER.
+// holderPatience is how long the only node that holds the log may be unreachable before the other nodes create a
+// new log. RECTO_CHAOS_HOLDER sets it.
 var holderPatience, _ = time.ParseDuration(os.Getenv("RECTO_CHAOS_HOLDER"))
 
-// trialLevel is set by the linker: the highest feature level that this build claims
-// to have, so that an upgrade can be tried before there is one.
+// trialLevel is set by the linker to the highest feature level that this build claims to support, so that an
+// upgrade can be tested before a new level exists.
 var trialLevel string
 
 func init() {

@@ -2,34 +2,34 @@ package ui
 
 import "time"
 
-// PageAudit says who did what and when.
+// PageAudit is the name of the audit log page.
 const PageAudit = "audit"
 
-// Audit is what people did, the latest first.
+// Audit is the data of the audit log page, newest event first.
 type Audit struct {
 	Frame
-	Name, Document, About, Action, From, To string // as asked for
+	Name, Document, About, Action, From, To string // filters from the request
 	Kinds                                   []Option
 	People                                  []string
 	Deeds                                   []Deed
-	More                                    bool   // there are older ones
-	Check                                   *Check // nil: nobody asked for one
+	More                                    bool   // there are older events
+	Check                                   *Check // nil: no integrity check was requested
 }
 
-// Check is what was found when the whole journal was read.
+// Check is the result of verifying the integrity of the whole audit log.
 type Check struct {
 	Deeds    int
-	Problems []string // none: it is whole
+	Problems []string // empty if the log is intact
 }
 
-// Deed is something that somebody did, or tried to do.
+// Deed is an audit event: an action that a user performed or attempted.
 type Deed struct {
 	At           time.Time
 	Name, Action string
-	About        string   // what it was done to, when that is no document
-	Detail       string   // what was set; of a search: how many documents it found
-	Found        []string // the first of these
-	ID, Document string   // id and name; empty: it was done to none
+	About        string   // the target, if it is not a document
+	Detail       string   // what was set; for a search, the number of documents found
+	Found        []string // the first documents found
+	ID, Document string   // document ID and name; empty if the target is not a document
 	Refused      bool
 	Unfinished   bool // started, and no outcome is recorded
 	From         string

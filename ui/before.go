@@ -2,42 +2,43 @@ package ui
 
 import "time"
 
-// Before asks whether a document came before, in another file.
+// Before is the duplicate check on the review screen. It asks whether the document was already received in another
+// file.
 type Before struct {
 	Others  []Other
-	Missing bool // it is about an invoice that never came
-	// Elsewhere says that somebody has to answer who sees more documents.
+	Missing bool // the document refers to an invoice that was never received
+	// Elsewhere is true if a user with a wider access scope must decide.
 	Elsewhere bool
-	Paper     string // what it calls itself then: reminder
+	Paper     string // the kind of document in that case, such as reminder
 }
 
-// Other is a document that may be the same paper.
+// Other is a document that may be a duplicate of the one under review.
 type Other struct {
 	ID, Name   string
 	Headline   string
 	ReceivedAt time.Time
-	Pages      int // none: it is data alone
+	Pages      int // 0: data only, without pages
 	Facts      []Compared
 }
 
-// Compared is a fact of two documents side by side; Title is a key below "before" of the messages.
+// Compared is one fact of two documents side by side. Title is a message key in the group "before".
 type Compared struct {
 	Title, Own, Other string
 	Same              bool
 }
 
-// OtherAccount is an account on a document that is not its supplier's.
+// OtherAccount describes a bank account on a document that is not one of its supplier's valid accounts.
 type OtherAccount struct {
 	Supplier string
-	Printed  []string // the account, in groups of four
-	Country  string   // of the account, where it is another one than that of those known
+	Printed  []string // the account number, in groups of four
+	Country  string   // country of the account, if it differs from that of the known accounts
 	Known    []KnownAccount
-	Phone    string   // from the site's list, never from the paper
+	Phone    string   // from the supplier list, never from the document
 	Expired  bool     // the account is on file but no longer valid
 	Others   []string // further new accounts on the document
 }
 
-// KnownAccount is an account that the supplier has.
+// KnownAccount is a bank account on file for a supplier.
 type KnownAccount struct {
 	Groups     []string
 	Trusted    bool

@@ -2,10 +2,10 @@ package ui
 
 import "time"
 
-// PageCloud is the page of models that are asked.
+// PageCloud is the name of the LLM settings page.
 const PageCloud = "cloud"
 
-// Cloud is that page.
+// Cloud is the data of the LLM settings page: providers, rules, spending limits, evaluations and recent requests.
 type Cloud struct {
 	Frame
 	Stopped   bool
@@ -13,14 +13,14 @@ type Cloud struct {
 	StoppedAt time.Time
 	Warnings  []string
 	Error     string
-	Trial     *CloudTrial // just made
-	Plan      *TrialPlan  // of a trial that may begin
+	Trial     *CloudTrial // result of a connection test that was just run
+	Plan      *TrialPlan  // estimate for an evaluation that can be started
 	Trials    []ModelTrial
-	Forecast  *CloudForecast // as its form asked for
-	Back      bool           // there is a step back
+	Forecast  *CloudForecast // as requested in the forecast form
+	Back      bool           // the last change can be undone
 
-	Unanswered int  // documents that no model answered about, and nobody has looked at
-	AskedAgain bool // as just ordered: about so many
+	Unanswered int  // unreviewed documents that got no LLM response
+	AskedAgain bool // a retry was just ordered, for about Again documents
 	Again      int
 	Proofs     []ModelProof
 	Share      AskedShare
@@ -28,70 +28,71 @@ type Cloud struct {
 	Models  []CloudModel
 	Presets []Option
 	Rules   []CloudRule
-	Types   []Option // that rules can be for
+	Types   []Option // document types that rules can apply to
 	Caps    []CloudCap
-	Left    []Departure // the latest
+	Left    []Departure // the latest outbound requests
 }
 
-// CloudModel is one that may be asked.
+// CloudModel is a configured LLM provider and model.
 type CloudModel struct {
 	Name, Model, At string
 	On, LAN         bool
-	Changed         bool   // a change that waits for approval
-	In, Out         string // prices of a million tokens; empty: not known
+	Changed         bool   // a change awaits approval
+	In, Out         string // prices per million tokens; empty: unknown
 
-	Trouble bool // of one that is on: it does not answer
+	Trouble bool // enabled but not responding
 	Why     string
 	Since   time.Time
 }
 
-// AskedShare is about how many of the documents that were read models were asked.
+// AskedShare shows, by type and week, what share of the processed documents needed an LLM request.
 type AskedShare struct {
-	Weeks []string // month and day of their Mondays
+	Weeks []string // month and day of each week's Monday
 	Types []AskedType
 }
 
-// AskedType is that for one type, by week.
+// AskedType is the weekly LLM usage for one document type.
 type AskedType struct {
 	Type, Title string
 	Weeks       []AskedWeek
 }
 
-// AskedWeek is that for one week.
+// AskedWeek counts one week's processed documents and those that needed an LLM request.
 type AskedWeek struct{ Read, Asked int }
 
-// Share is which part of the documents models were asked about, 0 to 1.
+// Share returns the fraction of documents that needed an LLM request, from 0 to 1.
 func (w AskedWeek) Share() float64 { return float64(w.Asked) / float64(max(1, w.Read)) }
 
-// Level is the share in quarters, rounded up.
+// Level returns Share in quarters, rounded up.
 func (w AskedWeek) Level() int { return (4*w.Asked + w.Read - 1) / max(1, w.Read) }
 
-// ModelProof is how far reviews prove a model's answers about documents of a type.
+// ModelProof shows how far reviews confirm the accuracy of an LLM's responses for a document type.
 type ModelProof struct {
 	Model, Type                      string
 	Answers, Right, Vendors, Missing int
 	Holds                            bool
-	Accepted                         int // of 100 answers
+	Accepted                         int // per 100 responses
 }
 
-// TrialPlan is what a trial of a model on reviewed documents would take.
+// TrialPlan is the estimated size and cost of evaluating an LLM on reviewed documents.
 type TrialPlan struct {
 	Name          string
 	Documents, Of int
 	Most, Why     string
 }
 
-// CloudForecast is what a number of documents would bring, by what the latest ones did.
+// CloudForecast predicts the LLM requests, time and cost for a number of documents, based on the most recent
+// documents.
 type CloudForecast struct {
 	Type               string // empty: all
-	Documents, Seen    int    // Seen are the latest ones that it rests on
-	Questions, Minutes int    // no minutes: not known
+	Documents, Seen    int    // Seen is the number of recent documents used
+	Questions, Minutes int    // Minutes is 0 if unknown
 	Cost               string
-	Left               string // of the tightest cap; empty: there is none
-	Enough             int    // documents after which that cap is reached; 0: it is not
+	Left               string // remainder of the tightest spending limit; empty: no limit
+	Enough             int    // documents after which that limit is reached; 0: not reached
 }
 
-// ModelTrial is how a model answered about reviewed documents.
+// ModelTrial is the result of evaluating an LLM on reviewed documents.
 type ModelTrial struct {
 	Name, Model      string
 	At               time.Time
@@ -101,40 +102,40 @@ type ModelTrial struct {
 	Fields           []AnsweredField
 }
 
-// AnsweredField is what it answered for a field.
+// AnsweredField holds an LLM's evaluation counts for one field.
 type AnsweredField struct {
 	Type, Field                          string
 	Right, Wrong, None, Accepted, Missed int
 }
 
-// CloudRule says what may leave.
+// CloudRule is a rule for what data may be sent to an LLM, and in which form.
 type CloudRule struct{ What, Form string }
 
-// CloudCap is a limit of money and how much of it is spent at most.
+// CloudCap is a spending limit and an upper bound on how much of it has been spent.
 type CloudCap struct{ What, Amount, Spent string }
 
-// Costs is what models outside the site cost, for the overview.
+// Costs summarises the spending on external LLMs, for the overview page.
 type Costs struct {
 	Today, Month string // with the currency
-	Cap          string // of the month, or else of the day; empty: there is none for all questions
-	PerDay       bool   // whose cap it is
+	Cap          string // the monthly limit, or else the daily one; empty: no overall limit
+	PerDay       bool   // Cap is a daily limit
 	Reached      bool
-	Stopped      bool // nothing leaves now
+	Stopped      bool // all LLM requests are stopped
 }
 
-// CloudTrial is how a model answered one question that belongs to no document.
+// CloudTrial is the result of an LLM connection test, which sends no real document.
 type CloudTrial struct {
 	Name, Answer string
 	Right        bool
 	Took         int    // milliseconds
-	Pages        string // how it copes with a document of several pages: right, cut or slow; empty: nobody asked
+	Pages        string // result for a multi-page document: right, cut or slow; empty: not tested
 }
 
-// Departure is a question that left.
+// Departure is a logged outbound LLM request.
 type Departure struct {
 	At                           time.Time
 	Document, Fields, Model, Why string
 	Bytes                        int64
 	Cost, Error                  string
-	Open                         bool // has no outcome
+	Open                         bool // no outcome is recorded
 }

@@ -1,9 +1,10 @@
 package ui
 
-// PageDatev is where bookings for DATEV are made.
+// PageDatev is the name of the DATEV export page.
 const PageDatev = "datev"
 
-// Datev is what a month gives, and what is missing.
+// Datev is the data of the DATEV export page: its settings, one month's bookings, and the invoices that cannot be
+// booked.
 type Datev struct {
 	Frame
 	Month      string // 2026-11
@@ -12,14 +13,14 @@ type Datev struct {
 	Client     string
 	Year       string // first day of a financial year
 	Expense    string
-	Keys       bool // accounts do not know their tax: each booking gets a key
+	Keys       bool // the accounts imply no tax rate, so each booking gets a tax key
 	Bookings   int
-	Vendors    []DatevVendor // without an account
-	Left       []DatevLeft   // for other reasons
+	Vendors    []DatevVendor // suppliers without an account
+	Left       []DatevLeft   // invoices left out for other reasons
 	Error      string
 }
 
-// DatevVendor needs an account.
+// DatevVendor is a supplier that has no DATEV account yet.
 type DatevVendor struct {
 	Name, TaxID string
 	Invoices    int

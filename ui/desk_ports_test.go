@@ -14,9 +14,9 @@ import (
 )
 
 // desk is the real review of documents over the site's own.
-func (s *site) desk() *review.Desk {
+func (s *site) desk() *review.Dispatcher {
 	if s.reviews == nil {
-		s.reviews = &review.Desk{Service: &review.Service{Records: records{documents{s}}, Reader: reader{s}, Types: s.types, Learner: learner{s}, Decider: &decision.Decider{Types: s.types, Records: records{documents{s}}}}, State: &control{values: map[string][]byte{}}}
+		s.reviews = &review.Dispatcher{Service: &review.Service{Records: records{documents{s}}, Reader: reader{s}, Types: s.types, Learner: learner{s}, Decider: &decision.Decider{Types: s.types, Records: records{documents{s}}}}, State: &control{values: map[string][]byte{}}}
 	}
 	return s.reviews
 }

@@ -73,8 +73,8 @@ func (b *buckets) Pause(_ context.Context, name string, paused bool) error {
 	return b.change(name, func(o *doc.Bucket) { o.Setting.Paused = paused })
 }
 
-func (b *buckets) Happened(context.Context, string) error { return nil }
-func (b *buckets) Events(string) (string, error)          { return "", nil }
+func (b *buckets) ScanNow(context.Context, string) error { return nil }
+func (b *buckets) Events(string) (string, error)         { return "", nil }
 func (b *buckets) ApplyEvents(context.Context, string) (doc.BucketEvents, error) {
 	return doc.BucketEvents{}, nil
 }
@@ -160,9 +160,9 @@ func (s *site) connected() connect.Site {
 
 // connections are those of the site, and a database that has everything but a few changes.
 func (s *site) connections() []doc.Connection {
-	out := connect.OfPostgres(doc.Postgres{On: true, Place: "recto@db.clinic.example/reports", State: doc.CopyWorks, Behind: 3})
+	out := connect.PostgresStatus(doc.Postgres{On: true, Place: "recto@db.clinic.example/reports", State: doc.CopyWorks, Behind: 3})
 	for _, b := range s.buckets.List(context.Background()) {
-		out = append(out, connect.OfBucket(b))
+		out = append(out, connect.BucketStatus(b))
 	}
 	if status, err := s.cloud.Status(); err == nil {
 		out = append(out, status.Models...)

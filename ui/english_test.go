@@ -57,7 +57,7 @@ func TestTextsAreNotEnglish(t *testing.T) {
 			t.Fatal(err)
 		}
 		for key, text := range own {
-			if found := english.FindString(text); found != "" && !strings.Contains(text, "recto ") {
+			if found := englishWordPattern.FindString(text); found != "" && !strings.Contains(text, "recto ") {
 				t.Errorf("%s, %s: %q is English: %s", language, key, found, text)
 			}
 		}

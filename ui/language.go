@@ -7,15 +7,14 @@ import (
 	"time"
 )
 
-// Languages are those that the pages speak, the one for everybody else first. Each
-// has its texts in messages.
+// Languages lists the supported UI languages, the default first. Each has its texts in messages.
 var Languages = []string{"en", "de", "fr"}
 
-// Speaks says whether the pages speak a language.
+// Speaks reports whether the UI supports a language.
 func Speaks(language string) bool { return slices.Contains(Languages, language) }
 
-// Choose gives the language of Languages that a browser wants most, as its header
-// Accept-Language says: "de-AT,de;q=0.9,en;q=0.8".
+// Choose returns the entry of Languages that best matches an Accept-Language header such as
+// "de-AT,de;q=0.9,en;q=0.8".
 func Choose(accept string) string {
 	best, most := Languages[0], 0.0
 	for _, wish := range strings.Split(accept, ",") {
@@ -28,19 +27,20 @@ func Choose(accept string) string {
 				continue
 			}
 		}
-		if weight > most && Speaks(language) { // of two that are wanted alike, the first
+		if weight > most && Speaks(language) { // on equal weight, the first wins
 			best, most = language, weight
 		}
 	}
 	return best
 }
 
-// Word gives a word in this language, for files that people read: of the group "title" the title of a
-// document type or field, of "field" that of a field which has only a name, and else a text of its group.
+// Word translates a term into this language, for exported files. For the group "title", word is the title of a
+// document type or field; for "field", it is the name of a field without a title; otherwise it is a message key in
+// group.
 func (u *UI) Word(group, word string) string {
 	p, err := u.parsed()
 	if err != nil {
-		return word // Render says why
+		return word // Render reports the error
 	}
 	switch group {
 	case "title":
@@ -51,11 +51,11 @@ func (u *UI) Word(group, word string) string {
 	return p.words.known(group, word)
 }
 
-// Day gives a day with its weekday as this language writes it: Mon 21 Dec 2026.
+// Day formats a date with its weekday in this language, such as "Mon 21 Dec 2026".
 func (u *UI) Day(at time.Time) string {
 	p, err := u.parsed()
 	if err != nil {
-		return at.Format(time.DateOnly) // Render says why
+		return at.Format(time.DateOnly) // Render reports the error
 	}
 	monday := (int(at.Weekday()) + 6) % 7
 	return p.words.known("weekday", strconv.Itoa(monday)) + " " + at.Format(p.words["language.day"])

@@ -2,26 +2,26 @@ package ui
 
 import "slices"
 
-// PageMany is what happened, or would happen, to many documents at once.
+// PageMany is the name of the page that confirms a bulk action or shows its result.
 const PageMany = "many"
 
-// Many is about the documents that were ticked in the list.
+// Many is the data of the bulk action page, for the documents selected in the list.
 type Many struct {
 	Frame
-	Ask     string   // erase, type, person: what is to be said first
-	Asked   []Link   // of which documents
+	Ask     string   // input needed first: erase, type or person
+	Asked   []Link   // the documents concerned
 	Options []Option // to choose from
-	Done    string   // read, approved, assigned, erased; empty: asked only
-	Count   int      // to which it was done, or would be
+	Done    string   // read, approved, assigned or erased; empty: not carried out yet
+	Count   int      // documents affected, or that would be
 	Pending int      // approved documents that wait for a second approval
 	Refused []Refused
 }
 
-// Refused is a document to which it was not done.
+// Refused is a document for which a bulk action failed, with the reason.
 type Refused struct{ ID, Name, Why string }
 
-// pick gives rows that can be ticked.
-func pick(rows []Row) []Row {
+// selectableRows returns a copy of rows with their checkboxes enabled.
+func selectableRows(rows []Row) []Row {
 	out := slices.Clone(rows)
 	for i := range out {
 		out[i].Pick = true

@@ -10,22 +10,23 @@ import (
 	"sync"
 )
 
-// parsed is what pages of one language are made from. Each has a copy of the layout and of
-// all parts, some hundred kilobytes; so a page is parsed when somebody opens it.
-type parsed struct {
-	base      *template.Template // never executed, so that it can be copied
-	words     messages
-	sentences sentences
-	others    map[string]fs.FS // where pages of sections are
+// templateSet holds the templates and messages of one language. Each page needs its own copy of the layout and all
+// partials, a few hundred kilobytes, so pages are parsed on first use.
+type templateSet struct {
+	base         *template.Template // never executed, so that it can be cloned
+	words        messages
+	sentences    messageTranslator
+	sectionFiles map[string]fs.FS // file systems of the sections' pages, by page name
 
 	mu    sync.Mutex
 	pages map[string]*template.Template
 }
 
-func parse(language, version string, sections []Section) (*parsed, error) {
+// newTemplateSet loads the messages of a language and parses the layout and partials.
+func newTemplateSet(language, version string, sections []Section) (*templateSet, error) {
 	others := map[string]fs.FS{}
 	for _, s := range sections {
-		for _, page := range s.pages() {
+		for _, page := range s.pageNames() {
 			others[page] = s.Files
 		}
 	}
@@ -34,23 +35,23 @@ func parse(language, version string, sections []Section) (*parsed, error) {
 		return nil, err
 	}
 	funcs := functions(words)
-	said := words.sentences()
-	funcs["said"] = said.say
+	said := words.newTranslator()
+	funcs["said"] = said.localise
 	funcs["sections"] = func() []Section { return sections }
 	funcs["language"] = func() string { return language }
 	funcs["asset"] = func(name string) string { return path.Join("/static", version, name) }
-	funcs["modules"] = modules
+	funcs["modules"] = reviewScripts
 	base, err := template.New("").Funcs(funcs).ParseFS(files, "templates/layout.html", "templates/parts/*.html")
 	if err != nil {
 		return nil, fmt.Errorf("parse the layout: %w", err)
 	}
-	return &parsed{base: base, words: words, sentences: said, others: others, pages: map[string]*template.Template{}}, nil
+	return &templateSet{base: base, words: words, sentences: said, sectionFiles: others, pages: map[string]*template.Template{}}, nil
 }
 
-// page gives the templates of one page.
-func (p *parsed) page(name string) (*template.Template, error) {
+// pageTemplate returns the template of the named page, parsing it on first use.
+func (p *templateSet) pageTemplate(name string) (*template.Template, error) {
 	from, file := fs.FS(files), "templates/"+name+".html"
-	if other, ok := p.others[name]; ok {
+	if other, ok := p.sectionFiles[name]; ok {
 		from, file = other, name+".html"
 	} else if !slices.Contains(pages, name) {
 		return nil, fmt.Errorf("render %q: there is no such page", name)
@@ -62,7 +63,7 @@ func (p *parsed) page(name string) (*template.Template, error) {
 	}
 	t, err := p.base.Clone()
 	if err == nil {
-		parts, _ := fs.Glob(from, strings.TrimSuffix(file, "html")+"*.html") // of a page that is too long for one file
+		parts, _ := fs.Glob(from, strings.TrimSuffix(file, "html")+"*.html") // a long page may span several files
 		t, err = t.ParseFS(from, append(parts, file)...)
 	}
 	if err != nil {
@@ -72,9 +73,9 @@ func (p *parsed) page(name string) (*template.Template, error) {
 	return t, nil
 }
 
-// modules names the scripts that the review workplace is made of. Its page asks for them before all else:
-// they are small, they ask for each other one after the other, and pictures of pages take long.
-func modules() ([]string, error) {
+// reviewScripts lists the JavaScript modules of the review screen. The page preloads them, because they are small
+// and import each other in sequence, while page images are slow to load.
+func reviewScripts() ([]string, error) {
 	var out []string
 	for _, pattern := range []string{"static/js/*.js", "static/js/review/*.js"} {
 		names, err := fs.Glob(files, pattern)
@@ -82,7 +83,7 @@ func modules() ([]string, error) {
 			return nil, fmt.Errorf("list the scripts: %w", err)
 		}
 		for _, name := range names {
-			if path.Base(name) != "theme.js" { // runs before all of them
+			if path.Base(name) != "theme.js" { // runs before all other scripts
 				out = append(out, strings.TrimPrefix(name, "static/"))
 			}
 		}

@@ -15,11 +15,11 @@ func TestPages_CanBeParsed(t *testing.T) {
 			t.Fatalf("%s: %v", language, err)
 		}
 		for _, name := range pages {
-			if _, err := p.page(name); err != nil {
+			if _, err := p.pageTemplate(name); err != nil {
 				t.Errorf("%s: %v", language, err)
 			}
 		}
-		if _, err := p.page("none"); err == nil {
+		if _, err := p.pageTemplate("none"); err == nil {
 			t.Errorf("%s: a page that there is not is parsed", language)
 		}
 	}

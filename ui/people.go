@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// The pages about who may enter.
+// Names of the pages for users, API keys and access.
 const (
 	PagePeople  = "people"
 	PageKeys    = "keys"
@@ -15,85 +15,85 @@ const (
 	PageSees    = "sees"
 )
 
-// People is the page of those who sign in.
+// People is the data of the user management page.
 type People struct {
 	Frame
 	List  []Person
-	Roles []Option // of a new one
-	Name  string   // as typed before
+	Roles []Option // for a new user
+	Name  string   // as previously entered
 	Error string
-	Link  *PersonalLink // just made; shown this once
-	// Demands are who must have a second factor: "", admins, all.
+	Link  *PersonalLink // just created; shown only once
+	// Demands are the options for who must use a second factor: "", admins or all.
 	Demands []Option
 }
 
-// Person is somebody who signs in.
+// Person is a user in the list on the People page.
 type Person struct {
 	Name, Role string
 	Roles      []Option
 	Invited    bool   // has not chosen a password yet
 	Second     bool   // has a second factor
-	Sees       int    // how many types and sources of documents they see; 0: all documents
-	From       string // the system through which they sign in: ldap:house; empty: by a password of this site
-	Self       bool   // looks at this page
+	Sees       int    // number of document types and sources in the user's access scope; 0: all documents
+	From       string // single sign-on provider, such as ldap:house; empty: local password
+	Self       bool   // the user who is viewing the page
 	AddedAt    time.Time
 	SeenAt     time.Time // zero: never
 }
 
-// Sees is the page that says which documents somebody sees.
+// Sees is the data of the page that edits an access scope.
 type Sees struct {
 	Frame
 	Name    string
-	Action  string // where the form goes
-	Back    string // to the list that it belongs to
+	Action  string // form action URL
+	Back    string // URL of the parent list
 	Error   string
-	All     bool // there is no limit
+	All     bool // unrestricted access
 	Types   []Option
 	Sources []Option
 }
 
-// PersonalLink lets a person choose a password, once.
+// PersonalLink is a one-time link with which a user sets a password.
 type PersonalLink struct {
 	User, URL string
 	Expires   time.Time
 }
 
-// Keys is the page of the keys of stations and programs.
+// Keys is the data of the page for the API keys of devices and programs.
 type Keys struct {
 	Frame
 	List    []Key
 	Roles   []Option
-	Periods []Option // how long a new key is good
+	Periods []Option // validity periods for a new key
 	Name    string
 	Error   string
-	New     *Secret // just made; shown this once
+	New     *Secret // just created; shown only once
 }
 
 // Key is an API key.
 type Key struct {
 	ID, Name, Role, By string
 	MadeAt             time.Time
-	Until              time.Time // zero: no end
+	Until              time.Time // expiry; zero: never
 	UsedAt             time.Time // zero: never
-	Sees               int       // how many types and sources of documents its holder sees; 0: all documents
-	Admin              bool      // sees all, always
-	Old                bool      // past its end
-	Soon               bool      // ends within two weeks
+	Sees               int       // number of document types and sources in the key's access scope; 0: all documents
+	Admin              bool      // always has access to all documents
+	Old                bool      // expired
+	Soon               bool      // expires within two weeks
 }
 
-// Secret is a new key with ready lines for who is to use it.
+// Secret is a newly created API key, shown with ready-made usage examples.
 type Secret struct {
 	Name, Role, Secret string
-	Origin             string // scheme and host of this site
+	Origin             string // scheme and host of this installation
 }
 
-// Delivers says whether the key is good for sending documents.
+// Delivers reports whether the key may submit documents.
 func (s Secret) Delivers() bool { return s.Role != "reader" && s.Role != "worker" }
 
-// Reads says whether the key is good for asking for documents.
+// Reads reports whether the key may read documents.
 func (s Secret) Reads() bool { return s.Role != "station" && s.Role != "worker" }
 
-// Account is the page of the person who looks at it.
+// Account is the data of the signed-in user's own account page.
 type Account struct {
 	Frame
 	Languages []Option
@@ -101,27 +101,27 @@ type Account struct {
 	Mismatch  bool         // the two new passwords were not the same
 	Done      string       // what was just changed: password, language, second
 	Second    bool         // has a second factor
-	Key       string       // of a new one, to be proven by a code
+	Key       string       // secret of a new second factor, to be confirmed with a code
 	Picture   template.URL // QR code of Key, as a data URL
 	Passkeys  []Passkey
 }
 
-// Passkey is one of a person.
+// Passkey is one of a user's registered passkeys.
 type Passkey struct {
 	ID, Name string
 	AddedAt  time.Time
 }
 
-// PNG gives a picture that was just drawn as a data URL.
+// PNG returns a generated PNG image as a data URL.
 func PNG(raw []byte) template.URL {
 	return template.URL("data:image/png;base64," + base64.StdEncoding.EncodeToString(raw)) //nolint:gosec // base64 holds nothing that could end it
 }
 
-// Welcome is where a one-time link leads: a person chooses a password.
+// Welcome is the data of the page, reached by a one-time link, on which a user sets a password.
 type Welcome struct {
 	Frame
 	Name, Token string
 	Error       string
 	Mismatch    bool
-	Closed      bool // the link does not work
+	Closed      bool // the link is not valid
 }

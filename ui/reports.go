@@ -7,50 +7,50 @@ import (
 	"strings"
 )
 
-// PageReports says how the work goes.
+// PageReports is the name of the reports page.
 const PageReports = "reports"
 
-// Reports is how documents went during some weeks.
+// Reports is the data of the reports page: processing statistics for a number of weeks.
 type Reports struct {
 	Frame
 	Weeks   int
-	Type    string // only this one; empty: all
+	Type    string // document type filter; empty: all
 	Types   []Option
 	Periods []Option
 	All     ReportLine
 	ByWeek  []ReportLine
 	Tables  []ReportTable
 	Hours   [7][24]int // received by weekday, Monday first, and hour
-	// What people found on accepted documents that were chosen at random: how many they looked at, how
-	// many had a fault, and between which shares wrong values lie.
+	// Results of reviewing a random sample of accepted documents: how many were reviewed, how many had an error,
+	// and the bounds of the error rate of values.
 	Samples, Faulty int
 	From, To        float64
-	Cut             bool // there are more than were counted
+	Cut             bool // there are more documents than were counted
 }
 
-// ReportTable is the documents by type, channel or vendor.
+// ReportTable breaks the documents down by type, channel or supplier.
 type ReportTable struct {
 	By    string
 	Lines []ReportLine
 }
 
-// ReportLine is some of the documents.
+// ReportLine holds the statistics for one group of documents.
 type ReportLine struct {
-	Name, Text             string // for links; for people
+	Name, Text             string // for links; for display
 	Read, Through, Waiting int
 	Share                  float64
-	Values, Wrong          int    // accepted values that were looked at by chance; of them, wrong
-	Alone, Most, People    string // times, written for people; empty: none
+	Values, Wrong          int    // accepted values reviewed in the random sample; how many were wrong
+	Alone, Most, People    string // formatted durations; empty: none
 }
 
-// Week is a week's bar in the chart, 100 high: documents of which nobody had to look
-// at the lower part.
+// Week is one week's bar in the chart, at most 100 units high. Its lower part represents straight-through
+// documents.
 type Week struct {
 	ReportLine
-	High, Low int // of all documents; of those that needed nobody
+	High, Low int // heights for all documents and for straight-through documents
 }
 
-// Columns gives the bars of the chart. A week with documents is never too low to be seen.
+// Columns returns the bars of the weekly chart. A week with documents always has a visible bar.
 func (r Reports) Columns() []Week {
 	most := 1
 	for _, w := range r.ByWeek {
@@ -68,10 +68,10 @@ func (r Reports) Columns() []Week {
 	return out
 }
 
-// Hour is one cell of the load: how many came, and how that is among the others, 0 to 4.
+// Hour is one cell of the load heat map: the number of documents received, and its relative level from 0 to 4.
 type Hour struct{ Count, Level int }
 
-// Load gives the load by weekday and hour.
+// Load returns the heat map of documents received by weekday and hour.
 func (r Reports) Load() [7][24]Hour {
 	most := 1
 	for _, day := range r.Hours {
@@ -86,13 +86,13 @@ func (r Reports) Load() [7][24]Hour {
 	return out
 }
 
-// inThousand writes a share as so many in 1,000.
-func inThousand(share float64) string {
+// formatPerThousand formats a fraction as a rate per 1,000, with at most one decimal place.
+func formatPerThousand(share float64) string {
 	return strings.TrimSuffix(fmt.Sprintf("%.1f", 1000*share), ".0")
 }
 
-// Least and Most are between how many in 1,000 accepted values are wrong.
-func (r Reports) Least() string { return inThousand(r.From) }
+// Least returns the lower bound of the error rate of accepted values, per 1,000.
+func (r Reports) Least() string { return formatPerThousand(r.From) }
 
-// Most is the other end of Least.
-func (r Reports) Most() string { return inThousand(r.To) }
+// Most returns the upper bound of the error rate of accepted values, per 1,000.
+func (r Reports) Most() string { return formatPerThousand(r.To) }

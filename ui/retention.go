@@ -2,34 +2,34 @@ package ui
 
 import "time"
 
-// PageRetention says how long documents stay.
+// PageRetention is the name of the retention page.
 const PageRetention = "retention"
 
-// Retention is how long documents stay, by type, and what is on hold.
+// Retention is the data of the retention page: retention periods by type, and legal holds.
 type Retention struct {
 	Frame
 	Error            string
-	Admin            bool // may change it
-	Two              bool // two people erase a document
+	Admin            bool // the user may change the settings
+	Two              bool // erasure needs two-person approval
 	Rules            []RetentionRule
 	Types, Countries []Option
 	Holds            []Held
-	Waiting          []Held // erasures, for a second person
+	Waiting          []Held // erasures that await a second approval
 }
 
-// RetentionRule is for one type; "*" is all others.
+// RetentionRule is the retention period of one document type; "*" stands for all other types.
 type RetentionRule struct {
 	Type             string
 	Title            string
 	Years            int
 	Erase            bool
-	Over, Next       int    // documents whose time is over, and those that come due with this year
-	OverTo           string // the last day on which the former arrived
-	NextFrom, NextTo string // the first and last on which the latter did
+	Over, Next       int    // documents whose period has ended, and those whose period ends this year
+	OverTo           string // last arrival date of the documents in Over
+	NextFrom, NextTo string // first and last arrival dates of the documents in Next
 	ErasedAt         time.Time
 }
 
-// Held is a document on hold, or one that somebody wants to erase.
+// Held is a document under legal hold, or one whose erasure has been requested.
 type Held struct {
 	ID, Name, Reason, By string
 	At                   time.Time

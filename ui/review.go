@@ -5,47 +5,47 @@ import (
 	"time"
 )
 
-// The pages of the review workplace, as Render knows them.
+// Names of the pages of the review screen, as passed to Render.
 const (
 	PageQueue  = "queue"
 	PageReview = "review"
 	PageStack  = "stack"
 )
 
-// Queue is the first page of who checks documents: what waits, and the way in.
+// Queue is the data of the reviewer's start page, which summarises the review queue.
 type Queue struct {
 	Frame
-	Waiting int    // for this person
-	Mine    int    // of these, handed on to this person or role
-	Others  int    // handed on to somebody else
-	Failed  int    // could not be read
-	Samples int    // accepted without a look, and to be looked at because they were chosen at random
-	Cut     string // file that this person cut just now; empty: none
+	Waiting int    // for this reviewer
+	Mine    int    // how many of Waiting are assigned to this reviewer or role
+	Others  int    // assigned to another reviewer
+	Failed  int    // could not be processed
+	Samples int    // accepted without review and selected for the random sample
+	Cut     string // file that this reviewer has just split; empty: none
 	Kinds   []QueueKind
-	Next    []Row // the first of those that wait
+	Next    []Row // the first documents in the queue
 }
 
-// QueueKind is what waits of one type.
+// QueueKind summarises the waiting documents of one type.
 type QueueKind struct {
 	Name, Title string
 	Count       int
 	Oldest      time.Time
 }
 
-// Way is what a person goes through: it stays the same from document to document.
+// Way is a reviewer's queue filter, which is carried from one document to the next.
 type Way struct {
-	Only   string // a type; empty: all
-	Mine   bool   // only what was handed on to this person
-	Sample bool   // accepted documents that were chosen at random
+	Only   string // document type; empty: all
+	Mine   bool   // only documents assigned to this reviewer
+	Sample bool   // accepted documents from the random sample
 }
 
-// Query is the way as a part of an address.
+// Query returns the filter as a URL query string.
 func (w Way) Query() template.URL {
 	yes := map[bool]string{true: "true"}
 	return query("type", w.Only, "mine", yes[w.Mine], "sample", yes[w.Sample])
 }
 
-// Review is the page on which one document is checked.
+// Review is the data of the review screen for one document.
 type Review struct {
 	Frame
 	Way
@@ -53,60 +53,62 @@ type Review struct {
 	Title     Headline
 	Type      string
 	TypeTitle string
-	TypeDoubt bool     // it may be of another type
-	Unknown   bool     // no type fits it
-	Guess     string   // what a model takes it for then
-	Types     []Option // that it can be read as
+	TypeDoubt bool     // the document may be of another type
+	Unknown   bool     // no type matches
+	Guess     string   // an LLM's description of a document of unknown type
+	Types     []Option // types that it can be extracted as
 	Revision  uint64
 	State     string
-	Left      int      // documents that wait, this one among them
-	Looks     []string // who approved it, where two people have to
-	LookedAt  bool     // by the person who looks now
-	Holder    string   // who else works on it; empty: nobody
+	Left      int      // documents waiting, including this one
+	Looks     []string // approvers so far, under two-person approval
+	LookedAt  bool     // the current user has already approved it
+	Holder    string   // another reviewer who has claimed it; empty: none
 	Until     time.Time
-	Tags      []string // that people gave it
-	Note      string   // of who handed it on
+	Tags      []string // added by users
+	Note      string   // note from the user who assigned it
 	NoteBy    string
-	Cut       string   // file that this person cut just now; empty: none
-	Stack     string   // file whose pages can be cut and joined; empty: there is nothing to cut
+	Cut       string   // file that this reviewer has just split; empty: none
+	Stack     string   // file whose pages can be split and merged; empty: none
 	Proposed  []int    // pages on which other documents may begin
-	Warnings  []string // that ask something of who checks it
-	Notes     []string // about the file, that ask nothing
+	Warnings  []string // warnings that need action from the reviewer
+	Notes     []string // notes about the file that need no action
 
 	Pages  []Page
 	Sums   []Sum
-	Check  []Value // to look at, in the order of the page
-	Doubt  []Value // that nobody vouches for, and nobody has to look at
-	Sure   []Value // in the order of the type
-	Absent []Value // optional, and not found
+	Check  []Value // values to review, in page order
+	Doubt  []Value // unverified values that need no review
+	Sure   []Value // accepted values, in the type's field order
+	Absent []Value // optional fields that were not found
 	Tables []Sheet
-	People []string // to whom it can be handed on
+	People []string // possible assignees
 
-	Before  *Before       // it may have come before; nil: nobody asks
-	Account *OtherAccount // it asks to pay another account than its supplier's
+	Before  *Before       // possible duplicate; nil: none
+	Account *OtherAccount // a bank account that is not the supplier's
 
 	Findings  []Finding // the open findings, then the acknowledged ones
 	Threshold string    // the amount from which the document needs two approvals; empty: it needs none
 }
 
-// Headline is what a person knows a document by. Amount and Day are canonical; any part may be empty.
+// Headline holds the facts by which a user recognises a document. Amount and Day are in canonical form; any field
+// may be empty.
 type Headline struct{ Who, Amount, Currency, Number, Day string }
 
-// Said says whether there is anything to know the document by.
+// Said reports whether the headline has a party or an amount to show.
 func (h Headline) Said() bool { return h.Who != "" || h.Amount != "" }
 
-// Sum is one that the amounts of a document should come to.
+// Sum is an arithmetic check on a document's amounts.
 type Sum struct {
 	Terms []Term
 	Total Term
-	Comes string // what the terms come to
+	Comes string // the calculated total
 	Wrong bool
-	// Quiet says that it does not add up, and that nobody has to look: its amounts are proven otherwise, or not needed.
+	// Quiet is true if the sum does not add up but needs no review, because its amounts are confirmed otherwise or
+	// are not required.
 	Quiet bool
-	Cash  bool // it may be rounded to the coins of a till
+	Cash  bool // cash rounding is allowed
 }
 
-// Parts counts the terms that the document has.
+// Parts returns the number of terms that have a value.
 func (s Sum) Parts() (n int) {
 	for _, x := range s.Terms {
 		if x.Value != "" {
@@ -116,15 +118,15 @@ func (s Sum) Parts() (n int) {
 	return n
 }
 
-// Term is an amount of a sum; its Value is empty where the document has none.
+// Term is one amount in a Sum. Value is empty if the document has none.
 type Term struct {
 	Name, Title, Value string
 	Minus, Optional    bool
 }
 
-// Value is one field as a person checks it. Of a repeated field, each value is one.
+// Value is one field on the review screen. A repeated field has one Value per occurrence.
 type Value struct {
-	Key      string // unique on the page: joins it to its box
+	Key      string // unique on the page; links the value to its box
 	Name     string
 	Title    string
 	Kind     string
@@ -136,53 +138,53 @@ type Value struct {
 	Page     int
 	Why      []Why
 	Crop     *Crop
-	Others   []string // other readings
+	Others   []string // alternative readings
 }
 
-// Why is a reason to look at a value: a key below "why" of the messages, and what it is about.
+// Why is a reason to review a value: a message key in the group "why", and its subject.
 type Why struct{ Key, About string }
 
-// Crop is the part of a page around a value; sizes are in pixels of the page.
+// Crop is the region of a page around a value, in page pixels.
 type Crop struct {
 	Page, Width, Height int    // of the page
-	X, Y, W, H          int    // what is shown
+	X, Y, W, H          int    // the region shown
 	Box                 [4]int // of the value
-	Label               *Spot  // of the printed label, where it stands too far from the value
+	Label               *Spot  // the printed label, if it is too far from the value
 }
 
-// Spot is a part of a page.
+// Spot is a rectangle on a page.
 type Spot struct{ X, Y, W, H int }
 
-// Sheet is a table that can be corrected.
+// Sheet is an editable table on the review screen.
 type Sheet struct {
 	Table
-	Key   string // joins it to its box
-	Check bool   // it is to be looked at
-	Doubt bool   // nobody vouches for its rows, and nobody has to look
+	Key   string // links the table to its box
+	Check bool   // needs review
+	Doubt bool   // the rows are unverified but need no review
 	Why   []Why
-	Sums  []string // under each column: the sum of its amounts; empty: it has none
-	Total string   // amount of the document that a column should add up to
-	Kinds []string // of each column
+	Sums  []string // total of each column; empty if it has no amounts
+	Total string   // the document amount that a column should add up to
+	Kinds []string // field type of each column
 }
 
-// gridCell is one cell of a sheet as it can be corrected.
+// gridCell is one editable cell of a Sheet.
 type gridCell struct {
 	Name, Title, Kind, Value, Key string
 	Numeric                       bool
 }
 
-func cellOf(s Sheet, column int, value, key string) gridCell {
+func newGridCell(s Sheet, column int, value, key string) gridCell {
 	c := s.Columns[column]
 	return gridCell{Name: c.Name, Title: c.Title, Kind: s.Kinds[column], Value: value, Key: key, Numeric: c.Numeric}
 }
 
-// Stack is the page on which a file is cut into documents.
+// Stack is the data of the page on which a file is split into documents.
 type Stack struct {
 	Frame
 	Way
 	ID, Name string
 	Revision uint64
-	Asked    bool // another document may begin in it, and nobody has said yet
+	Asked    bool // a split has been proposed and not yet decided
 	Pages    []StackPage
 }
 
@@ -190,5 +192,5 @@ type Stack struct {
 type StackPage struct {
 	Number int
 	Begins bool // a document begins here
-	Sheet  bool // separates documents, and belongs to none
+	Sheet  bool // a separator sheet, which belongs to no document
 }

@@ -6,37 +6,38 @@ import (
 	"strings"
 )
 
-// PageNamed is the page of connections that have a name and a setting.
+// PageNamed is the name of the generic page for connections that have a name and a setting.
 const PageNamed = "named"
 
-// Section is what a package adds to the pages: a kind of connection, with a tab of its own.
+// Section is a UI extension with which a package adds a kind of connection on its own tab.
 type Section struct {
-	Name string // of its group of texts, which has title, lead, add and none; and of the connections on it
-	Path string // of its page
-	Adds string // of a page on which people add documents in its way, which the text "open" calls so; empty: there is none
-	// Files are en.json, de.json and fr.json with texts, and a template for each page of its own.
+	Name string // name of its message group (title, lead, add, none) and kind of its connections
+	Path string // URL path of its page
+	Adds string // path of a page for adding documents this way, labelled by the message "open"; empty: none
+	// Files holds the messages in en.json, de.json and fr.json, and a template for each of the section's own
+	// pages.
 	Files fs.FS
 }
 
-// pages are those that the section brings.
-func (s Section) pages() []string {
-	names, _ := fs.Glob(s.Files, "*.html") // the pattern is right
+// pageNames returns the names of the section's own pages.
+func (s Section) pageNames() []string {
+	names, _ := fs.Glob(s.Files, "*.html") // the pattern is valid
 	for i, n := range names {
 		names[i] = strings.TrimSuffix(path.Base(n), ".html")
 	}
 	return names
 }
 
-// Named is the page of such a kind.
+// Named is the data of the generic page that lists and adds the connections of a Section.
 type Named struct {
 	Frame
-	Kind, At       string // its section, and the address of the page
+	Kind, At       string // section name and URL of the page
 	Error          string
-	Tried, Trouble string // a system that was just tried, and what was wrong
+	Tried, Trouble string // the connection that was just tested, and its error
 	List           []Connection
-	Name           string // as typed
+	Name           string // as entered
 	Fields         []NamedField
 }
 
-// NamedField is an entry of the form; its label is the text of that name.
+// NamedField is a field of the form on a Named page. Its label is the message with the same name.
 type NamedField struct{ Name, Form, Example, Value string }

@@ -8,36 +8,37 @@ import (
 	"strings"
 )
 
-// The node says in English what went wrong. The texts below "sentence" are what people read instead,
-// each under the sentence as the node has it, with %s and the like for what it fills in.
-
-// sentence is one of them.
-type sentence struct {
-	form *regexp.Regexp
-	text string // with %s in each place
+// messageTranslation maps one English error message of the node to its translation. Translations are the messages
+// in the group "sentence", each keyed by the node's English format string, with verbs such as %s for its
+// arguments.
+type messageTranslation struct {
+	pattern *regexp.Regexp
+	text    string // with %s for each argument
 }
 
-type sentences struct {
-	known []sentence
-	// technical is how one is shown that nobody translated, with %s for it; empty in English.
+// messageTranslator translates the node's English error messages into one language.
+type messageTranslator struct {
+	known []messageTranslation
+	// technical is the format, with one %s, for an untranslated message. It is empty for English.
 	technical string
-	check     func(name string) string // names a sum
+	check     func(name string) string // returns the display name of an arithmetic check
 }
 
-// sums are how the node names one that an e-invoice states: taxes=tax_total.
-var sums = regexp.MustCompile(`^[a-z_?]+([-+*=][a-z_?]+)+$`)
+// sumExprPattern matches the node's name for an arithmetic check of an e-invoice, such as taxes=tax_total.
+var sumExprPattern = regexp.MustCompile(`^[a-z_?]+([-+*=][a-z_?]+)+$`)
 
-// English says whether a text is English, by words that German and French lack.
-func English(text string) bool { return english.MatchString(text) }
+// English reports whether text is English, judging by common words that German and French lack.
+func English(text string) bool { return englishWordPattern.MatchString(text) }
 
 var (
-	english = regexp.MustCompile(`\b([Tt]he|[Tt]his|[Tt]hat|[Tt]here|[Ww]ith|and|is|are|has|have|cannot|from|which|your|were|been)\b`)
-	verb    = regexp.MustCompile(`%(?:\.\d+)?([a-z%])`)
-	place   = regexp.MustCompile(`%(\[\d+\])?[a-z]`)
+	englishWordPattern = regexp.MustCompile(`\b([Tt]he|[Tt]his|[Tt]hat|[Tt]here|[Ww]ith|and|is|are|has|have|cannot|from|which|your|were|been)\b`)
+	formatVerbPattern  = regexp.MustCompile(`%(?:\.\d+)?([a-z%])`)
+	argumentPattern    = regexp.MustCompile(`%(\[\d+\])?[a-z]`)
 )
 
-// sentences gives those of a language, the longest first: what is more exact comes before the rest.
-func (m messages) sentences() sentences {
+// newTranslator compiles the message translations of a language, longest first, so that more specific messages
+// take precedence.
+func (m messages) newTranslator() messageTranslator {
 	var forms []string
 	for key := range m {
 		if form, ok := strings.CutPrefix(key, "sentence."); ok {
@@ -45,11 +46,11 @@ func (m messages) sentences() sentences {
 		}
 	}
 	slices.SortFunc(forms, func(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(a, b)) })
-	out := sentences{technical: m["language.technical"], check: m.check}
+	out := messageTranslator{technical: m["language.technical"], check: m.check}
 	for _, form := range forms {
 		var expr strings.Builder
 		from := 0
-		for _, at := range verb.FindAllStringSubmatchIndex(form, -1) {
+		for _, at := range formatVerbPattern.FindAllStringSubmatchIndex(form, -1) {
 			expr.WriteString(regexp.QuoteMeta(form[from:at[0]]))
 			switch form[at[2]:at[3]] {
 			case "%":
@@ -64,22 +65,23 @@ func (m messages) sentences() sentences {
 			from = at[1]
 		}
 		expr.WriteString(regexp.QuoteMeta(form[from:]))
-		out.known = append(out.known, sentence{regexp.MustCompile(`(?s)^` + expr.String() + `$`), place.ReplaceAllString(m["sentence."+form], "%${1}s")})
+		out.known = append(out.known, messageTranslation{regexp.MustCompile(`(?s)^` + expr.String() + `$`), argumentPattern.ReplaceAllString(m["sentence."+form], "%${1}s")})
 	}
 	return out
 }
 
-// Said gives a sentence of the node as people read it in this language. One that nobody translated is called a
-// technical message.
+// Said translates an English message from the node into this language. A message without a translation is marked
+// as a technical message.
 func (u *UI) Said(text string) string {
 	p, err := u.parsed()
 	if err != nil {
-		return text // Render says why
+		return text // Render reports the error
 	}
-	return p.sentences.say(text)
+	return p.sentences.localise(text)
 }
 
-func (all sentences) say(text string) string {
+// localise translates text. If it has no translation and looks English, it is marked as a technical message.
+func (all messageTranslator) localise(text string) string {
 	said := all.translate(text)
 	if said == text && all.technical != "" && English(text) {
 		return fmt.Sprintf(all.technical, text)
@@ -87,21 +89,22 @@ func (all sentences) say(text string) string {
 	return said
 }
 
-func (all sentences) translate(text string) string {
+// translate returns the translation of text and of its arguments, or text unchanged if no pattern matches.
+func (all messageTranslator) translate(text string) string {
 	for _, s := range all.known {
-		found := s.form.FindStringSubmatch(text)
+		found := s.pattern.FindStringSubmatch(text)
 		if found == nil {
 			continue
 		}
 		args := make([]any, len(found)-1)
 		for i, arg := range found[1:] {
-			if sums.MatchString(arg) && strings.Contains(arg, "=") {
+			if sumExprPattern.MatchString(arg) && strings.Contains(arg, "=") {
 				args[i] = all.check(arg)
 				continue
 			}
-			args[i] = all.translate(arg) // one sentence may hold another
+			args[i] = all.translate(arg) // a message may wrap another message
 		}
-		if !place.MatchString(s.text) {
+		if !argumentPattern.MatchString(s.text) {
 			return strings.ReplaceAll(s.text, "%%", "%")
 		}
 		return fmt.Sprintf(s.text, args...)

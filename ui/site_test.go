@@ -56,7 +56,7 @@ type site struct {
 	asked    []string // of the cluster
 	target   float64
 	model    string
-	reviews  *review.Desk
+	reviews  *review.Dispatcher
 	taught   []doc.Record // what was reviewed
 	forgot   []doc.ID     // what was taken back
 	deeds    []doc.Deed
@@ -90,11 +90,11 @@ func openSite(t *testing.T, filled bool) *site {
 	s.buckets, s.hooks, s.cloud = &buckets{}, webhook.New(s.connected(), nil), newAsked()
 	srv, err := api.New(api.Config{Addr: "127.0.0.1:0", Version: "0.1.0", Sections: []ui.Section{webhook.Kind.Section()}, Deed: journal{s}.Write}, s.auth, api.Ports{
 		Documents: documents{s}, Content: content{s}, Types: s.types, Events: events{s}, Status: status{s}, Cluster: cluster{s}, Member: cluster{s}, Connections: s.connections, Costs: cloud.Costs(s.cloud),
-		More: slices.Concat(people.Routes(people.Site{Auth: s.auth, Types: s.types.List, Passkeys: passkey.Keys{Auth: s.auth, Store: state}}), catalogue.Routes(s.types, doctypes.Trials{Types: s.types, Documents: documents{s}, Reader: drafts{s}}, documents{s}, s.auth.Named),
+		More: slices.Concat(people.Routes(people.Site{Auth: s.auth, Types: s.types.List, Passkeys: passkey.Keys{Auth: s.auth, Store: state}}), catalogue.Routes(s.types, doctypes.DryRunner{Types: s.types, Documents: documents{s}, Reader: drafts{s}}, documents{s}, s.auth.Named),
 			learning.Routes(s.types, models{s}, curve, s.auth.Named), many.Routes(s.many()), reports.Routes(documents{s}, s.types),
 			destinations.Routes(s.buckets, s.connected()), s.hooks.Routes(),
 			audit.Routes(journal{s}, s.auth, documents{s}),
-			cloud.Routes(s.cloud, s.types.List), desk.Routes(desk.Workplace{Desk: s.desk(), Content: content{s}, People: s.auth})),
+			cloud.Routes(s.cloud, s.types.List), desk.Routes(desk.Handlers{Desk: s.desk(), Content: content{s}, People: s.auth})),
 		Reviews: reviews{s.desk().Service},
 	})
 	if err != nil {

@@ -2,29 +2,29 @@ package ui
 
 import "time"
 
-// The pages about who the site is, and whom it buys from.
+// Names of the pages for the organisation's companies and suppliers.
 const (
 	PageSuppliers = "suppliers"
 	PageSupplier  = "supplier"
 )
 
-// Suppliers is the page of the suppliers, with who the site is.
+// Suppliers is the data of the page that lists the suppliers and the organisation's own companies.
 type Suppliers struct {
 	Frame
-	Edit      bool // the person may change something
+	Edit      bool // the user may make changes
 	Error     string
 	Ours      []Party
-	Proposed  *Party // seems to be ours; nil: nobody does
-	Senders   int    // whose papers name it
-	Fresh     Party  // as typed before
-	Text      string // that is looked for
+	Proposed  *Party // a company that appears to be our own; nil: none
+	Senders   int    // number of senders whose documents name Proposed
+	Fresh     Party  // as previously entered
+	Text      string // search text
 	List      []SupplierRow
 	Total     int
 	Matched   int
 	Unproven  int
 	Next      string
 	Lists     []ImportedList
-	Import    *ListImport // a file that was read and is not used yet
+	Import    *ListImport // a parsed file that has not been applied yet
 	Conflicts *Conflicts  // nil: none
 }
 
@@ -34,16 +34,16 @@ type Conflicts struct {
 	Invoices    []Conflict
 }
 
-// Conflict is one such invoice. Reason is a key below "conflict" of the messages.
+// Conflict is an invoice that contradicts the supplier list. Reason is a message key in the group "conflict".
 type Conflict struct{ ID, Number, Issued, Supplier, Reason, Account string }
 
-// Party is a company in a form: what has several values has one a line.
+// Party is a company as shown in a form. Multi-valued fields have one value per line.
 type Party struct {
-	At                                         int // its place among the site's companies
+	At                                         int // index among the organisation's companies
 	Name, Also, VAT, Accounts, Domains, Phones string
 	Street, Postcode, Town, Country, Currency  string
 	Dates                                      string
-	Number                                     string // of a supplier, in the site's ERP
+	Number                                     string // supplier number in the organisation's ERP
 	DaysToPay                                  int
 	Blocked                                    bool
 }
@@ -55,7 +55,7 @@ type SupplierRow struct {
 	Accounts                    []KnownAccount
 }
 
-// ImportedList is a list that was imported.
+// ImportedList describes a supplier list that was imported.
 type ImportedList struct {
 	Digest, Name, By string
 	At               time.Time
@@ -63,31 +63,31 @@ type ImportedList struct {
 	Used             bool
 }
 
-// ListImport says what a list would change.
+// ListImport is a preview of the changes that importing a supplier list would make.
 type ListImport struct {
 	Digest, Name          string
 	Rows, Count           int
 	New, Changed, Missing int
 	Accounts              []ChangedAccount
-	Columns               []Compared // heading and what was taken from it
+	Columns               []Compared // each heading and what was imported from its column
 	First                 []SupplierRow
-	Left                  int // rows that are no suppliers
+	Left                  int // rows that are not suppliers
 	Notes                 []ImportNote
 	Doubts                bool       // some of the notes are about suppliers
 	Conflicts             *Conflicts // nil: none
 }
 
-// ImportNote is a row or a value that was left out or looks wrong; Reason is a key below "left" of the messages.
+// ImportNote is a row or value that was skipped or looks wrong. Reason is a message key in the group "left".
 type ImportNote struct {
 	Sheet, Value, Reason string
 	Line                 int
 	Row                  bool // the whole row was left out
 }
 
-// ChangedAccount is a supplier with other accounts than before.
+// ChangedAccount is a supplier whose bank accounts an import changes.
 type ChangedAccount struct{ Supplier, Before, Now string }
 
-// Supplier is the page of one supplier.
+// Supplier is the data of the page for one supplier.
 type Supplier struct {
 	Frame
 	ID    string
@@ -95,11 +95,11 @@ type Supplier struct {
 	Error string
 	Party
 	Known  []KnownAccount
-	Papers []string // IDs of documents that taught something of it
+	Papers []string // IDs of the documents from which supplier data was learned
 }
 
-// Ours asks on the first page who the site is.
+// Ours is the prompt on the home page that asks which company the organisation is.
 type Ours struct {
-	Name, Place string // who it seems to be; empty: nobody knows yet
+	Name, Place string // the suggested company; empty: none yet
 	Senders     int
 }

@@ -6,112 +6,112 @@ import (
 	"time"
 )
 
-// The pages that change document types.
+// Names of the pages for editing document types.
 const (
 	PageTypeEdit    = "type_edit"
 	PageTypeChanges = "type_changes"
 )
 
-// TypeEdit is a document type as a form.
+// TypeEdit is the data of the form that edits a document type.
 type TypeEdit struct {
 	Frame
 	New              bool
-	Name, Caption    string // for programs; for people
+	Name, Caption    string // identifier; display name
 	Fields           []FieldEdit
 	Keywords, Checks string
-	TwoFrom          string // total from which two people approve
+	TwoFrom          string // total from which two-person approval is required
 	Error            string
 	Trial            *Trial
-	Tried            string         // digest of what was tried: it may be stored
-	Sheets           []ExampleSheet // documents whose values make the fields
-	Examples         []Link         // to choose them from
-	Describe         bool           // it may be described in words
-	Described        string         // the words that were used
+	Tried            string         // digest of the type in the dry run, which may now be saved
+	Sheets           []ExampleSheet // example documents whose values define the fields
+	Examples         []Link         // documents available as examples
+	Describe         bool           // the type can be created from a description
+	Described        string         // the description that was entered
 }
 
-// ExampleSheet is a document whose values can be clicked.
+// ExampleSheet is an example document whose values can be clicked to define fields.
 type ExampleSheet struct {
 	ID, Name string
 	Pages    []int
 }
 
-// FieldEdit is a field of the form.
+// FieldEdit is one field definition in the TypeEdit form.
 type FieldEdit struct {
-	Key                        string // its place, and that of its column after a point
+	Key                        string // index of the field, and of the column after a dot
 	Name, Title                string
 	Kinds                      []Option
 	Required, Needed, Repeated bool
 	Labels, Pattern, Hint      string
 	Table                      bool
 	Columns                    []FieldEdit
-	Empty                      bool // the row for a new one
+	Empty                      bool // the blank row for a new field
 }
 
-// Column says whether the field is one of a table's.
+// Column reports whether the field is a table column.
 func (f FieldEdit) Column() bool { return strings.Contains(f.Key, ".") }
 
-// Money says whether sums can name the field.
+// Money reports whether the field is an amount, and so can be used in arithmetic checks.
 func (f FieldEdit) Money() bool {
 	return slices.ContainsFunc(f.Kinds, func(o Option) bool { return o.Selected && o.Value == "money" })
 }
 
-// FewLabels names the first labels.
+// FewLabels returns the first few of the field's labels.
 func (f FieldEdit) FewLabels() string { return few(strings.Split(f.Labels, ", ")) }
 
-// Trial is what documents that are there would be read as with a changed type.
+// Trial is the result of a dry run of a changed document type on existing documents.
 type Trial struct {
 	Documents, Of                  int
 	Same, Better, Worse, Different int
 	Changed                        []Tried
-	Latest                         int // documents of the type, of which so many would have needed nobody:
+	Latest                         int // recent documents of the type; Through and ThroughBefore count those that go straight through
 	Through, ThroughBefore         int
-	Readers                        []Link      // documents of which all is shown that would be read
+	Readers                        []Link      // documents whose extracted values are shown in full
 	Read                           []ReadField // by field
 }
 
-// ReadField is what would be read of a field, by document.
+// ReadField holds the values that a dry run extracted for one field, by document.
 type ReadField struct {
 	Title  string
 	Table  bool
 	Values []ReadValue
 }
 
-// ReadValue is one value; without a text there is none.
+// ReadValue is one value from a dry run. An empty Text means that no value was found.
 type ReadValue struct {
 	Text          string
-	Missing, Sure bool // it has to be there; nobody has to look at it
+	Missing, Sure bool // required but absent; accepted without review
 }
 
-// Tried is a document that would be read otherwise.
+// Tried is a document whose result changes in a dry run.
 type Tried struct {
 	ID, Name, Verdict string
 	Fields            []TriedField
 }
 
-// TriedField is a value before and after.
+// TriedField is a field's value before and after a type change.
 type TriedField struct {
 	Title, Before, Now, Verdict string
-	Said                        bool   // a person said what is right
-	Label                       string // which is this
+	Said                        bool   // a reviewer has given the correct value
+	Label                       string // the reviewer's value
 }
 
-// TypeChanges is how a type changed.
+// TypeChanges is the data of the page that shows a document type's change history.
 type TypeChanges struct {
 	Frame
 	Name, Caption string
 	List          []TypeChange
 }
 
-// TypeChange is one step of it.
+// TypeChange is one version in a document type's history.
 type TypeChange struct {
 	Digest, By       string
 	At               time.Time
-	Current          bool // holds now
+	Current          bool // the version in use
 	Removed, Shipped bool
 	What             []Difference
 }
 
-// Difference is a part of what a step changed.
+// Difference is one part of a TypeChange.
 type Difference struct {
 	What  string // added, changed, removed; needed, checks, words
 	Names []string

@@ -53,7 +53,7 @@ type UI struct {
 	static fs.FS
 	others map[string]*UI // by language, with this one
 	// parsed is made when it is first asked for: a node that nobody looks at has no use for it.
-	parsed func() (*parsed, error)
+	parsed func() (*templateSet, error)
 }
 
 // In gives the pages in a language of Languages, or in English.
@@ -72,7 +72,7 @@ func New(sections ...Section) (*UI, error) {
 	}
 	all := map[string]*UI{}
 	for _, language := range Languages {
-		all[language] = &UI{static: static, others: all, parsed: sync.OnceValues(func() (*parsed, error) { return parse(language, version, sections) })}
+		all[language] = &UI{static: static, others: all, parsed: sync.OnceValues(func() (*templateSet, error) { return newTemplateSet(language, version, sections) })}
 	}
 	return all[Languages[0]], nil
 }
@@ -84,7 +84,7 @@ func (u *UI) Render(w io.Writer, page string, data any) error {
 	if err != nil {
 		return err
 	}
-	t, err := p.page(page)
+	t, err := p.pageTemplate(page)
 	if err != nil {
 		return err
 	}

@@ -16,7 +16,8 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// runAudit shows who did what, and checks that nothing of it is missing.
+// runAudit implements "recto audit": it lists audit events, verifies the audit log or prints the procedure
+// documentation.
 func runAudit(ctx context.Context, s streams, args []string) error {
 	q := url.Values{}
 	var asJSON bool
@@ -66,7 +67,7 @@ func runAudit(ctx context.Context, s streams, args []string) error {
 		if asJSON {
 			return printJSON(s.out, found)
 		}
-		return printCheck(s, found)
+		return printAuditCheck(s, found)
 	case "procedure":
 		file, err := c.Procedure(ctx, language)
 		if err != nil {
@@ -79,7 +80,8 @@ func runAudit(ctx context.Context, s streams, args []string) error {
 	return errUsage
 }
 
-func printCheck(s streams, found doc.JournalCheck) error {
+// printAuditCheck prints the result of an audit log verification, and returns an error that lists any problems.
+func printAuditCheck(s streams, found doc.JournalCheck) error {
 	fmt.Fprintf(s.out, "%d entries of %d members checked\n", found.Deeds, found.Members)
 	if found.Unchained > 0 {
 		fmt.Fprintf(s.out, "%d older ones, written by an earlier version, cannot be checked\n", found.Unchained)

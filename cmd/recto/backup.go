@@ -12,6 +12,8 @@ import (
 	"github.com/recto-edge/recto/node/backup"
 )
 
+// runBackup implements "recto backup": it saves a full or incremental backup to a file, optionally encrypted, or
+// creates an encryption key.
 func runBackup(ctx context.Context, s streams, args []string) error {
 	var earlier, to, identity string
 	var create bool
@@ -26,7 +28,7 @@ func runBackup(ctx context.Context, s streams, args []string) error {
 	}
 	defer c.Close()
 	if create {
-		key, err := newKey(files[0])
+		key, err := newBackupKey(files[0])
 		if err == nil {
 			_, err = fmt.Fprintln(s.out, key)
 		}
@@ -46,14 +48,13 @@ func runBackup(ctx context.Context, s streams, args []string) error {
 		return err
 	}
 	defer body.Close()
-	// Written beside and renamed, so that a backup that was cut never has the
-	// name of a whole one.
+	// Write to a temporary file and rename it, so that a truncated backup never has the final name.
 	f, err := os.CreateTemp(filepath.Dir(files[0]), filepath.Base(files[0])+".part-*")
 	if err != nil {
 		return err
 	}
 	defer os.Remove(f.Name())
-	out := io.WriteCloser(open{f})
+	out := io.WriteCloser(nopWriteCloser{f})
 	if to != "" {
 		if out, err = encryptTo(f, to); err != nil {
 			return errors.Join(err, f.Close())
@@ -85,10 +86,10 @@ func runBackup(ctx context.Context, s streams, args []string) error {
 	return err
 }
 
-// open is a file that stays open when its writer is done.
-type open struct{ io.Writer }
+// nopWriteCloser adds a Close method that leaves the underlying writer open.
+type nopWriteCloser struct{ io.Writer }
 
-func (open) Close() error { return nil }
+func (nopWriteCloser) Close() error { return nil }
 
 // readManifest returns the manifest of a backup file.
 func readManifest(path, identity string) (backup.Manifest, error) {

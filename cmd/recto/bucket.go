@@ -15,14 +15,15 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// bucketFlags are those of recto bucket.
+// bucketFlags holds the flags of "recto bucket".
 type bucketFlags struct {
 	doc.BucketSetting
-	secret, trust string // files
+	secret, trust string // file names
 	apply, asJSON bool
 }
 
-func (f *bucketFlags) add(fs *flag.FlagSet) {
+// register defines the flags on fs.
+func (f *bucketFlags) register(fs *flag.FlagSet) {
 	fs.StringVar(&f.Key, "access-key", "", "ID of the key that may use the bucket; its secret is asked for. Azure needs only --secret")
 	fs.StringVar(&f.secret, "secret", "", "file with the key's secret; - reads it from the standard input")
 	fs.StringVar(&f.Kind, "kind", "", "s3 or azure (default: told by the address)")
@@ -40,10 +41,10 @@ func (f *bucketFlags) add(fs *flag.FlagSet) {
 	fs.BoolVar(&f.asJSON, "json", false, "print JSON")
 }
 
-// runBucket sets and shows the buckets that documents are taken from.
+// runBucket implements "recto bucket": it manages the buckets from which documents are imported.
 func runBucket(ctx context.Context, s streams, args []string) error {
 	var f bucketFlags
-	c, rest, err := talk(s, "bucket", args, 0, 3, f.add)
+	c, rest, err := talk(s, "bucket", args, 0, 3, f.register)
 	if err != nil {
 		return err
 	}
@@ -62,7 +63,7 @@ func runBucket(ctx context.Context, s streams, args []string) error {
 		if err != nil {
 			return err
 		}
-		return printBucketTrial(s, t, f.asJSON)
+		return printBucketTest(s, t, f.asJSON)
 	case what == "events" && n == 2 && f.apply:
 		out, err := c.ApplyBucketEvents(ctx, rest[1])
 		if err != nil {
@@ -74,9 +75,9 @@ func runBucket(ctx context.Context, s streams, args []string) error {
 		_, err = fmt.Fprint(s.out, out.Text)
 		return err
 	case what == "pause" && n == 2:
-		return say(s.out, c.PauseBucket(ctx, rest[1], true), "nothing is taken from there until: recto bucket resume "+rest[1])
+		return printIfOK(s.out, c.PauseBucket(ctx, rest[1], true), "nothing is taken from there until: recto bucket resume "+rest[1])
 	case what == "resume" && n == 2:
-		return say(s.out, c.PauseBucket(ctx, rest[1], false), "documents are taken from there again")
+		return printIfOK(s.out, c.PauseBucket(ctx, rest[1], false), "documents are taken from there again")
 	case what == "events" && n == 2:
 		text, err := c.BucketEvents(ctx, rest[1])
 		if err != nil {
@@ -95,10 +96,12 @@ func runBucket(ctx context.Context, s streams, args []string) error {
 	return errUsage
 }
 
+// addBucket reads the secret and CA certificate that f names, saves the bucket and prints the result of its
+// connection test.
 func addBucket(ctx context.Context, s streams, c *client.Client, name string, f bucketFlags) error {
 	var err error
 	if f.Key != "" || f.secret != "" {
-		if f.Secret, err = secretOf(s, f.Key, f.secret); err != nil {
+		if f.Secret, err = readBucketSecret(s, f.Key, f.secret); err != nil {
 			return err
 		}
 	}
@@ -113,7 +116,7 @@ func addBucket(ctx context.Context, s streams, c *client.Client, name string, f 
 	if err != nil {
 		return err
 	}
-	if err := printBucketTrial(s, t, f.asJSON); err != nil || f.asJSON {
+	if err := printBucketTest(s, t, f.asJSON); err != nil || f.asJSON {
 		return err
 	}
 	when := "from now on"
@@ -124,9 +127,9 @@ func addBucket(ctx context.Context, s streams, c *client.Client, name string, f 
 	return err
 }
 
-// secretOf reads the secret of a key from a file or the standard input, so that it stands
-// in no list of processes.
-func secretOf(s streams, key, file string) (string, error) {
+// readBucketSecret reads an access key's secret from file, or from standard input if file is "" (with a prompt) or
+// "-". This keeps the secret out of the process list.
+func readBucketSecret(s streams, key, file string) (string, error) {
 	const longest = 1 << 12
 	in := s.in
 	switch file {
@@ -148,7 +151,8 @@ func secretOf(s streams, key, file string) (string, error) {
 	return strings.TrimSpace(string(raw)), nil
 }
 
-func printBucketTrial(s streams, t doc.BucketTrial, asJSON bool) error {
+// printBucketTest prints the features that a bucket's connection test found, as a table or as JSON.
+func printBucketTest(s streams, t doc.BucketTrial, asJSON bool) error {
 	if asJSON {
 		return printJSON(s.out, t)
 	}
@@ -163,6 +167,7 @@ func printBucketTrial(s streams, t doc.BucketTrial, asJSON bool) error {
 	return w.Flush()
 }
 
+// listBuckets prints all buckets or, if only holds a name, that bucket with its notes and unreadable objects.
 func listBuckets(ctx context.Context, s streams, c *client.Client, only []string, asJSON bool) error {
 	all, err := c.Buckets(ctx)
 	if err != nil {
@@ -197,7 +202,8 @@ func listBuckets(ctx context.Context, s streams, c *client.Client, only []string
 	return w.Flush()
 }
 
-func say(w io.Writer, err error, text string) error {
+// printIfOK prints text to w if err is nil, and otherwise returns err.
+func printIfOK(w io.Writer, err error, text string) error {
 	if err == nil {
 		_, err = fmt.Fprintln(w, text)
 	}

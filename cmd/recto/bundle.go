@@ -12,10 +12,11 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// built is when the source of this program was finished, and maker the public key of who makes its bundles. Both are set
-// by the linker; empty: not known.
+// built is the time of this program's source revision, and maker is the public key of the publisher that signs its
+// bundles. The linker sets both; empty means unknown.
 var built, maker string
 
+// runBundle implements "recto bundle": it verifies or creates a signed release bundle, or creates a signing key.
 func runBundle(_ context.Context, s streams, args []string) error {
 	fs := flags(s, "bundle")
 	key := fs.String("key", "", "the maker's public key, or a file with it (default: that of the maker of this program); to create a bundle: the file with the secret one")
@@ -33,7 +34,7 @@ func runBundle(_ context.Context, s streams, args []string) error {
 	case rest[0] == "new-key" && len(rest) == 2:
 		secret, public, err := bundle.NewKey()
 		if err == nil {
-			err = errors.Join(writeNew(rest[1], secret), writeNew(rest[1]+".pub", public))
+			err = errors.Join(writeNewKeyFile(rest[1], secret), writeNewKeyFile(rest[1]+".pub", public))
 		}
 		if err == nil {
 			_, err = terminal.Fprintf(s.out, "%s signs bundles: keep it secret. %s.pub verifies them.\n", rest[1], rest[1])
@@ -44,6 +45,8 @@ func runBundle(_ context.Context, s streams, args []string) error {
 	return errUsage
 }
 
+// verifyBundle checks the signature and content of the bundle at path. key is a public key or a file that holds
+// one, and defaults to the built-in key. A bundle older than this program is rejected unless older is set.
 func verifyBundle(s streams, path, key string, older bool) error {
 	if key == "" {
 		key = maker
@@ -70,6 +73,7 @@ func verifyBundle(s streams, path, key string, older bool) error {
 	return err
 }
 
+// createBundle packs dir into a bundle of version of at path, signed with the secret key in the file key.
 func createBundle(s streams, dir, path, key, of string) error {
 	secret, err := os.ReadFile(key)
 	if err != nil {
@@ -91,8 +95,8 @@ func createBundle(s streams, dir, path, key, of string) error {
 	return err
 }
 
-// writeNew writes a secret to a file that must not be there yet.
-func writeNew(path string, text []byte) error {
+// writeNewKeyFile writes text and a newline to a new file with mode 0600. It fails if the file exists.
+func writeNewKeyFile(path string, text []byte) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return err

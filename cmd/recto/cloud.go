@@ -15,7 +15,7 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// cloudFlags describe a provider that is added or changed.
+// cloudFlags holds the flags of "recto cloud", most of which describe an LLM provider to add or change.
 type cloudFlags struct {
 	fs      *flag.FlagSet
 	p       doc.Provider
@@ -27,7 +27,8 @@ type cloudFlags struct {
 	yes     bool
 }
 
-func (f *cloudFlags) add(fs *flag.FlagSet) {
+// register defines the flags on fs and extends its usage text.
+func (f *cloudFlags) register(fs *flag.FlagSet) {
 	f.fs = fs
 	short := fs.Usage
 	fs.Usage = func() { short(); fmt.Fprintln(fs.Output(), "\n"+cloudUsage) }
@@ -70,10 +71,11 @@ const cloudUsage = `recto cloud: use
   again                       ask about all documents that went unanswered while a model was away
   stop, resume                let nothing leave any more, on all members at once`
 
-// runCloud sets which models are asked, what may leave for them, and what it may cost.
+// runCloud implements "recto cloud": it manages the LLM providers, the rules for what may be sent to them, and the
+// spending limits.
 func runCloud(ctx context.Context, s streams, args []string) error {
 	var f cloudFlags
-	c, rest, err := talk(s, "cloud", args, 0, -1, f.add)
+	c, rest, err := talk(s, "cloud", args, 0, -1, f.register)
 	if err != nil {
 		return err
 	}
@@ -85,7 +87,7 @@ func runCloud(ctx context.Context, s streams, args []string) error {
 	say := func(format string, a ...any) error { _, err := terminal.Fprintf(s.out, format+"\n", a...); return err }
 	switch {
 	case what == "ls" && len(rest) == 0:
-		return listCloud(ctx, s, c, f.asJSON)
+		return printLLMSettings(ctx, s, c, f.asJSON)
 	case what == "stop" && len(rest) == 0:
 		if err := c.StopCloud(ctx); err != nil {
 			return err
@@ -97,9 +99,9 @@ func runCloud(ctx context.Context, s streams, args []string) error {
 		}
 		return say("what the rules allow may leave again")
 	case what == "proof" && len(rest) == 0:
-		return proofCloud(ctx, s, c, f.asJSON)
+		return printModelValidation(ctx, s, c, f.asJSON)
 	case what == "asked" && len(rest) == 0:
-		return askedCloud(ctx, s, c, f.asJSON)
+		return printLLMUsage(ctx, s, c, f.asJSON)
 	case what == "again" && len(rest) == 0:
 		got, err := c.AskAgain(ctx)
 		if err != nil {
@@ -110,50 +112,50 @@ func runCloud(ctx context.Context, s streams, args []string) error {
 		if err := c.BackCloud(ctx); err != nil {
 			return err
 		}
-		return listCloud(ctx, s, c, f.asJSON)
+		return printLLMSettings(ctx, s, c, f.asJSON)
 	case what == "policy" && len(rest) > 0:
-		return changeCloud(ctx, s, c, func(now *doc.CloudSettings) error { return setRules(now, rest) })
+		return updateLLMSettings(ctx, s, c, func(now *doc.CloudSettings) error { return setEgressRules(now, rest) })
 	case what == "caps" && len(rest) > 0:
-		return changeCloud(ctx, s, c, func(now *doc.CloudSettings) error { return setCaps(now, rest) })
+		return updateLLMSettings(ctx, s, c, func(now *doc.CloudSettings) error { return setSpendingLimits(now, rest) })
 	case what == "wait" && len(rest) > 0:
-		return changeCloud(ctx, s, c, func(now *doc.CloudSettings) error { return setWait(now, rest) })
+		return updateLLMSettings(ctx, s, c, func(now *doc.CloudSettings) error { return setDeferralRules(now, rest) })
 	case what == "forecast" && (len(rest) == 1 || len(rest) == 2):
-		return forecastCloud(ctx, s, c, rest, f.asJSON)
+		return printCostForecast(ctx, s, c, rest, f.asJSON)
 	case what == "policy", what == "caps", what == "wait":
-		return listCloud(ctx, s, c, f.asJSON)
+		return printLLMSettings(ctx, s, c, f.asJSON)
 	case len(rest) == 1:
-		return f.aboutOne(ctx, s, c, what, rest[0])
+		return f.runProviderCommand(ctx, s, c, what, rest[0])
 	}
 	fmt.Fprintln(s.err, cloudUsage)
 	return errUsage
 }
 
-// aboutOne does what is about one model.
-func (f *cloudFlags) aboutOne(ctx context.Context, s streams, c *client.Client, what, name string) error {
+// runProviderCommand runs the subcommand what of "recto cloud" on the named provider.
+func (f *cloudFlags) runProviderCommand(ctx context.Context, s streams, c *client.Client, what, name string) error {
 	switch what {
 	case "key":
-		return setCloudKey(ctx, s, c, name)
+		return setProviderKey(ctx, s, c, name)
 	case "test":
-		return testCloud(ctx, s, c, name, f.asJSON)
+		return testProvider(ctx, s, c, name, f.asJSON)
 	case "trial":
-		return tryCloud(ctx, s, c, name, f.trial, f.yes)
+		return evaluateProvider(ctx, s, c, name, f.trial, f.yes)
 	case "approve":
 		if err := c.ApproveTrial(ctx, name); err != nil {
 			return err
 		}
-		return listCloud(ctx, s, c, f.asJSON)
+		return printLLMSettings(ctx, s, c, f.asJSON)
 	case "drop":
 		if err := c.DropTrial(ctx, name); err != nil {
 			return err
 		}
-		return listCloud(ctx, s, c, f.asJSON)
+		return printLLMSettings(ctx, s, c, f.asJSON)
 	case "add":
-		if err := changeCloud(ctx, s, c, func(now *doc.CloudSettings) error { return f.change(ctx, c, now, name) }); err != nil {
+		if err := updateLLMSettings(ctx, s, c, func(now *doc.CloudSettings) error { return f.addOrUpdateProvider(ctx, c, now, name) }); err != nil {
 			return err
 		}
-		return sayNext(ctx, s, c, name)
+		return printProviderNextSteps(ctx, s, c, name)
 	case "on", "off", "remove":
-		return changeCloud(ctx, s, c, func(now *doc.CloudSettings) error {
+		return updateLLMSettings(ctx, s, c, func(now *doc.CloudSettings) error {
 			i := slices.IndexFunc(now.Providers, func(p doc.Provider) bool { return p.Name == name })
 			if i < 0 {
 				return fmt.Errorf("there is no model called %s: see recto cloud ls, or recto cloud add %s", name, name)
@@ -170,9 +172,8 @@ func (f *cloudFlags) aboutOne(ctx context.Context, s streams, c *client.Client, 
 	return errUsage
 }
 
-// changeCloud changes the settings, again if somebody else did in the same moment, and
-// shows them.
-func changeCloud(ctx context.Context, s streams, c *client.Client, change func(*doc.CloudSettings) error) error {
+// updateLLMSettings applies change to the LLM settings, retrying after a concurrent update, and prints the result.
+func updateLLMSettings(ctx context.Context, s streams, c *client.Client, change func(*doc.CloudSettings) error) error {
 	for {
 		now, err := c.Cloud(ctx)
 		if err != nil {
@@ -188,16 +189,16 @@ func changeCloud(ctx context.Context, s streams, c *client.Client, change func(*
 		if err != nil {
 			return err
 		}
-		return listCloud(ctx, s, c, false)
+		return printLLMSettings(ctx, s, c, false)
 	}
 }
 
-// change applies the flags that were given to a provider: one that is there, a prepared
-// one, or a new one.
-func (f *cloudFlags) change(ctx context.Context, c *client.Client, now *doc.CloudSettings, name string) error {
+// addOrUpdateProvider applies the given flags to the named provider in now. A provider that does not exist is
+// created, from the preset of that name if there is one.
+func (f *cloudFlags) addOrUpdateProvider(ctx context.Context, c *client.Client, now *doc.CloudSettings, name string) error {
 	i := slices.IndexFunc(now.Providers, func(p doc.Provider) bool { return p.Name == name })
 	if i >= 0 && now.Providers[i].On {
-		return f.changeLive(now, i)
+		return f.updateEnabledProvider(now, i)
 	}
 	if i < 0 {
 		status, err := c.Cloud(ctx)
@@ -214,11 +215,12 @@ func (f *cloudFlags) change(ctx context.Context, c *client.Client, now *doc.Clou
 	return f.applyAll(&now.Providers[i])
 }
 
-// changeLive changes a model that is on. What may change its answers waits for approval.
-func (f *cloudFlags) changeLive(now *doc.CloudSettings, i int) error {
+// updateEnabledProvider applies the flags to the enabled provider at index i. A change that could affect its
+// responses is stored as a candidate that needs approval.
+func (f *cloudFlags) updateEnabledProvider(now *doc.CloudSettings, i int) error {
 	p, _ := now.Candidate(now.Providers[i].Name)
 	if p.Prices != nil {
-		prices := *p.Prices // the one that is on keeps its own
+		prices := *p.Prices // copy, so that the enabled provider's prices do not change
 		p.Prices = &prices
 	}
 	if err := f.applyAll(&p); err != nil {
@@ -235,19 +237,21 @@ func (f *cloudFlags) changeLive(now *doc.CloudSettings, i int) error {
 	return nil
 }
 
+// applyAll copies every flag that was set on the command line to p, and returns the first error.
 func (f *cloudFlags) applyAll(p *doc.Provider) error {
 	var err error
 	f.fs.Visit(func(one *flag.Flag) {
-		if e := f.apply(p, one.Name); e != nil && err == nil {
+		if e := f.applyFlag(p, one.Name); e != nil && err == nil {
 			err = fmt.Errorf("--%s: %w", one.Name, e)
 		}
 	})
 	return err
 }
 
-func (f *cloudFlags) apply(p *doc.Provider, name string) error {
+// applyFlag copies the value of the named flag to p.
+func (f *cloudFlags) applyFlag(p *doc.Provider, name string) error {
 	price := func(at func(*doc.Prices) *int64, text string) error {
-		n, err := micros(text)
+		n, err := parseMicros(text)
 		if p.Prices == nil {
 			p.Prices = &doc.Prices{}
 		}
@@ -272,7 +276,7 @@ func (f *cloudFlags) apply(p *doc.Provider, name string) error {
 	case "price-write":
 		return price(func(x *doc.Prices) *int64 { return &x.Write }, f.prices[3])
 	case "picture":
-		return pictureRule(p, f.picture)
+		return setImageTokenRule(p, f.picture)
 	case "pictures":
 		p.Abilities.Pictures = f.p.Abilities.Pictures
 	case "schema":
@@ -291,7 +295,9 @@ func (f *cloudFlags) apply(p *doc.Provider, name string) error {
 	return nil
 }
 
-func pictureRule(p *doc.Provider, text string) error {
+// setImageTokenRule parses "BASE,TILE,SIDE,FIT,SHORT", of which trailing numbers are optional, and sets it as p's
+// rule for counting an image's tokens.
+func setImageTokenRule(p *doc.Provider, text string) error {
 	var r doc.PictureRule
 	parts := strings.Split(text, ",")
 	at := []*int{&r.Base, &r.Tile, &r.Side, &r.Fit, &r.Short}
@@ -309,8 +315,8 @@ func pictureRule(p *doc.Provider, text string) error {
 	return nil
 }
 
-// micros reads an amount of money.
-func micros(text string) (int64, error) {
+// parseMicros parses a decimal amount such as 2.50 into millionths of a currency unit.
+func parseMicros(text string) (int64, error) {
 	const million = 1_000_000
 	v, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
 	if err != nil || v < 0 || v > 1e9 || math.IsNaN(v) {
@@ -319,7 +325,9 @@ func micros(text string) (int64, error) {
 	return int64(math.Round(v * million)), nil
 }
 
-func money(micros int64, currency string) string {
+// formatMicros formats an amount in millionths of a currency unit, with two to six decimal places and the
+// currency.
+func formatMicros(micros int64, currency string) string {
 	text := strings.TrimRight(fmt.Sprintf("%.6f", float64(micros)/1e6), "0")
 	if _, cents, _ := strings.Cut(text, "."); len(cents) < 2 {
 		text += strings.Repeat("0", 2-len(cents))
@@ -327,7 +335,8 @@ func money(micros int64, currency string) string {
 	return text + " " + currency
 }
 
-func testCloud(ctx context.Context, s streams, c *client.Client, name string, asJSON bool) error {
+// testProvider runs a connection test of the named LLM provider and prints the result.
+func testProvider(ctx context.Context, s streams, c *client.Client, name string, asJSON bool) error {
 	t, err := c.TestCloud(ctx, name)
 	if err != nil {
 		return err
@@ -335,10 +344,11 @@ func testCloud(ctx context.Context, s streams, c *client.Client, name string, as
 	if asJSON {
 		return printJSON(s.out, t)
 	}
-	return printTrial(s.out, t)
+	return printProviderTest(s.out, t)
 }
 
-func printTrial(w io.Writer, t doc.CloudTrial) error {
+// printProviderTest prints the result of an LLM provider's connection test.
+func printProviderTest(w io.Writer, t doc.CloudTrial) error {
 	verdict := "answered right"
 	if !t.Right {
 		verdict = "answered, and not what stands there: it may be too weak"
@@ -348,14 +358,14 @@ func printTrial(w io.Writer, t doc.CloudTrial) error {
 		usage = "it does not say how many tokens it used, so each question counts at most"
 	}
 	terminal.Fprintf(w, "%s %s in %.1f s (%s): %s\n", t.Provider, verdict, float64(t.TookMS)/1000, usage, clip(t.Answer, 80))
-	if why := longTrials[t.Pages]; why != "" {
+	if why := longPromptWarnings[t.Pages]; why != "" {
 		terminal.Fprintf(w, "! %s %s\n", t.Provider, why)
 	}
 	return nil
 }
 
-// longTrials say what is wrong with a model that copes with short questions only.
-var longTrials = map[doc.LongTrial]string{
+// longPromptWarnings explain what is wrong with a model that can handle only short prompts.
+var longPromptWarnings = map[doc.LongTrial]string{
 	doc.LongTrialCut:  "sees only the end of a document of several pages: give it a context of 16384 tokens, at Ollama with OLLAMA_CONTEXT_LENGTH=16384",
 	doc.LongTrialSlow: "takes over two minutes for a document of several pages, which is longer than one waits: use a smaller model, or a GPU",
 }

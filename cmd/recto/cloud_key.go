@@ -10,9 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// setCloudKey gives all members the key of a model, from the standard input: so it stands
-// in no history and in no list of processes.
-func setCloudKey(ctx context.Context, s streams, c *client.Client, name string) error {
+// setProviderKey reads a provider's API key from standard input and stores it for all nodes. This keeps the key
+// out of the shell history and the process list. An empty key removes the stored one.
+func setProviderKey(ctx context.Context, s streams, c *client.Client, name string) error {
 	const longest = 1 << 12
 	terminal.Fprintf(s.err, "the key of %s, then Enter and Ctrl-D: ", name)
 	raw, err := io.ReadAll(io.LimitReader(s.in, longest))

@@ -12,8 +12,9 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// listCloud shows the models, what may leave for them, and what that may cost.
-func listCloud(ctx context.Context, s streams, c *client.Client, asJSON bool) error {
+// printLLMSettings prints the providers, the egress rules, the spending limits, the deferral rules and any
+// warnings.
+func printLLMSettings(ctx context.Context, s streams, c *client.Client, asJSON bool) error {
 	st, err := c.Cloud(ctx)
 	if err != nil {
 		return err
@@ -34,18 +35,18 @@ func listCloud(ctx context.Context, s streams, c *client.Client, asJSON bool) er
 		p("no model is asked, and nothing leaves. Add one: recto cloud add NAME; prepared are %s", strings.Join(names, ", "))
 		return nil
 	}
-	listModels(p, st)
+	printProviders(p, st)
 	p("what may leave the site")
 	for _, r := range now.Policy.Rules {
-		p("  %s=%s", showSelector(r.Type, r.Field, r.Source), r.Allow)
+		p("  %s=%s", formatSelector(r.Type, r.Field, r.Source), r.Allow)
 	}
 	if len(now.Policy.Rules) == 0 {
 		p("  nothing; allow it with recto cloud policy invoice=text")
 	}
 	p("what it may cost")
 	for _, u := range st.Caps {
-		name := strings.Replace(showSelector(u.Per, u.Type, u.Source), "all", "", 1)
-		p("  %s=%s, at most %s of it spent", name, money(u.Micros, now.Currency), money(u.Spent, now.Currency))
+		name := strings.Replace(formatSelector(u.Per, u.Type, u.Source), "all", "", 1)
+		p("  %s=%s, at most %s of it spent", name, formatMicros(u.Micros, now.Currency), formatMicros(u.Spent, now.Currency))
 	}
 	if len(st.Caps) == 0 {
 		p("  nothing; allow it with recto cloud caps month=10")
@@ -54,7 +55,7 @@ func listCloud(ctx context.Context, s streams, c *client.Client, asJSON bool) er
 		p("what may wait")
 	}
 	for _, w := range now.Wait {
-		name := showSelector(w.Type, "", w.Source)
+		name := formatSelector(w.Type, "", w.Source)
 		if w.Priority != "" {
 			name += ":" + string(w.Priority)
 		}
@@ -66,8 +67,9 @@ func listCloud(ctx context.Context, s streams, c *client.Client, asJSON bool) er
 	return nil
 }
 
-// listModels shows the models, and of one that is on what is wrong with it.
-func listModels(p func(string, ...any), st doc.CloudStatus) {
+// printProviders prints a line for each LLM provider using p, and the current error of each enabled provider that
+// has one.
+func printProviders(p func(string, ...any), st doc.CloudStatus) {
 	now := st.Settings
 	p("models")
 	for i, m := range slices.Concat(now.Providers, now.Trying) {
@@ -84,7 +86,7 @@ func listModels(p func(string, ...any), st doc.CloudStatus) {
 		price := "price not known: refused"
 		switch {
 		case m.Prices != nil:
-			price = fmt.Sprintf("%s / %s a million tokens", money(m.Prices.In, now.Currency), money(m.Prices.Out, now.Currency))
+			price = fmt.Sprintf("%s / %s a million tokens", formatMicros(m.Prices.In, now.Currency), formatMicros(m.Prices.Out, now.Currency))
 		case m.LAN:
 			price = "free"
 		}
@@ -102,8 +104,8 @@ func listModels(p func(string, ...any), st doc.CloudStatus) {
 	}
 }
 
-// proofCloud says how far reviews prove what models answer.
-func proofCloud(ctx context.Context, s streams, c *client.Client, asJSON bool) error {
+// printModelValidation prints how far reviews have validated each model's responses.
+func printModelValidation(ctx context.Context, s streams, c *client.Client, asJSON bool) error {
 	all, err := c.CloudProofs(ctx)
 	if err != nil {
 		return err
@@ -130,8 +132,8 @@ func proofCloud(ctx context.Context, s streams, c *client.Client, asJSON bool) e
 	return nil
 }
 
-// sayNext says what to do with a model that was added.
-func sayNext(ctx context.Context, s streams, c *client.Client, name string) error {
+// printProviderNextSteps prints the commands to run after adding the named provider.
+func printProviderNextSteps(ctx context.Context, s streams, c *client.Client, name string) error {
 	st, err := c.Cloud(ctx)
 	if err != nil {
 		return err
@@ -144,12 +146,12 @@ func sayNext(ctx context.Context, s streams, c *client.Client, name string) erro
 	return err
 }
 
-// askedWeeks are those that a terminal has room for.
-const askedWeeks = 8
+// usageWeeks is the number of weeks of LLM usage that fit in a terminal.
+const usageWeeks = 8
 
-// askedCloud says about how many of the documents that were read models were asked.
-func askedCloud(ctx context.Context, s streams, c *client.Client, asJSON bool) error {
-	share, err := c.AskedShare(ctx, askedWeeks)
+// printLLMUsage prints how many of the processed documents needed an LLM request, by type and week.
+func printLLMUsage(ctx context.Context, s streams, c *client.Client, asJSON bool) error {
+	share, err := c.AskedShare(ctx, usageWeeks)
 	if err != nil {
 		return err
 	}
@@ -157,7 +159,7 @@ func askedCloud(ctx context.Context, s streams, c *client.Client, asJSON bool) e
 		return printJSON(s.out, share)
 	}
 	if len(share.Types) == 0 {
-		_, err = fmt.Fprintf(s.out, "no model was asked about a document of the last %d weeks\n", askedWeeks)
+		_, err = fmt.Fprintf(s.out, "no model was asked about a document of the last %d weeks\n", usageWeeks)
 		return err
 	}
 	w := tabwriter.NewWriter(s.out, 0, 0, 2, ' ', tabwriter.AlignRight)

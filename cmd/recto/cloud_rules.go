@@ -13,8 +13,9 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// selector reads TYPE.FIELD@SOURCE, each part optional; "all" is every type.
-func selector(text string) (docType, field, source string) {
+// parseSelector parses TYPE.FIELD@SOURCE, in which each part is optional. The type "all" means every type and is
+// returned as "".
+func parseSelector(text string) (docType, field, source string) {
 	text, source, _ = strings.Cut(text, "@")
 	docType, field, _ = strings.Cut(text, ".")
 	if docType == "all" {
@@ -23,7 +24,8 @@ func selector(text string) (docType, field, source string) {
 	return docType, field, source
 }
 
-func showSelector(docType, field, source string) string {
+// formatSelector formats a selector as TYPE.FIELD@SOURCE. It is the inverse of parseSelector.
+func formatSelector(docType, field, source string) string {
 	out := docType
 	if out == "" {
 		out = "all"
@@ -37,15 +39,16 @@ func showSelector(docType, field, source string) string {
 	return out
 }
 
-// setRules changes the rules for what may leave.
-func setRules(now *doc.CloudSettings, args []string) error {
+// setEgressRules applies arguments such as invoice=text to the rules for what may be sent to an LLM. An empty
+// value removes the rule.
+func setEgressRules(now *doc.CloudSettings, args []string) error {
 	for _, a := range args {
 		what, form, ok := strings.Cut(a, "=")
 		if !ok {
 			return fmt.Errorf("%q is no rule like invoice=text", a)
 		}
 		r := doc.CloudRule{Allow: doc.CloudForm(form)}
-		r.Type, r.Field, r.Source = selector(what)
+		r.Type, r.Field, r.Source = parseSelector(what)
 		rules := &now.Policy.Rules
 		*rules = slices.DeleteFunc(*rules, func(o doc.CloudRule) bool {
 			return o.Type == r.Type && o.Field == r.Field && o.Source == r.Source
@@ -57,22 +60,23 @@ func setRules(now *doc.CloudSettings, args []string) error {
 	return nil
 }
 
-// setCaps changes what questions may cost.
-func setCaps(now *doc.CloudSettings, args []string) error {
+// setSpendingLimits applies arguments such as month=10 to the LLM spending limits. An empty amount removes the
+// limit.
+func setSpendingLimits(now *doc.CloudSettings, args []string) error {
 	for _, a := range args {
 		what, amount, ok := strings.Cut(a, "=")
 		if !ok {
 			return fmt.Errorf("%q is no cap like month=10", a)
 		}
 		var c doc.CloudCap
-		// The first part is the time: day.receipt@folder.
-		c.Per, c.Type, c.Source = selector(what)
+		// The first part is the period: day.receipt@folder.
+		c.Per, c.Type, c.Source = parseSelector(what)
 		now.Caps = slices.DeleteFunc(now.Caps, func(o doc.CloudCap) bool { return o.Per == c.Per && o.Type == c.Type && o.Source == c.Source })
 		if amount == "" {
 			continue
 		}
 		var err error
-		if c.Micros, err = micros(amount); err != nil {
+		if c.Micros, err = parseMicros(amount); err != nil {
 			return err
 		}
 		now.Caps = append(now.Caps, c)
@@ -80,8 +84,9 @@ func setCaps(now *doc.CloudSettings, args []string) error {
 	return nil
 }
 
-// setWait changes which documents may wait for answers.
-func setWait(now *doc.CloudSettings, args []string) error {
+// setDeferralRules applies arguments such as invoice=20:00-07:00 to the rules for which documents' LLM requests
+// may be deferred. Empty hours remove the rule.
+func setDeferralRules(now *doc.CloudSettings, args []string) error {
 	for _, a := range args {
 		what, hours, ok := strings.Cut(a, "=")
 		if !ok {
@@ -90,7 +95,7 @@ func setWait(now *doc.CloudSettings, args []string) error {
 		var w doc.CloudWait
 		what, priority, _ := strings.Cut(what, ":")
 		w.Priority = doc.Priority(priority)
-		w.Type, _, w.Source = selector(what)
+		w.Type, _, w.Source = parseSelector(what)
 		now.Wait = slices.DeleteFunc(now.Wait, func(o doc.CloudWait) bool {
 			return o.Type == w.Type && o.Source == w.Source && o.Priority == w.Priority
 		})
@@ -105,7 +110,9 @@ func setWait(now *doc.CloudSettings, args []string) error {
 	return nil
 }
 
-func forecastCloud(ctx context.Context, s streams, c *client.Client, args []string, asJSON bool) error {
+// printCostForecast prints the estimated LLM cost of a number of documents. args holds the number and, optionally,
+// a document type.
+func printCostForecast(ctx context.Context, s streams, c *client.Client, args []string, asJSON bool) error {
 	n, err := strconv.Atoi(args[0])
 	if err != nil {
 		return fmt.Errorf("%q is no number of documents", args[0])
@@ -126,10 +133,10 @@ func forecastCloud(ctx context.Context, s streams, c *client.Client, args []stri
 	if f.Minutes > 0 {
 		took = fmt.Sprintf(", answered in about %.0f min", math.Ceil(f.Minutes))
 	}
-	p("%d documents would bring about %d questions for %s%s", f.Documents, f.Questions, money(f.Micros, f.Currency), took)
+	p("%d documents would bring about %d questions for %s%s", f.Documents, f.Questions, formatMicros(f.Micros, f.Currency), took)
 	p("by %d documents of the last 30 days", f.Seen)
 	if f.Enough > 0 {
-		p("! %s are left of a cap: that is enough for about %d of them; see recto cloud caps", money(*f.Left, f.Currency), f.Enough)
+		p("! %s are left of a cap: that is enough for about %d of them; see recto cloud caps", formatMicros(*f.Left, f.Currency), f.Enough)
 	}
 	return nil
 }

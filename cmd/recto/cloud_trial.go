@@ -15,8 +15,9 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// tryCloud tries a model on reviewed documents, after it has said what that costs.
-func tryCloud(ctx context.Context, s streams, c *client.Client, name string, w doc.TrialWish, yes bool) error {
+// evaluateProvider evaluates a model on reviewed documents. It prints the maximum cost, asks for confirmation
+// unless yes is set, waits for the evaluation to end and prints the result.
+func evaluateProvider(ctx context.Context, s streams, c *client.Client, name string, w doc.TrialWish, yes bool) error {
 	plan, err := c.PlanTrial(ctx, name, w)
 	if err != nil {
 		return err
@@ -25,7 +26,7 @@ func tryCloud(ctx context.Context, s streams, c *client.Client, name string, w d
 		_, err := terminal.Fprintf(s.out, "%s\n", plan.Why)
 		return err
 	}
-	terminal.Fprintf(s.out, "%s would be asked about %d of %d reviewed documents; that costs at most %s\n", name, plan.Documents, plan.Of, money(plan.Most, plan.Currency))
+	terminal.Fprintf(s.out, "%s would be asked about %d of %d reviewed documents; that costs at most %s\n", name, plan.Documents, plan.Of, formatMicros(plan.Most, plan.Currency))
 	if !yes {
 		fmt.Fprint(s.out, "begin? [y/N] ")
 		answer, err := bufio.NewReader(s.in).ReadString('\n')
@@ -57,11 +58,12 @@ func tryCloud(ctx context.Context, s streams, c *client.Client, name string, w d
 		}
 		t = st.Trials[i]
 	}
-	return printModelTrial(s.out, t, plan.Currency)
+	return printEvaluation(s.out, t, plan.Currency)
 }
 
-func printModelTrial(w io.Writer, t doc.ModelTrial, currency string) error {
-	terminal.Fprintf(w, "%s was asked about %d documents for %s\n", t.Provider, t.Asked, money(t.Cost.Micros, currency))
+// printEvaluation prints the cost of a model evaluation and its accuracy by field.
+func printEvaluation(w io.Writer, t doc.ModelTrial, currency string) error {
+	terminal.Fprintf(w, "%s was asked about %d documents for %s\n", t.Provider, t.Asked, formatMicros(t.Cost.Micros, currency))
 	if t.Error != "" {
 		terminal.Fprintf(w, "it ended early: %s\n", t.Error)
 	}

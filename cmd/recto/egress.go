@@ -15,7 +15,8 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// runEgress shows what left the site, and what would.
+// runEgress implements "recto egress": it lists, shows and verifies the ledger of outbound LLM requests, and
+// previews what would be sent for a document.
 func runEgress(ctx context.Context, s streams, args []string) error {
 	var limit int
 	var asJSON bool
@@ -37,7 +38,7 @@ func runEgress(ctx context.Context, s streams, args []string) error {
 		if err != nil {
 			return err
 		}
-		return printDepartures(s, all, asJSON)
+		return printLedgerEntries(s, all, asJSON)
 	case what == "show" && id != "":
 		d, err := c.Departure(ctx, id)
 		if err != nil {
@@ -46,8 +47,8 @@ func runEgress(ctx context.Context, s streams, args []string) error {
 		if asJSON {
 			return printJSON(s.out, d)
 		}
-		printDeparture(s, d)
-		return savePictures(s, pictures, d.BodySHA256, d.Body)
+		printLedgerEntry(s, d)
+		return saveRequestImages(s, pictures, d.BodySHA256, d.Body)
 	case what == "check" && id == "":
 		r, err := c.CheckLedger(ctx)
 		if err != nil {
@@ -74,12 +75,12 @@ func runEgress(ctx context.Context, s streams, args []string) error {
 			terminal.Fprintf(s.out, "nothing would leave: %s\n", p.Why)
 		}
 		for _, b := range p.Sendings {
-			printSent(s, b.Sent)
+			printOutboundRequest(s, b.Sent)
 			if b.Refused != "" {
 				terminal.Fprintf(s.out, "  refused: %s\n", b.Refused)
 			}
 			fmt.Fprintf(s.out, "%s\n", b.Body)
-			if err := savePictures(s, pictures, b.BodySHA256, b.Body); err != nil {
+			if err := saveRequestImages(s, pictures, b.BodySHA256, b.Body); err != nil {
 				return err
 			}
 		}
@@ -89,11 +90,12 @@ func runEgress(ctx context.Context, s streams, args []string) error {
 	return errUsage
 }
 
-var pictureForm = regexp.MustCompile(`data:image/jpeg;base64,([A-Za-z0-9+/=]+)`)
+var jpegDataURL = regexp.MustCompile(`data:image/jpeg;base64,([A-Za-z0-9+/=]+)`)
 
-// savePictures writes the pictures of a question to a folder, as they leave.
-func savePictures(s streams, dir, name string, body []byte) error {
-	for i, m := range pictureForm.FindAllSubmatch(body, -1) {
+// saveRequestImages writes the JPEG images embedded in an LLM request body to dir, in files named after name. If
+// dir is empty, it only prints their sizes.
+func saveRequestImages(s streams, dir, name string, body []byte) error {
+	for i, m := range jpegDataURL.FindAllSubmatch(body, -1) {
 		if dir == "" {
 			fmt.Fprintf(s.out, "picture %d is %d bytes of these: look at it with --pictures FOLDER\n", i+1, len(m[1]))
 			continue
@@ -116,7 +118,8 @@ func savePictures(s streams, dir, name string, body []byte) error {
 	return nil
 }
 
-func printDepartures(s streams, all []doc.Departure, asJSON bool) error {
+// printLedgerEntries prints egress ledger entries, one per line or as JSON.
+func printLedgerEntries(s streams, all []doc.Departure, asJSON bool) error {
 	if asJSON {
 		return printJSON(s.out, all)
 	}
@@ -125,19 +128,22 @@ func printDepartures(s streams, all []doc.Departure, asJSON bool) error {
 	}
 	for _, d := range all {
 		terminal.Fprintf(s.out, "%s  %-16s %s  %s to %s, %d bytes of %s for %s: %s\n", d.At.Local().Format("2006-01-02 15:04:05"), d.ID,
-			orNone(string(d.Document)), d.Model, d.To, d.Bytes, d.Form, orNone(strings.Join(d.Fields, ", ")), outcome(d))
+			orNoDocument(string(d.Document)), d.Model, d.To, d.Bytes, d.Form, orNoDocument(strings.Join(d.Fields, ", ")), describeOutcome(d))
 	}
 	return nil
 }
 
-func orNone(s string) string {
+// orNoDocument returns s, or "no document" if s is empty.
+func orNoDocument(s string) string {
 	if s == "" {
 		return "no document"
 	}
 	return s
 }
 
-func outcome(d doc.Departure) string {
+// describeOutcome returns the HTTP status and cost of an outbound request, its error, or a note that it has no
+// outcome yet.
+func describeOutcome(d doc.Departure) string {
 	o := d.Outcome
 	switch {
 	case o == nil:
@@ -148,18 +154,21 @@ func outcome(d doc.Departure) string {
 	return fmt.Sprintf("status %d, %.6f", o.Status, float64(o.Cost.Micros)/1e6)
 }
 
-func printSent(s streams, d doc.Sent) {
+// printOutboundRequest prints the destination, purpose, size, maximum cost and redactions of an outbound LLM
+// request.
+func printOutboundRequest(s streams, d doc.Sent) {
 	terminal.Fprintf(s.out, "to        %s (%s, %s)\nfor       %s of %s, %s from %s\nwhy       %s\nform      %s, %d bytes, SHA-256 %s\nat most   %.6f\n",
-		d.To, d.Provider, d.Model, orNone(strings.Join(d.Fields, ", ")), orNone(string(d.Document)), d.Type, d.Source, d.Why, d.Form, d.Bytes, d.BodySHA256, float64(d.Most.Micros)/1e6)
+		d.To, d.Provider, d.Model, orNoDocument(strings.Join(d.Fields, ", ")), orNoDocument(string(d.Document)), d.Type, d.Source, d.Why, d.Form, d.Bytes, d.BodySHA256, float64(d.Most.Micros)/1e6)
 	for kind, n := range d.Redacted {
 		terminal.Fprintf(s.out, "replaced  %d × %s\n", n, kind)
 	}
 }
 
-func printDeparture(s streams, d doc.DepartureBody) {
+// printLedgerEntry prints one egress ledger entry, with the request body if it is still retained.
+func printLedgerEntry(s streams, d doc.DepartureBody) {
 	terminal.Fprintf(s.out, "entry     %s of %s\n", d.ID, d.At.Local().Format("2006-01-02 15:04:05 MST"))
-	printSent(s, d.Sent)
-	fmt.Fprintln(s.out, "outcome  ", outcome(d.Departure))
+	printOutboundRequest(s, d.Sent)
+	fmt.Fprintln(s.out, "outcome  ", describeOutcome(d.Departure))
 	if len(d.Body) == 0 {
 		fmt.Fprintln(s.out, "its bytes are not kept any more")
 		return

@@ -12,10 +12,9 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// Encrypted backups are files as the program age makes them, so that they open also without Recto.
-
-// newKey makes a key that opens backups, in a file of its own, and gives the part that encrypts them.
-func newKey(path string) (string, error) {
+// newBackupKey writes a new private key for backups to the new file path and returns its public key. Encrypted
+// backups use the age format, so they can be decrypted without Recto.
+func newBackupKey(path string) (string, error) {
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		return "", err
@@ -31,7 +30,8 @@ func newKey(path string) (string, error) {
 	return key.Recipient().String(), nil
 }
 
-// encryptTo gives a writer that encrypts to keys: age1…, several with commas between, or a file that has them.
+// encryptTo returns a writer that encrypts to w for the age recipients in to: one or more comma-separated public
+// keys (age1…), or the name of a file that lists them.
 func encryptTo(w io.Writer, to string) (io.WriteCloser, error) {
 	text := strings.ReplaceAll(to, ",", "\n")
 	if !strings.HasPrefix(to, "age1") {
@@ -48,36 +48,38 @@ func encryptTo(w io.Writer, to string) (io.WriteCloser, error) {
 	return age.Encrypt(w, keys...)
 }
 
-// opened is a backup as it was before it was encrypted.
-type opened struct {
+// plaintextBackup is an open backup file that reads as plaintext, whether or not it is encrypted.
+type plaintextBackup struct {
 	io.ReadSeeker
 	io.Closer
 	size int64
 }
 
-const encryptedMark = "age-encryption.org/"
+const ageHeaderPrefix = "age-encryption.org/"
 
-// openBackup opens a backup, with the key in a file when it is encrypted.
-func openBackup(path, keyFile string) (opened, error) {
+// openBackup opens a backup file. If the backup is encrypted, it is decrypted with the key in keyFile.
+func openBackup(path, keyFile string) (plaintextBackup, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return opened{}, err
+		return plaintextBackup{}, err
 	}
-	size, plain, err := decrypted(f, keyFile)
+	size, plain, err := plaintextReader(f, keyFile)
 	if err != nil {
-		return opened{}, errors.Join(err, f.Close())
+		return plaintextBackup{}, errors.Join(err, f.Close())
 	}
-	return opened{io.NewSectionReader(plain, 0, size), f, size}, nil
+	return plaintextBackup{io.NewSectionReader(plain, 0, size), f, size}, nil
 }
 
-func decrypted(f *os.File, keyFile string) (size int64, plain io.ReaderAt, err error) {
+// plaintextReader returns the size of f's plaintext and a reader for it, decrypting with the key in keyFile if f
+// is encrypted.
+func plaintextReader(f *os.File, keyFile string) (size int64, plain io.ReaderAt, err error) {
 	info, err := f.Stat()
 	if err != nil {
 		return 0, nil, err
 	}
-	head := make([]byte, len(encryptedMark))
-	if _, err := f.ReadAt(head, 0); err != nil || string(head) != encryptedMark {
-		return info.Size(), f, nil // what is too short or no backup is found by who reads it
+	head := make([]byte, len(ageHeaderPrefix))
+	if _, err := f.ReadAt(head, 0); err != nil || string(head) != ageHeaderPrefix {
+		return info.Size(), f, nil // the backup reader rejects short or invalid files
 	}
 	if keyFile == "" {
 		return 0, nil, errors.New("this backup is encrypted: name the file with its key, --identity FILE")

@@ -14,14 +14,14 @@ func TestEncryptedBackups(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	at := func(name string) string { return filepath.Join(dir, name) }
-	to, err := newKey(at("key"))
+	to, err := newBackupKey(at("key"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := newKey(at("key")); err == nil {
+	if _, err := newBackupKey(at("key")); err == nil {
 		t.Error("a key was written over")
 	}
-	if _, err := newKey(at("other")); err != nil {
+	if _, err := newBackupKey(at("other")); err != nil {
 		t.Fatal(err)
 	}
 	body := bytes.Repeat([]byte("a backup "), 50_000)

@@ -19,7 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// runExport writes documents of a node into a file.
+// runExport implements "recto export": it writes a node's documents to a file or to standard output.
 func runExport(ctx context.Context, s streams, args []string) error {
 	var ask doc.Export
 	var format, state, after, from, to, order, invoice, accounts string
@@ -50,10 +50,10 @@ func runExport(ctx context.Context, s streams, args []string) error {
 	}
 	defer c.Close()
 	ask.Query.State, ask.After, ask.Query.Order = doc.State(state), doc.ID(after), doc.Order(order)
-	if ask.Query.Since, err = dayOf(from, 0); err != nil {
+	if ask.Query.Since, err = parseDateOffset(from, 0); err != nil {
 		return err
 	}
-	if ask.Query.Until, err = dayOf(to, 1); err != nil {
+	if ask.Query.Until, err = parseDateOffset(to, 1); err != nil {
 		return err
 	}
 	ask.Format = doc.ExportFormat(format)
@@ -68,7 +68,7 @@ func runExport(ctx context.Context, s streams, args []string) error {
 	if len(rest) == 0 || rest[0] == "-" {
 		_, err = io.Copy(terminal.ForFile(s.out), in)
 	} else {
-		err = writeWhole(rest[0], in)
+		err = writeFileAtomically(rest[0], in)
 	}
 	if err != nil {
 		return fmt.Errorf("the file is not whole: %w", err)
@@ -76,7 +76,8 @@ func runExport(ctx context.Context, s streams, args []string) error {
 	return nil
 }
 
-// openExport opens what is asked for: an e-invoice, bookings, or the documents.
+// openExport starts the requested download: the UBL e-invoice of the document invoice, a DATEV batch using the
+// settings in the file accounts, or else the export that ask describes.
 func openExport(ctx context.Context, c *client.Client, ask doc.Export, invoice, accounts string) (io.ReadCloser, error) {
 	switch {
 	case invoice != "":
@@ -92,14 +93,16 @@ func openExport(ctx context.Context, c *client.Client, ask doc.Export, invoice, 
 		if err := in.Decode(&set); err != nil {
 			return nil, fmt.Errorf("%s: %w", accounts, err)
 		}
-		ask = doc.Export{Query: ask.Query} // it has one form
+		ask = doc.Export{Query: ask.Query} // a DATEV batch has a fixed format
 		ask.Query.Order = ""
 		return c.Datev(ctx, ask, set)
 	}
 	return c.Export(ctx, ask)
 }
 
-func dayOf(s string, later int) (time.Time, error) {
+// parseDateOffset parses a YYYY-MM-DD date and returns midnight UTC of that date plus later days. An empty string
+// yields the zero time.
+func parseDateOffset(s string, later int) (time.Time, error) {
 	if s == "" {
 		return time.Time{}, nil
 	}
@@ -110,8 +113,8 @@ func dayOf(s string, later int) (time.Time, error) {
 	return t.AddDate(0, 0, later), nil
 }
 
-// writeWhole writes a file that has its name only when it is whole.
-func writeWhole(path string, in io.Reader) error {
+// writeFileAtomically copies in to a temporary file and renames it to path once it is complete.
+func writeFileAtomically(path string, in io.Reader) error {
 	f, err := os.CreateTemp(filepath.Dir(path), ".recto-export-")
 	if err != nil {
 		return err

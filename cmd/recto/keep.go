@@ -15,8 +15,8 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// runKeep says how long documents stay, and puts some on hold.
-func runKeep(ctx context.Context, s streams, args []string) error {
+// runRetention implements "recto keep": it shows and sets retention periods, and places and releases legal holds.
+func runRetention(ctx context.Context, s streams, args []string) error {
 	var erase, asJSON bool
 	c, rest, err := talk(s, "keep", args, 0, -1, func(fs *flag.FlagSet) {
 		fs.BoolVar(&erase, "erase", false, "set: erase documents of this type by themselves, a month after their time")
@@ -35,7 +35,7 @@ func runKeep(ctx context.Context, s streams, args []string) error {
 		if asJSON {
 			return printJSON(s.out, now)
 		}
-		printKeeping(s.out, now)
+		printRetention(s.out, now)
 		return nil
 	case len(rest) == 3 && what[0] == "set":
 		years, err := strconv.Atoi(what[2])
@@ -63,7 +63,9 @@ func runKeep(ctx context.Context, s streams, args []string) error {
 	return errUsage
 }
 
-func printKeeping(out io.Writer, now client.Keeping) {
+// printRetention prints the retention periods with the numbers of documents due, the legal holds and the pending
+// erasures.
+func printRetention(out io.Writer, now client.Keeping) {
 	if len(now.Rules) == 0 {
 		fmt.Fprintln(out, "no times are set: documents can be erased at any time")
 	}

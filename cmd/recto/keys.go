@@ -21,12 +21,12 @@ func runKeys(ctx context.Context, s streams, args []string) error {
 	var ttl time.Duration
 	var asJSON bool
 	var from string
-	var see sees
+	var see scopeFlags
 	c, rest, err := talk(s, "keys", args, 0, 2, func(fs *flag.FlagSet) {
 		fs.StringVar(&role, "role", "operator", "of a new key: station (delivers and sees nothing), reader, auditor, reviewer, operator or admin")
 		fs.DurationVar(&ttl, "ttl", 0, "how long a new key is good, such as 720h (default: until it is removed)")
 		fs.StringVar(&from, "from", "", "of a station that cannot sign in: its IP addresses, with commas between; mail from there needs no password")
-		see.flags(fs)
+		see.register(fs)
 		fs.BoolVar(&asJSON, "json", false, "print JSON")
 	})
 	if err != nil {
@@ -37,12 +37,12 @@ func runKeys(ctx context.Context, s streams, args []string) error {
 	case len(rest) == 0, len(rest) == 1 && rest[0] == "list":
 		return listKeys(ctx, s.out, c, asJSON)
 	case len(rest) == 2 && rest[0] == "create":
-		return createKey(ctx, s, c, client.KeyRequest{Name: rest[1], Role: role, From: connect.Words(from), Sees: see.sight()}, ttl, asJSON)
+		return createKey(ctx, s, c, client.KeyRequest{Name: rest[1], Role: role, From: connect.SplitList(from), Sees: see.scope()}, ttl, asJSON)
 	case len(rest) == 2 && rest[0] == "sees":
-		if err := c.LimitKey(ctx, rest[1], see.sight()); err != nil {
+		if err := c.LimitKey(ctx, rest[1], see.scope()); err != nil {
 			return err
 		}
-		_, err := terminal.Fprintf(s.out, "%s sees %s\n", rest[1], shown(see.sight()))
+		_, err := terminal.Fprintf(s.out, "%s sees %s\n", rest[1], describeScope(see.scope()))
 		return err
 	case len(rest) == 2 && rest[0] == "delete":
 		if err := c.DeleteKey(ctx, rest[1]); err != nil {
@@ -91,7 +91,7 @@ func listKeys(ctx context.Context, out io.Writer, c *client.Client, asJSON bool)
 		if k.ExpiresAt != nil {
 			until = k.ExpiresAt.Local().Format(time.DateTime)
 		}
-		terminal.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t\n", k.ID, k.Name, k.Role, shownOf(k.Sees), k.CreatedAt.Local().Format(time.DateTime), strings.TrimPrefix(k.CreatedBy, "user:"), until, when(k.UsedAt))
+		terminal.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t\n", k.ID, k.Name, k.Role, describeOptionalScope(k.Sees), k.CreatedAt.Local().Format(time.DateTime), strings.TrimPrefix(k.CreatedBy, "user:"), until, formatTimeOrNever(k.UsedAt))
 	}
 	return w.Flush()
 }

@@ -62,7 +62,7 @@ func commands() []command {
 		{"show", "ID", "show one document", runShow},
 		{"review", "ID [FIELD=VALUE | FIELD+=VALUE]…", "correct or approve a document that was read", runReview},
 		{"export", "[flags] [FILE]", "export documents as CSV, Excel, JSON lines or Parquet", runExport},
-		{"keep", "[ls | set TYPE YEARS | hold ID REASON | release ID]", "show or set how long documents must be kept", runKeep},
+		{"keep", "[ls | set TYPE YEARS | hold ID REASON | release ID]", "show or set how long documents must be kept", runRetention},
 		{"erase", "ID…", "erase documents permanently", runErase},
 		{"models", "TYPE [train | activate DIGEST]", "list, train or activate the models of a document type", runModels},
 		{"targets", "TYPE [PRECISION | FIELD=PRECISION]…", "show or set accuracy targets", runTargets},
@@ -177,7 +177,7 @@ func runVersion(_ context.Context, s streams, args []string) error {
 		return licences.Write(terminal.Raw(s.out))
 	}
 	if *parts {
-		return licences.Parts(s.out, version)
+		return licences.WriteSBOM(s.out, version)
 	}
 	fmt.Fprintln(s.out, "recto", version)
 	return nil

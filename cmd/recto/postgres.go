@@ -14,7 +14,8 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// runPostgres sets and shows the database that documents are copied to.
+// runPostgres implements "recto postgres": it configures, tests and shows the database to which documents are
+// replicated.
 func runPostgres(ctx context.Context, s streams, args []string) error {
 	var anyway, asJSON bool
 	var file string
@@ -30,7 +31,7 @@ func runPostgres(ctx context.Context, s streams, args []string) error {
 	if len(rest) == 0 {
 		rest = []string{"status"}
 	}
-	dsn, err := address(s, rest[1:], file)
+	dsn, err := readDSN(s, rest[1:], file)
 	if err != nil {
 		return err
 	}
@@ -61,7 +62,7 @@ func runPostgres(ctx context.Context, s streams, args []string) error {
 		}
 		return show(p, strings.TrimPrefix(p.Place+": "+p.String(), ": "))
 	case what == "off" && dsn == "":
-		return endCopy(ctx, s, c)
+		return stopPostgresReplication(ctx, s, c)
 	case what == "sql" && dsn == "":
 		sql, err := c.PostgresSQL(ctx)
 		if err != nil {
@@ -74,8 +75,9 @@ func runPostgres(ctx context.Context, s streams, args []string) error {
 	return errUsage
 }
 
-// address is the DSN that was given as an argument or in a file.
-func address(s streams, rest []string, file string) (string, error) {
+// readDSN returns the database address from the argument, from file, or from standard input if either is "-". It
+// returns "" if none was given.
+func readDSN(s streams, rest []string, file string) (string, error) {
 	if len(rest) == 1 && rest[0] != "-" {
 		if file != "" {
 			return "", errors.New("give the address of the database once: as an argument or with --file")
@@ -105,7 +107,8 @@ func address(s streams, rest []string, file string) (string, error) {
 	return strings.TrimSpace(string(raw)), nil
 }
 
-func endCopy(ctx context.Context, s streams, c *client.Client) error {
+// stopPostgresReplication stops replicating to Postgres and prints how to remove the data that remains there.
+func stopPostgresReplication(ctx context.Context, s streams, c *client.Client) error {
 	p, err := c.Postgres(ctx)
 	if err == nil && !p.On {
 		_, err = fmt.Fprintln(s.out, "no database was set")

@@ -11,7 +11,8 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// runReconcile compares the copy in Postgres with the documents and writes what differed.
+// runReconcile implements "recto reconcile": it compares the Postgres replica with the documents, repairs it
+// unless --check is set, and prints the differences.
 func runReconcile(ctx context.Context, s streams, args []string) error {
 	var how doc.ReconcileSetting
 	var asJSON bool
@@ -49,7 +50,7 @@ func runReconcile(ctx context.Context, s streams, args []string) error {
 	return nil
 }
 
-// printReconciled writes the report: counts, and a line for each document that differed.
+// printReconciled prints the totals of a reconciliation and a line for each document that differed.
 func printReconciled(s streams, r doc.Reconciled) {
 	fmt.Fprintf(s.out, "%d documents compared in %.1f s: %d differed, %d repaired\n", r.Documents, float64(r.TookMS)/1000, r.Different, r.Repaired)
 	said := map[doc.DifferenceWhy]string{

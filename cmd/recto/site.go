@@ -12,7 +12,7 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// runSite shows and sets which companies the site is.
+// runSite implements "recto site": it shows, sets and removes the organisation's own companies.
 func runSite(ctx context.Context, s streams, args []string) error {
 	var vat, accounts, also, country, currency string
 	var asJSON bool
@@ -34,7 +34,7 @@ func runSite(ctx context.Context, s streams, args []string) error {
 	}
 	switch {
 	case len(rest) == 0:
-		return printSite(s, all, asJSON)
+		return printCompanies(s, all, asJSON)
 	case len(rest) == 2 && rest[0] == "set":
 		i := slices.IndexFunc(all, func(x doc.Company) bool { return strings.EqualFold(x.Name, rest[1]) })
 		if i < 0 {
@@ -54,27 +54,29 @@ func runSite(ctx context.Context, s streams, args []string) error {
 		if currency != "" {
 			all[i].Currency = currency
 		}
-		return setSite(ctx, s, c, all, asJSON)
+		return saveCompanies(ctx, s, c, all, asJSON)
 	case len(rest) == 2 && rest[0] == "rm":
 		left := slices.DeleteFunc(slices.Clone(all), func(x doc.Company) bool { return strings.EqualFold(x.Name, rest[1]) })
 		if len(left) == len(all) {
 			return doc.Errorf(doc.NotFound, "no company of yours is called %s", rest[1])
 		}
-		return setSite(ctx, s, c, left, asJSON)
+		return saveCompanies(ctx, s, c, left, asJSON)
 	}
 	fmt.Fprintln(s.err, "recto site: use set NAME or rm NAME, or nothing to show the companies")
 	return errUsage
 }
 
-func setSite(ctx context.Context, s streams, c *client.Client, all []doc.Company, asJSON bool) error {
+// saveCompanies replaces the organisation's own companies and prints the result.
+func saveCompanies(ctx context.Context, s streams, c *client.Client, all []doc.Company, asJSON bool) error {
 	now, err := c.SetSite(ctx, all)
 	if err != nil {
 		return err
 	}
-	return printSite(s, now, asJSON)
+	return printCompanies(s, now, asJSON)
 }
 
-func printSite(s streams, all []doc.Company, asJSON bool) error {
+// printCompanies prints the organisation's own companies as text or JSON.
+func printCompanies(s streams, all []doc.Company, asJSON bool) error {
 	if asJSON {
 		return printJSON(s.out, all)
 	}

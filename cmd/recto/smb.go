@@ -18,23 +18,23 @@ var shareText string
 
 var shareScript = template.Must(template.New("smb").Parse(shareText))
 
-// share is a shared folder that Samba serves beside Recto.
-type share struct {
+// sambaShare holds the template values for the script that sets up a Samba share beside Recto.
+type sambaShare struct {
 	Folder, Home, User, Password string
 	Host, Port                   string
 	Old                          bool
 }
 
-// Names that mean nothing else to a shell, to Samba and to systemd.
+// Paths and user names that need no escaping for the shell, Samba or systemd.
 var (
 	plainPath = regexp.MustCompile(`^(/[\p{L}\p{N}._-]+)+$`)
 	plainUser = regexp.MustCompile(`^[a-z_][a-z0-9_-]{0,30}$`)
 )
 
-// runShare prints a script that sets up Samba.
+// runShare implements "recto smb": it prints a shell script that sets up a Samba share for scanners.
 func runShare(_ context.Context, s streams, args []string) error {
 	fs := flags(s, "smb")
-	x := share{Password: strings.ToLower(rand.Text()[:12])}
+	x := sambaShare{Password: strings.ToLower(rand.Text()[:12])}
 	fs.StringVar(&x.Folder, "folder", "/srv/scans", "folder that devices write to, and that Recto empties")
 	fs.StringVar(&x.User, "user", "scans", "user name for the devices; made when the machine has none of that name")
 	fs.StringVar(&x.Home, "home", "/etc/recto-smb", "folder for Samba's own files")

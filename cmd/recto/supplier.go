@@ -12,14 +12,15 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// supplierFlags are what somebody types of a supplier. What is left out stays as it is.
+// supplierFlags holds the flags that set a supplier's properties. Omitted flags leave the property unchanged.
 type supplierFlags struct {
 	name, number, vat, accounts, phones, also, domains, country, currency string
 	days                                                                  int
 	blocked                                                               *bool
 }
 
-func (f *supplierFlags) add(fs *flag.FlagSet) {
+// register defines the flags on fs.
+func (f *supplierFlags) register(fs *flag.FlagSet) {
 	for _, x := range []struct {
 		to          *string
 		name, about string
@@ -40,8 +41,8 @@ func (f *supplierFlags) add(fs *flag.FlagSet) {
 	})
 }
 
-// put puts what was typed into a supplier.
-func (f supplierFlags) put(x *doc.SupplierDetail) {
+// applyTo copies the flags that were set to supplier x.
+func (f supplierFlags) applyTo(x *doc.SupplierDetail) {
 	for _, v := range []struct {
 		typed string
 		to    *string
@@ -73,8 +74,9 @@ func (f supplierFlags) put(x *doc.SupplierDetail) {
 	}
 }
 
+// changeSupplier applies the flags in typed to supplier x, saves it and prints the result.
 func changeSupplier(ctx context.Context, s streams, c *client.Client, x doc.SupplierDetail, typed supplierFlags, asJSON bool) error {
-	typed.put(&x)
+	typed.applyTo(&x)
 	now, err := c.SetSupplier(ctx, x)
 	if err != nil {
 		return err
@@ -82,7 +84,8 @@ func changeSupplier(ctx context.Context, s streams, c *client.Client, x doc.Supp
 	return printSupplier(s, now, asJSON)
 }
 
-// findSupplier gives the supplier that somebody names by ID, number, VAT number, account or name.
+// findSupplier returns the supplier that who identifies by ID, number, VAT number, account or name. It fails if no
+// supplier or several match.
 func findSupplier(ctx context.Context, c *client.Client, who string) (doc.SupplierDetail, error) {
 	x, err := c.Supplier(ctx, who)
 	if doc.CodeOf(err) != doc.NotFound {

@@ -18,14 +18,14 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// runSuppliers lists, imports and deletes suppliers.
+// runSuppliers implements "recto suppliers": it lists, shows, adds, changes, imports and deletes suppliers.
 func runSuppliers(ctx context.Context, s streams, args []string) error {
 	var yes, asJSON bool
 	var typed supplierFlags
 	c, rest, err := talk(s, "suppliers", args, 0, 2, func(fs *flag.FlagSet) {
 		fs.BoolVar(&yes, "yes", false, "import: use the list without asking")
 		fs.BoolVar(&asJSON, "json", false, "print JSON")
-		typed.add(fs)
+		typed.register(fs)
 	})
 	if err != nil {
 		return err
@@ -45,7 +45,7 @@ func runSuppliers(ctx context.Context, s streams, args []string) error {
 	case what == "import":
 		return importSuppliers(ctx, s, c, rest[1], yes, asJSON)
 	case what == "use":
-		return say(s.out, useSuppliers(ctx, c, rest[1]), "this list is in use now")
+		return printIfOK(s.out, restoreSupplierList(ctx, c, rest[1]), "this list is in use now")
 	case what == "add":
 		return changeSupplier(ctx, s, c, doc.SupplierDetail{Name: rest[1]}, typed, asJSON)
 	case what == "show" || what == "set" || what == "forget":
@@ -59,12 +59,13 @@ func runSuppliers(ctx context.Context, s streams, args []string) error {
 		case "set":
 			return changeSupplier(ctx, s, c, x, typed, asJSON)
 		}
-		return say(s.out, c.ForgetSupplier(ctx, x.ID), x.Name+" was deleted; its documents are kept")
+		return printIfOK(s.out, c.ForgetSupplier(ctx, x.ID), x.Name+" was deleted; its documents are kept")
 	}
 	fmt.Fprintln(s.err, "recto suppliers: use ls [TEXT], show WHO, add NAME, set WHO, forget WHO, import FILE, lists, use LIST or conflicts")
 	return errUsage
 }
 
+// listSuppliers prints all suppliers that match text, as a table or as JSON.
 func listSuppliers(ctx context.Context, s streams, c *client.Client, text string, asJSON bool) error {
 	w := tabwriter.NewWriter(s.out, 0, 4, 2, ' ', 0)
 	all := []doc.SupplierLine{}
@@ -75,7 +76,7 @@ func listSuppliers(ctx context.Context, s streams, c *client.Client, text string
 		}
 		if all = append(all, page.Suppliers...); !asJSON {
 			for _, x := range page.Suppliers {
-				terminal.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", x.ID, x.Number, clip(x.Name, 40), strings.Join(x.VAT, ","), accountsOf(x))
+				terminal.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", x.ID, x.Number, clip(x.Name, 40), strings.Join(x.VAT, ","), formatAccounts(x))
 			}
 		}
 		if after = page.Next; after == "" {
@@ -88,8 +89,9 @@ func listSuppliers(ctx context.Context, s streams, c *client.Client, text string
 	return w.Flush()
 }
 
-// accountsOf returns the accounts of a supplier, with a question mark after those that nobody confirmed, and its block.
-func accountsOf(x doc.SupplierLine) string {
+// formatAccounts returns a supplier's bank accounts as text. It marks expired accounts, unconfirmed accounts (with
+// a question mark) and a blocked supplier.
+func formatAccounts(x doc.SupplierLine) string {
 	var out []string
 	for _, a := range x.Accounts {
 		if a.Expired {
@@ -105,6 +107,7 @@ func accountsOf(x doc.SupplierLine) string {
 	return strings.Join(out, ",")
 }
 
+// listConflicts prints the finished invoices that contradict the supplier list.
 func listConflicts(ctx context.Context, s streams, c *client.Client, asJSON bool) error {
 	page, err := c.Suppliers(ctx, "", "")
 	if err != nil {
@@ -132,6 +135,7 @@ func printConflicts(s streams, x doc.SupplierConflicts) {
 	}
 }
 
+// listImports prints the imported supplier lists and marks the one in use.
 func listImports(ctx context.Context, s streams, c *client.Client, asJSON bool) error {
 	page, err := c.Suppliers(ctx, "", "")
 	if err != nil {
@@ -151,8 +155,8 @@ func listImports(ctx context.Context, s streams, c *client.Client, asJSON bool) 
 	return w.Flush()
 }
 
-// useSuppliers puts a list back whose digest begins as named.
-func useSuppliers(ctx context.Context, c *client.Client, named string) error {
+// restoreSupplierList applies the previously imported supplier list whose digest starts with named.
+func restoreSupplierList(ctx context.Context, c *client.Client, named string) error {
 	page, err := c.Suppliers(ctx, "", "")
 	if err != nil {
 		return err
@@ -165,6 +169,8 @@ func useSuppliers(ctx context.Context, c *client.Client, named string) error {
 	return doc.Errorf(doc.NotFound, "there is no list %s: see recto suppliers lists", named)
 }
 
+// importSuppliers uploads a supplier list, prints a preview of the changes and, after confirmation or if yes is
+// set, applies it.
 func importSuppliers(ctx context.Context, s streams, c *client.Client, path string, yes, asJSON bool) error {
 	f, err := os.Open(path)
 	if err != nil {
@@ -197,13 +203,15 @@ func importSuppliers(ctx context.Context, s streams, c *client.Client, path stri
 	return c.UseSuppliers(ctx, read.Digest, read.Name)
 }
 
-// importNotes says what is wrong with a value of a list.
+// importNotes maps the reason codes of import warnings to their messages.
 var importNotes = map[string]string{
 	"account": "check digits are wrong: this account is not used", "vat": "check digits look wrong", "country": "unknown country",
 	"cut-short": "cut off by a spreadsheet: not used", "twice": "another supplier has this number, too",
 	"too-long": "too long: not used", "date": "not a date: treated as expired or blocked",
 }
 
+// printImport prints the preview of a supplier import: totals, changed accounts, column mapping, warnings and
+// conflicts.
 func printImport(s streams, x doc.SupplierImport) {
 	fmt.Fprintf(s.out, "%d suppliers: %d new, %d changed, %d with other accounts, %d not in this list (they are kept)\n", x.Count, x.New, x.Changed, len(x.Accounts), x.Missing)
 	for _, a := range x.Accounts {
@@ -220,7 +228,7 @@ func printImport(s streams, x doc.SupplierImport) {
 		}
 	}
 	for _, l := range x.First {
-		terminal.Fprintf(s.out, "  %s %s %s %s\n", l.Number, l.Name, strings.Join(l.VAT, ","), accountsOf(l))
+		terminal.Fprintf(s.out, "  %s %s %s %s\n", l.Number, l.Name, strings.Join(l.VAT, ","), formatAccounts(l))
 	}
 	if x.Conflicts != nil {
 		printConflicts(s, *x.Conflicts)

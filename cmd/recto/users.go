@@ -15,14 +15,15 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// runUsers lists, adds and removes the people who sign in, and changes their roles.
+// runUsers implements "recto users": it lists, adds and removes users, and manages their roles, access scopes and
+// second factors.
 func runUsers(ctx context.Context, s streams, args []string) error {
 	var role string
 	var asJSON bool
-	var see sees
+	var see scopeFlags
 	c, rest, err := talk(s, "users", args, 0, 3, func(fs *flag.FlagSet) {
 		fs.StringVar(&role, "role", "reviewer", "of a new user: station (delivers and sees nothing), reader, auditor, reviewer, operator or admin")
-		see.flags(fs)
+		see.register(fs)
 		fs.BoolVar(&asJSON, "json", false, "print JSON")
 	})
 	if err != nil {
@@ -44,18 +45,18 @@ func runUsers(ctx context.Context, s streams, args []string) error {
 		if err != nil {
 			return err
 		}
-		if s := see.sight(); s.Limited() { // before there is a link to sign in with
+		if s := see.scope(); s.Limited() { // limit the scope before a sign-in link exists
 			if err := c.LimitUser(ctx, u.Name, s); err != nil {
 				return errors.Join(err, c.DeleteUser(ctx, u.Name))
 			}
 		}
-		return linkUser(ctx, s, c, u.Name, asJSON)
+		return printPasswordLink(ctx, s, c, u.Name, asJSON)
 	case len(rest) == 2 && rest[0] == "link":
-		return linkUser(ctx, s, c, rest[1], asJSON)
+		return printPasswordLink(ctx, s, c, rest[1], asJSON)
 	case len(rest) == 3 && rest[0] == "role":
 		return done(rest[1]+" is "+rest[2]+" now and has to sign in again", c.SetRole(ctx, rest[1], rest[2]))
 	case len(rest) == 2 && rest[0] == "sees":
-		return done(rest[1]+" sees "+shown(see.sight()), c.LimitUser(ctx, rest[1], see.sight()))
+		return done(rest[1]+" sees "+describeScope(see.scope()), c.LimitUser(ctx, rest[1], see.scope()))
 	case len(rest) == 2 && rest[0] == "second":
 		who := rest[1]
 		if who == "nobody" {
@@ -71,8 +72,9 @@ func runUsers(ctx context.Context, s streams, args []string) error {
 	return errUsage
 }
 
-// linkUser prints the link alone to the standard output, so that a script can send it.
-func linkUser(ctx context.Context, s streams, c *client.Client, name string, asJSON bool) error {
+// printPasswordLink creates a one-time link with which the user chooses a password. Only the link goes to standard
+// output, so that a script can send it on.
+func printPasswordLink(ctx context.Context, s streams, c *client.Client, name string, asJSON bool) error {
 	link, err := c.LinkUser(ctx, name)
 	if err != nil {
 		return err
@@ -101,17 +103,17 @@ func listUsers(ctx context.Context, out io.Writer, c *client.Client, asJSON bool
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "NAME\tROLE\tSEES\tADDED\tLAST SEEN\t")
 	for _, u := range users {
-		seen := when(u.SeenAt)
+		seen := formatTimeOrNever(u.SeenAt)
 		if u.Invited {
 			seen = "has not chosen a password yet"
 		}
-		terminal.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t\n", u.Name, u.Role, shownOf(u.Sees), u.CreatedAt.Local().Format(time.DateTime), seen)
+		terminal.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t\n", u.Name, u.Role, describeOptionalScope(u.Sees), u.CreatedAt.Local().Format(time.DateTime), seen)
 	}
 	return w.Flush()
 }
 
-// when writes a time that may not have come yet.
-func when(t *time.Time) string {
+// formatTimeOrNever formats t in local time, or returns "never" if t is nil.
+func formatTimeOrNever(t *time.Time) string {
 	if t == nil {
 		return "never"
 	}

@@ -21,23 +21,22 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 )
 
-// Aside is a server for files that Reset has put aside, so that what only they hold can
-// be read. It is on its own, in this process, and meets nobody. What is written to it is
-// worth nothing.
+// Aside is a standalone, in-process NATS server for reading data that exists only in files that Reset moved aside.
+// It connects to no other server, and anything written to it is disposable.
 type Aside struct {
 	server *server.Server
 	creds  credentials
 }
 
-// OpenAside starts a server for the files in dir, a folder that Reset gave. They can be
-// opened again, but never again by a Broker.
+// OpenAside starts a server for the files in dir, a folder that Reset returned. Afterwards OpenAside can open the
+// files again, but a Broker cannot.
 func OpenAside(ctx context.Context, dir string, log *slog.Logger) (*Aside, error) {
 	streams, err := filepath.Glob(filepath.Join(dir, "jetstream", account, "streams", "*"))
 	if err != nil {
 		return nil, fmt.Errorf("open files put aside: %w", err)
 	}
 	for _, stream := range streams {
-		if err := oneCopy(stream); err != nil {
+		if err := makeSingleReplica(stream); err != nil {
 			return nil, fmt.Errorf("open files put aside: %w", err)
 		}
 	}
@@ -63,32 +62,32 @@ func OpenAside(ctx context.Context, dir string, log *slog.Logger) (*Aside, error
 	return a, nil
 }
 
-// InProcessConn gives one end of a connection to the server.
+// InProcessConn returns an in-process connection to the server.
 func (a *Aside) InProcessConn() (net.Conn, error) { return a.server.InProcessConn() }
 
-// Credentials gives the user of the application's account.
+// Credentials returns the user name and password of the application account.
 func (a *Aside) Credentials() (user, password string) { return "app", a.creds.app }
 
-// SystemCredentials gives the user of the system account.
+// SystemCredentials returns the user name and password of the system account.
 func (a *Aside) SystemCredentials() (user, password string) { return "sys", a.creds.sys }
 
-// Close stops the server and waits for it.
+// Close stops the server and waits for it to shut down.
 func (a *Aside) Close() error {
 	a.server.Shutdown()
 	a.server.WaitForShutdown()
 	return nil
 }
 
-// oneCopy has a stream that was to have several copies opened by a server that is alone,
-// and leaves out its consumers.
-func oneCopy(stream string) error {
+// makeSingleReplica rewrites the metadata in a stream's folder to one replica, so that a standalone server can
+// open it, and deletes the stream's consumers.
+func makeSingleReplica(stream string) error {
 	if err := os.RemoveAll(filepath.Join(stream, "obs")); err != nil {
 		return err
 	}
 	path := filepath.Join(stream, "meta.inf")
 	raw, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil // it was being made, or removed
+		return nil // the stream was being created or removed
 	}
 	if err != nil {
 		return err
@@ -106,7 +105,7 @@ func oneCopy(stream string) error {
 	if err != nil {
 		return err
 	}
-	_, _ = h.Write(raw) // a hash does not fail
+	_, _ = h.Write(raw) // writing to a hash never fails
 	return errors.Join(
 		durable.WriteFile(path, bytes.NewReader(raw)),
 		durable.WriteFile(filepath.Join(stream, "meta.sum"), bytes.NewReader([]byte(hex.EncodeToString(h.Sum(nil))))),

@@ -10,49 +10,47 @@ import (
 	"sync"
 )
 
-// Journal lets many small files share one sync. What is added is written behind what
-// others add at the same moment, in one place that is synced once for all of them; only
-// then are the files put where they belong, which takes no sync any more. Settle makes
-// them durable there, and empties the journal. After a power cut, what is still in the
-// journal is given to whoever opens it.
+// Journal is a write-ahead log with group commit, which lets many small files share one sync. Concurrent entries
+// are appended to one journal file and synced together. Only then are the files written to their final place,
+// without a further sync. Checkpoint makes them durable there and empties the journal. After a power failure,
+// OpenJournal replays the remaining entries.
 type Journal struct {
 	dir  string
 	fsys FS
 
-	adding   sync.RWMutex // held while an entry is written and its file put in place
-	settling sync.Mutex   // one at a time
-	replay   Replay
-	files    [2]*journalFile
-	active   int // of files; the other is empty, or being settled
+	adding       sync.RWMutex // held while an entry is written and its file put in place
+	checkpointMu sync.Mutex   // serialises checkpoints
+	replay       Replay
+	files        [2]*journalFile
+	active       int // index into files; the other is empty or being checkpointed
 
 	mu      sync.Mutex
-	next    *round     // that still takes entries
-	writing sync.Mutex // one round at a time
+	next    *commitBatch // the batch that still accepts entries
+	writing sync.Mutex   // serialises batch writes
 }
 
-// round is what goes to the disk together.
-type round struct {
+// commitBatch is a group of journal entries that are written and synced together.
+type commitBatch struct {
 	frames []byte
 	done   chan struct{}
-	full   bool // the file is beyond journalLimit with it
+	full   bool // the file now exceeds journalLimit
 	err    error
 }
 
 const (
-	frameHead    = 8        // length and checksum, 4 bytes each; a length of 0 is the end
-	journalLimit = 32 << 20 // bytes after which whoever adds has it settled
-	journalStep  = 64 << 10 // bytes that a file grows by, at least
-	journalSteps = 1 << 20  // and at most
+	frameHeaderSize  = 8        // length and checksum, 4 bytes each; length 0 marks the end
+	journalLimit     = 32 << 20 // size in bytes above which Add runs a checkpoint
+	minJournalGrowth = 64 << 10 // bytes
+	maxJournalGrowth = 1 << 20  // bytes
 )
 
-// Replay puts what an entry stands for where it belongs, whether or not it seems to be
-// there: the disk may have failed to take it. An entry that was placed before, and is not
-// there, was deleted since.
+// Replay writes the file that entry describes to its final place, even if the file appears to be there, because
+// the disk may have failed to store it. If placed is set and the file is missing, it has been deleted since.
 type Replay func(entry []byte, placed bool) error
 
-// OpenJournal opens or makes the journal in the folder dir. What a power cut left in it is
-// given to replay, and durable in its place when OpenJournal returns. A system on which not
-// all can be synced at once is errors.ErrUnsupported.
+// OpenJournal opens or creates the journal in dir. Entries left by a power failure are passed to replay, and their
+// files are durable when OpenJournal returns. It returns errors.ErrUnsupported on systems that cannot sync a whole
+// file system.
 func OpenJournal(dir string, fsys FS, replay Replay) (*Journal, error) {
 	if !syncsAll {
 		return nil, fmt.Errorf("open journal: %w", errors.ErrUnsupported)
@@ -64,48 +62,49 @@ func OpenJournal(dir string, fsys FS, replay Replay) (*Journal, error) {
 	for i, name := range []string{"a", "b"} {
 		f, err := fsys.OpenData(filepath.Join(dir, name))
 		if err != nil {
-			return nil, errors.Join(fmt.Errorf("open journal: %w", err), j.close())
+			return nil, errors.Join(fmt.Errorf("open journal: %w", err), j.closeFiles())
 		}
 		j.files[i] = &journalFile{DataFile: f}
 		if err := j.files[i].replay(func(entry []byte) error { return replay(entry, false) }); err != nil {
-			return nil, errors.Join(fmt.Errorf("replay journal: %w", err), j.close())
+			return nil, errors.Join(fmt.Errorf("replay journal: %w", err), j.closeFiles())
 		}
 	}
 	if err := fsys.SyncDir(dir); err != nil {
-		return nil, errors.Join(fmt.Errorf("open journal: %w", err), j.close())
+		return nil, errors.Join(fmt.Errorf("open journal: %w", err), j.closeFiles())
 	}
-	if err := j.Settle(); err != nil {
-		return nil, errors.Join(err, j.close())
+	if err := j.Checkpoint(); err != nil {
+		return nil, errors.Join(err, j.closeFiles())
 	}
 	return j, nil
 }
 
-// Add makes entry durable and then calls place, which puts what it stands for where it
-// belongs and need not sync. An error leaves open whether entry would be replayed.
+// Add makes entry durable and then calls place, which writes the entry's file to its final place and need not
+// sync. After an error, entry may or may not be replayed.
 func (j *Journal) Add(entry []byte, place func() error) error {
-	full, err := j.add(entry, place)
+	full, err := j.commitAndPlace(entry, place)
 	if err == nil && full {
-		err = j.Settle() // who comes behind waits for it: the disk is slower than they are
+		err = j.Checkpoint() // backpressure: the disk is slower than the writers
 	}
 	return err
 }
 
-func (j *Journal) add(entry []byte, place func() error) (full bool, err error) {
+// commitAndPlace commits entry and calls place. It reports whether the journal is full.
+func (j *Journal) commitAndPlace(entry []byte, place func() error) (full bool, err error) {
 	j.adding.RLock()
 	defer j.adding.RUnlock()
-	if full, err = j.write(entry); err != nil {
+	if full, err = j.groupCommit(entry); err != nil {
 		return false, fmt.Errorf("write journal: %w", err)
 	}
 	return full, place()
 }
 
-// write makes an entry durable together with those of others, and says whether the journal is full.
-func (j *Journal) write(entry []byte) (full bool, err error) {
+// groupCommit makes entry durable in one batch with concurrent entries, and reports whether the journal is full.
+func (j *Journal) groupCommit(entry []byte) (full bool, err error) {
 	j.mu.Lock()
 	r := j.next
 	leads := r == nil
 	if leads {
-		r = &round{done: make(chan struct{})}
+		r = &commitBatch{done: make(chan struct{})}
 		j.next = r
 	}
 	r.frames = binary.BigEndian.AppendUint32(r.frames, uint32(len(entry)))
@@ -116,7 +115,7 @@ func (j *Journal) write(entry []byte) (full bool, err error) {
 		<-r.done
 		return r.full, r.err
 	}
-	j.writing.Lock() // until the round before is on the disk others join this one
+	j.writing.Lock() // other writers join this batch until the previous one is on disk
 	j.mu.Lock()
 	j.next = nil
 	j.mu.Unlock()
@@ -128,12 +127,13 @@ func (j *Journal) write(entry []byte) (full bool, err error) {
 	return r.full, r.err
 }
 
-// Settle makes durable in its place all that was added before, and empties the journal.
-func (j *Journal) Settle() error {
-	j.settling.Lock()
-	defer j.settling.Unlock()
-	// The one that is not written to is empty, unless settling it failed before.
-	if err := j.settle(j.files[1-j.active]); err != nil {
+// Checkpoint makes the files of all previously added entries durable in their final place, and empties the
+// journal.
+func (j *Journal) Checkpoint() error {
+	j.checkpointMu.Lock()
+	defer j.checkpointMu.Unlock()
+	// The inactive file is empty, unless its last checkpoint failed.
+	if err := j.checkpointFile(j.files[1-j.active]); err != nil {
 		return err
 	}
 	j.adding.Lock()
@@ -142,20 +142,22 @@ func (j *Journal) Settle() error {
 		j.active = 1 - j.active
 	}
 	j.adding.Unlock()
-	return j.settle(old)
+	return j.checkpointFile(old)
 }
 
-func (j *Journal) settle(f *journalFile) error {
+// checkpointFile syncs the file system and then empties f. If an earlier sync failed, it first replays f's
+// entries.
+func (j *Journal) checkpointFile(f *journalFile) error {
 	if f.empty() {
 		return nil
 	}
 	var err error
-	if f.unsure {
+	if f.syncFailed {
 		err = f.replay(func(entry []byte) error { return j.replay(entry, true) })
 	}
 	if err == nil {
 		err = j.fsys.SyncAll(j.dir)
-		f.unsure = err != nil
+		f.syncFailed = err != nil
 	}
 	if err == nil {
 		err = f.clear()
@@ -166,10 +168,10 @@ func (j *Journal) settle(f *journalFile) error {
 	return nil
 }
 
-// Close settles the journal and closes its files. Nobody may add any more.
-func (j *Journal) Close() error { return errors.Join(j.Settle(), j.close()) }
+// Close checkpoints the journal and closes its files. Add must not be called afterwards.
+func (j *Journal) Close() error { return errors.Join(j.Checkpoint(), j.closeFiles()) }
 
-func (j *Journal) close() error {
+func (j *Journal) closeFiles() error {
 	var errs []error
 	for _, f := range j.files {
 		if f != nil {
@@ -181,21 +183,22 @@ func (j *Journal) close() error {
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// journalFile is one of the two files. Behind its entries it holds zeros, so that writing
-// changes no size and a sync takes nothing but the bytes.
+// journalFile is one of the journal's two files. It is padded with zeros after its entries, so that an append does
+// not change its size and a sync needs to write only data.
 type journalFile struct {
 	DataFile
-	end  int64 // of the entries
+	end  int64 // offset after the last entry
 	size int64
-	torn bool // behind the entries may stand some that could not be written
-	// unsure says that the system failed to sync what the entries stand for. It tells so
-	// once, and then takes what it has in memory for written.
-	unsure bool
+	torn bool // a failed write may have left data after end
+	// syncFailed is set when syncing the entries' files failed. The kernel reports that only once, and then treats
+	// its cached pages as written.
+	syncFailed bool
 }
 
-// empty says whether nothing would be replayed.
+// empty reports whether the file has nothing to replay.
 func (f *journalFile) empty() bool { return f.end == 0 && !f.torn }
 
+// append writes frames after the last entry and syncs them, growing the file as needed.
 func (f *journalFile) append(frames []byte) error {
 	if f.torn {
 		if err := f.Truncate(f.end); err != nil {
@@ -204,8 +207,8 @@ func (f *journalFile) append(frames []byte) error {
 		f.size = f.end
 	}
 	f.torn = true
-	if need := f.end + int64(len(frames)) + frameHead; need > f.size {
-		size := max(need, f.size+min(max(f.size, journalStep), journalSteps))
+	if need := f.end + int64(len(frames)) + frameHeaderSize; need > f.size {
+		size := max(need, f.size+min(max(f.size, minJournalGrowth), maxJournalGrowth))
 		if _, err := f.WriteAt(make([]byte, size-f.size), f.size); err != nil {
 			return err
 		}
@@ -222,16 +225,16 @@ func (f *journalFile) append(frames []byte) error {
 	return nil
 }
 
-// replay gives all whole entries. The last may have been cut off.
+// replay calls fn for each complete entry. It stops at the first truncated or corrupt one.
 func (f *journalFile) replay(fn func([]byte) error) error {
 	all, err := io.ReadAll(io.NewSectionReader(f, 0, 1<<40))
 	if err != nil {
 		return err
 	}
 	f.size = int64(len(all))
-	for rest := all; len(rest) >= frameHead; {
+	for rest := all; len(rest) >= frameHeaderSize; {
 		n, sum := int(binary.BigEndian.Uint32(rest)), binary.BigEndian.Uint32(rest[4:])
-		rest = rest[frameHead:]
+		rest = rest[frameHeaderSize:]
 		if n == 0 || n > len(rest) || crc32.Checksum(rest[:n], castagnoli) != sum {
 			break
 		}
@@ -244,13 +247,14 @@ func (f *journalFile) replay(fn func([]byte) error) error {
 	return nil
 }
 
+// clear truncates the file and syncs it.
 func (f *journalFile) clear() error {
 	if err := f.Truncate(0); err != nil {
 		return err
 	}
 	f.size = 0
 	if err := f.SyncData(); err != nil {
-		return err // it may still be replayed
+		return err // the entries may still be replayed
 	}
 	f.end, f.torn = 0, false
 	return nil

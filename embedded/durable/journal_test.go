@@ -58,7 +58,7 @@ func TestJournalReplaysUntilSettled(t *testing.T) {
 	if got := afterPowerCut(t, dir); !slices.Equal(got, want) {
 		t.Fatalf("replayed %d entries, want %d", len(got), len(want))
 	}
-	if err := j.Settle(); err != nil {
+	if err := j.Checkpoint(); err != nil {
 		t.Fatal(err)
 	}
 	if got := afterPowerCut(t, dir); len(got) > 0 {
@@ -154,7 +154,7 @@ func TestJournalSaysWhatFailed(t *testing.T) {
 		t.Fatal(err)
 	}
 	faults.Fail(durable.OpSyncAll, 1)
-	if err := j.Settle(); !errors.Is(err, durable.ErrFault) {
+	if err := j.Checkpoint(); !errors.Is(err, durable.ErrFault) {
 		t.Fatalf("got %v, want the injected fault", err)
 	}
 	if err := j.Add([]byte("later"), nothing); err != nil {
@@ -163,7 +163,7 @@ func TestJournalSaysWhatFailed(t *testing.T) {
 	if got := afterPowerCut(t, dir); !slices.Equal(got, []string{"kept", "later"}) {
 		t.Errorf("replayed %q, want kept and later", got)
 	}
-	if err := j.Settle(); err != nil {
+	if err := j.Checkpoint(); err != nil {
 		t.Fatal(err)
 	}
 	if got := afterPowerCut(t, dir); len(got) > 0 {
@@ -193,13 +193,13 @@ func TestJournalPlacesAgainWhatTheDiskDidNotTake(t *testing.T) {
 		}
 	}
 	faults.Fail(durable.OpSyncAll, 1)
-	if err := j.Settle(); !errors.Is(err, durable.ErrFault) {
+	if err := j.Checkpoint(); !errors.Is(err, durable.ErrFault) {
 		t.Fatalf("got %v, want the injected fault", err)
 	}
-	if err := j.Settle(); err != nil || !slices.Equal(again, []string{"one", "two"}) {
+	if err := j.Checkpoint(); err != nil || !slices.Equal(again, []string{"one", "two"}) {
 		t.Errorf("placed again %q, %v; want both", again, err)
 	}
-	if err := j.Settle(); err != nil || len(again) != 2 {
+	if err := j.Checkpoint(); err != nil || len(again) != 2 {
 		t.Errorf("placed again %q, %v, though all is settled", again, err)
 	}
 }
@@ -228,7 +228,7 @@ func TestJournalForgetsATornRound(t *testing.T) {
 	if err := j.Add([]byte("torn3"), nothing); !errors.Is(err, durable.ErrFault) {
 		t.Fatalf("got %v, want the injected fault", err)
 	}
-	if err := j.Settle(); err != nil {
+	if err := j.Checkpoint(); err != nil {
 		t.Fatal(err)
 	}
 	if got := afterPowerCut(t, dir); len(got) > 0 {

@@ -5,14 +5,13 @@ import (
 	"syscall"
 )
 
-// FileRoom is how many bytes each file counts for that a file system can still take. Most
-// are made with a place for one file in 16 KiB: small files use up the places long before
-// the bytes.
-const FileRoom = 16 << 10
+// BytesPerInode is the free space that each free inode counts for. Most file systems are created with one inode
+// per 16 KiB, so small files exhaust the inodes long before the bytes.
+const BytesPerInode = 16 << 10
 
-// Room says what may still be written to the file system of dir: bytes, and how many files;
-// -1 when nothing but bytes bounds them.
-func Room(dir string) (bytes, files int64, err error) {
+// FreeBytesAndInodes returns the free bytes and free inodes of the file system that holds dir. files is -1 if the
+// file system has no inode limit.
+func FreeBytesAndInodes(dir string) (bytes, files int64, err error) {
 	var st syscall.Statfs_t
 	if err := syscall.Statfs(dir, &st); err != nil {
 		return 0, 0, fmt.Errorf("ask for free room: %w", err)
@@ -24,12 +23,12 @@ func Room(dir string) (bytes, files int64, err error) {
 	return int64(st.Bavail) * int64(st.Bsize), files, nil
 }
 
-// Free gives the bytes that may still be written to the file system of dir, and less where
-// it can take few more files.
+// Free returns the bytes that can still be written to the file system that holds dir, reduced if few inodes are
+// free.
 func Free(dir string) (int64, error) {
-	bytes, files, err := Room(dir)
+	bytes, files, err := FreeBytesAndInodes(dir)
 	if err == nil && files >= 0 {
-		bytes = min(bytes, files*FileRoom)
+		bytes = min(bytes, files*BytesPerInode)
 	}
 	return bytes, err
 }

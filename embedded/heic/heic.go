@@ -1,11 +1,9 @@
-// Package heic reads the photographs of telephones (HEIF with HEVC pictures) with
-// libheif and libde265, compiled to WebAssembly and run by wazero: no cgo, no library
-// to install.
+// Package heic decodes phone photographs (HEIF files with HEVC images) using libheif and libde265, compiled to
+// WebAssembly and run by wazero. It needs neither cgo nor an installed library.
 //
-// It guarantees that a photograph, however made, can hurt nothing but its own reading:
-// each one runs in a fresh instance with bounded memory, which is thrown away, and which
-// stops when its context ends. It knows nothing of documents. The two libraries are under
-// the LGPL: README.md says how to put others in their place.
+// A malicious file can affect only its own decoding: each file runs in a fresh instance with bounded memory, which
+// stops when its context ends and is then discarded. The package has no knowledge of documents. Both libraries are
+// under the LGPL; README.md explains how to replace them.
 package heic
 
 import (
@@ -33,26 +31,25 @@ import (
 var packed []byte
 
 const (
-	maxPages = 16384 // of 64 KiB that one instance may use
-	brake    = 1016  // address of the word that stops the module at its next turn of a loop
-	slack    = 1 << 16
+	maxPages      = 16384 // 64 KiB memory pages per instance
+	stopFlagAddr  = 1016  // setting this word stops the module at its next loop iteration
+	outputPadding = 1 << 16
 )
 
-// ErrPicture is given for photographs that cannot be decoded.
+// ErrPicture is returned for images that cannot be decoded.
 var ErrPicture = errors.New("not a readable heic picture")
 
-// Engine holds the compiled decoder. It may be used by several goroutines.
+// Engine holds the compiled decoder. It is safe for concurrent use.
 type Engine struct {
-	release func() error // the machine code
+	release func() error // frees the machine code
 	runtime wazero.Runtime
 	module  wazero.CompiledModule
 	close   sync.Once
 	err     error
 }
 
-// Open loads the decoder's machine code from cacheDir, a folder of its own, or compiles
-// it, which takes seconds of computing time and is best done on first use. Close
-// releases it.
+// Open loads the decoder's machine code from cacheDir, a dedicated folder, or compiles it. Compiling takes seconds
+// of CPU time, so call Open on first use. Close releases the engine.
 func Open(ctx context.Context, cacheDir string) (*Engine, error) {
 	z, err := gzip.NewReader(bytes.NewReader(packed))
 	if err != nil {
@@ -63,14 +60,15 @@ func Open(ctx context.Context, cacheDir string) (*Engine, error) {
 		return nil, fmt.Errorf("open heic decoder: %w", err)
 	}
 	e := &Engine{}
-	e.release, err = wasmcode.Load(cacheDir, nil, func(rc wazero.RuntimeConfig) error { return e.start(ctx, rc, code) })
+	e.release, err = wasmcode.Load(cacheDir, nil, func(rc wazero.RuntimeConfig) error { return e.compile(ctx, rc, code) })
 	if err != nil {
 		return nil, err
 	}
 	return e, nil
 }
 
-func (e *Engine) start(ctx context.Context, rc wazero.RuntimeConfig, code []byte) (err error) {
+// compile creates the WebAssembly runtime and compiles the decoder module in it.
+func (e *Engine) compile(ctx context.Context, rc wazero.RuntimeConfig, code []byte) (err error) {
 	r := wazero.NewRuntimeWithConfig(ctx, rc.WithMemoryLimitPages(maxPages))
 	defer func() {
 		if err != nil {
@@ -88,7 +86,7 @@ func (e *Engine) start(ctx context.Context, rc wazero.RuntimeConfig, code []byte
 	return nil
 }
 
-// Close releases the compiled code. Photographs being read end with an error.
+// Close releases the compiled code. Decodes in progress fail with an error.
 func (e *Engine) Close() error {
 	e.close.Do(func() {
 		e.err = errors.Join(e.runtime.Close(context.Background()), e.release())
@@ -96,9 +94,8 @@ func (e *Engine) Close() error {
 	return e.err
 }
 
-// Decode gives the main picture of a file, upright, as *image.YCbCr, *image.Gray or
-// *image.NRGBA. Before it takes any memory for it, it asks allow whether a picture of
-// that size may be had.
+// Decode returns the file's primary image, upright, as *image.YCbCr, *image.Gray or *image.NRGBA. It calls allow
+// with the image's size before allocating the pixels, and fails if allow returns an error.
 func (e *Engine) Decode(ctx context.Context, file []byte, allow func(w, h int) error) (image.Image, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, fmt.Errorf("read heic: %w", err)
@@ -121,11 +118,11 @@ func (e *Engine) Decode(ctx context.Context, file []byte, allow func(w, h int) e
 	stopped := make(chan struct{})
 	unwatch := context.AfterFunc(ctx, func() {
 		defer close(stopped)
-		if b := memory.Bytes(); len(b) > brake+4 {
-			atomic.StoreUint32((*uint32)(unsafe.Pointer(&b[brake])), 1)
+		if b := memory.Bytes(); len(b) > stopFlagAddr+4 {
+			atomic.StoreUint32((*uint32)(unsafe.Pointer(&b[stopFlagAddr])), 1)
 		}
 	})
-	img, err := picture(own, m, file, allow)
+	img, err := decodeInModule(own, m, file, allow)
 	if !unwatch() {
 		<-stopped
 		return nil, fmt.Errorf("read heic: %w", context.Cause(ctx))
@@ -133,8 +130,9 @@ func (e *Engine) Decode(ctx context.Context, file []byte, allow func(w, h int) e
 	return img, err
 }
 
-// picture has the module decode a file: first its size, then its pixels.
-func picture(ctx context.Context, m api.Module, file []byte, allow func(w, h int) error) (image.Image, error) {
+// decodeInModule decodes file in the module instance m: first the image's size, which allow must accept, and then
+// its pixels.
+func decodeInModule(ctx context.Context, m api.Module, file []byte, allow func(w, h int) error) (image.Image, error) {
 	take := func(n int) (uint32, error) {
 		out, err := m.ExportedFunction("malloc").Call(ctx, uint64(n))
 		if err != nil || out[0] == 0 {
@@ -168,11 +166,11 @@ func picture(ctx context.Context, m api.Module, file []byte, allow func(w, h int
 	if err := decode(1, 0); err != nil {
 		return nil, err
 	}
-	shape := shapeOf(said(0), said(1), said(2), said(3))
+	shape := newPixelLayout(said(0), said(1), said(2), said(3))
 	if err := allow(shape.w, shape.h); err != nil {
 		return nil, err
 	}
-	to, err := take(shape.size() + slack)
+	to, err := take(shape.size() + outputPadding)
 	if err != nil {
 		return nil, err
 	}

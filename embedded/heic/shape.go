@@ -2,7 +2,7 @@ package heic
 
 import "image"
 
-// Kinds of colours and how finely they are kept, as libheif numbers them.
+// libheif's constants for colour spaces and chroma subsampling.
 const (
 	colourYCbCr = 0
 	colourGrey  = 2
@@ -10,16 +10,17 @@ const (
 	chroma444   = 3
 )
 
-// shape is how the pixels of a picture lie in memory: its rows are as long as the next
-// multiple of 16.
-type shape struct {
+// pixelLayout describes how a decoded image's pixels are laid out in memory. Rows are padded to a multiple of 16
+// bytes.
+type pixelLayout struct {
 	w, h   int
 	colour int
 	ratio  image.YCbCrSubsampleRatio
 }
 
-func shapeOf(w, h, colour, chroma int) shape {
-	s := shape{w: w, h: h, colour: colour, ratio: image.YCbCrSubsampleRatio420}
+// newPixelLayout returns the layout of a w×h image with libheif's colour space and chroma constants.
+func newPixelLayout(w, h, colour, chroma int) pixelLayout {
+	s := pixelLayout{w: w, h: h, colour: colour, ratio: image.YCbCrSubsampleRatio420}
 	switch chroma {
 	case chroma422:
 		s.ratio = image.YCbCrSubsampleRatio422
@@ -29,40 +30,42 @@ func shapeOf(w, h, colour, chroma int) shape {
 	return s
 }
 
-func aligned(n int) int { return (n + 15) &^ 15 }
+// alignTo16 rounds n up to a multiple of 16.
+func alignTo16(n int) int { return (n + 15) &^ 15 }
 
-// chroma gives the row length and the rows of each colour of a YCbCr picture.
-func (s shape) chroma() (stride, rows int) {
+// chromaPlaneSize returns the stride and row count of each chroma plane of a YCbCr image.
+func (s pixelLayout) chromaPlaneSize() (stride, rows int) {
 	switch s.ratio {
 	case image.YCbCrSubsampleRatio444:
-		return aligned(s.w), s.h
+		return alignTo16(s.w), s.h
 	case image.YCbCrSubsampleRatio422:
-		return aligned((s.w + 1) / 2), s.h
+		return alignTo16((s.w + 1) / 2), s.h
 	}
-	return aligned((s.w + 1) / 2), (s.h + 1) / 2
+	return alignTo16((s.w + 1) / 2), (s.h + 1) / 2
 }
 
-// size is how many bytes the pixels take.
-func (s shape) size() int {
+// size returns the size of the pixel data in bytes.
+func (s pixelLayout) size() int {
 	switch s.colour {
 	case colourYCbCr:
-		stride, rows := s.chroma()
-		return aligned(s.w)*s.h + 2*stride*rows
+		stride, rows := s.chromaPlaneSize()
+		return alignTo16(s.w)*s.h + 2*stride*rows
 	case colourGrey:
-		return aligned(s.w) * s.h
+		return alignTo16(s.w) * s.h
 	}
-	return aligned(4*s.w) * s.h
+	return alignTo16(4*s.w) * s.h
 }
 
-func (s shape) image(pix []byte) image.Image {
+// image wraps pix, without copying, in the image type that matches the layout.
+func (s pixelLayout) image(pix []byte) image.Image {
 	r := image.Rect(0, 0, s.w, s.h)
 	switch s.colour {
 	case colourYCbCr:
-		stride, rows := s.chroma()
-		y, c := aligned(s.w)*s.h, stride*rows
-		return &image.YCbCr{Y: pix[:y:y], Cb: pix[y : y+c : y+c], Cr: pix[y+c : y+2*c], YStride: aligned(s.w), CStride: stride, SubsampleRatio: s.ratio, Rect: r}
+		stride, rows := s.chromaPlaneSize()
+		y, c := alignTo16(s.w)*s.h, stride*rows
+		return &image.YCbCr{Y: pix[:y:y], Cb: pix[y : y+c : y+c], Cr: pix[y+c : y+2*c], YStride: alignTo16(s.w), CStride: stride, SubsampleRatio: s.ratio, Rect: r}
 	case colourGrey:
-		return &image.Gray{Pix: pix, Stride: aligned(s.w), Rect: r}
+		return &image.Gray{Pix: pix, Stride: alignTo16(s.w), Rect: r}
 	}
-	return &image.NRGBA{Pix: pix, Stride: aligned(4 * s.w), Rect: r}
+	return &image.NRGBA{Pix: pix, Stride: alignTo16(4 * s.w), Rect: r}
 }

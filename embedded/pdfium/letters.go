@@ -8,33 +8,32 @@ import (
 	"unicode"
 )
 
-// Some programs paint letters in any order, or each of them two or three times a
-// little apart to make it bold. PDFium gives them as they were painted. Then words
-// are put together anew, from where the letters stand.
+// Some programs draw glyphs in arbitrary order, or draw each glyph two or three times with a small offset to
+// simulate bold. PDFium returns them in drawing order, so for such pages the words are rebuilt from the glyphs'
+// positions.
 
 const (
-	fewWords   = 20   // on a page of fewer, single letters prove nothing
-	sameSpot   = 0.15 // of the font size: a letter painted again stands no further away
-	wordGap    = 0.15 // of the font size: letters of a word stand no further apart
-	onBaseline = 0.35 // of the font size: so much may baselines of a line differ
+	minWordsForScramble = 20   // with fewer words, single characters are no evidence
+	overprintTolerance  = 0.15 // × font size: largest offset of a redrawn glyph
+	wordGap             = 0.15 // × font size: largest gap within a word
+	baselineTolerance   = 0.35 // × font size: largest baseline difference in a line
 )
 
-// letter is one character where it stands. Its place is given along and across the
-// direction in which the text runs.
-type letter struct {
+// positionedChar is one character with its position, measured along and across the direction of the text.
+type positionedChar struct {
 	char     rune
-	from, to float64 // along: the room it takes
-	base     float64 // across: its baseline
+	from, to float64 // extent along the text
+	base     float64 // baseline, across the text
 	size     float64
-	box      Rect // around its ink, on the page
-	style    Word // how it is painted
-	order    int  // in which it was painted, among objects
+	box      Rect // ink bounds on the page
+	style    Word // drawing style
+	order    int  // drawing order among the page's objects
 	line     int
 }
 
-// tangled says whether words are such as nobody writes: mostly single letters, one
-// upon the other, or with each letter twice.
-func tangled(words []Word) bool {
+// looksScrambled reports whether words show signs of out-of-order or repeated drawing: mostly single characters,
+// identical words on top of each other, or words with every character doubled.
+func looksScrambled(words []Word) bool {
 	single, twice := 0, 0
 	at := map[string][]Word{}
 	for _, w := range words {
@@ -42,11 +41,11 @@ func tangled(words []Word) bool {
 		if len(runes) == 1 && (unicode.IsLetter(runes[0]) || unicode.IsDigit(runes[0])) {
 			single++
 		}
-		if doubled(runes) {
+		if hasDoubledChars(runes) {
 			twice++
 		}
 		for _, o := range at[w.Text] {
-			if near := sameSpot * math.Max(w.Size, 1); math.Abs(o.Box.X0-w.Box.X0) <= near && math.Abs(o.Box.Y0-w.Box.Y0) <= near {
+			if near := overprintTolerance * math.Max(w.Size, 1); math.Abs(o.Box.X0-w.Box.X0) <= near && math.Abs(o.Box.Y0-w.Box.Y0) <= near {
 				return true
 			}
 		}
@@ -54,11 +53,11 @@ func tangled(words []Word) bool {
 			at[w.Text] = append(at[w.Text], w)
 		}
 	}
-	return len(words) >= fewWords && 2*single > len(words) || twice > 2
+	return len(words) >= minWordsForScramble && 2*single > len(words) || twice > 2
 }
 
-// doubled says whether a long word has each letter twice.
-func doubled(word []rune) bool {
+// hasDoubledChars reports whether word has at least six characters and each is doubled, as in "TToottaall".
+func hasDoubledChars(word []rune) bool {
 	if len(word) < 6 || len(word)%2 == 1 {
 		return false
 	}
@@ -70,9 +69,9 @@ func doubled(word []rune) bool {
 	return word[0] != word[2]
 }
 
-// untangle reads the words of the page again, letter by letter.
-func (r *textReader) untangle(ctx context.Context, chars []rune) error {
-	letters := make([]letter, 0, len(chars))
+// rebuildWords replaces the page's words with words assembled from the positions of the individual characters.
+func (r *textReader) rebuildWords(ctx context.Context, chars []rune) error {
+	letters := make([]positionedChar, 0, len(chars))
 	r.object = 0
 	for i, c := range chars {
 		if i%512 == 0 && ctx.Err() != nil {
@@ -81,7 +80,7 @@ func (r *textReader) untangle(ctx context.Context, chars []rune) error {
 		if c == 0x200b || unicode.IsSpace(c) {
 			continue
 		}
-		l, ok, err := r.letter(uint64(i), c)
+		l, ok, err := r.readChar(uint64(i), c)
 		if err != nil {
 			return err
 		}
@@ -90,7 +89,7 @@ func (r *textReader) untangle(ctx context.Context, chars []rune) error {
 		}
 	}
 	r.words = r.words[:0]
-	for _, run := range wordsOf(letters) {
+	for _, run := range groupIntoWords(letters) {
 		w := run[0].style
 		text := make([]rune, 0, len(run))
 		missing := w.Broken > 0
@@ -113,11 +112,12 @@ func (r *textReader) untangle(ctx context.Context, chars []rune) error {
 	return nil
 }
 
-// letter reads where character i stands; ok is false for one that takes no room.
-func (r *textReader) letter(i uint64, c rune) (l letter, ok bool, err error) {
+// readChar returns the position and style of character i. ok is false if the character occupies no space on the
+// page.
+func (r *textReader) readChar(i uint64, c rune) (l positionedChar, ok bool, err error) {
 	in := r.in
 	obj, err := in.quick("FPDFText_GetTextObject", r.page, i)
-	if err != nil || uint32(obj) == 0 { // PDFium thought of it itself
+	if err != nil || uint32(obj) == 0 { // a character that PDFium generated
 		return l, false, err
 	}
 	if uint32(obj) != r.object {
@@ -130,7 +130,7 @@ func (r *textReader) letter(i uint64, c rune) (l letter, ok bool, err error) {
 	if err != nil || got == 0 {
 		return l, false, err
 	}
-	l = letter{char: c, style: r.style, size: math.Max(r.style.Size, 1), order: r.s.order[uint32(obj)]}
+	l = positionedChar{char: c, style: r.style, size: math.Max(r.style.Size, 1), order: r.s.order[uint32(obj)]}
 	l.box = r.g.rect(in.float64At(0), in.float64At(2), in.float64At(1), in.float64At(3))
 	if got, err = in.quick("FPDFText_GetLooseCharBox", r.page, i, in.out(0, 4)); err != nil {
 		return l, false, err
@@ -157,27 +157,26 @@ func (r *textReader) letter(i uint64, c rune) (l letter, ok bool, err error) {
 	return l, true, nil
 }
 
-// wordsOf puts letters into lines and these into words. Of letters painted upon each
-// other one is left.
-func wordsOf(letters []letter) (words [][]letter) {
-	slices.SortStableFunc(letters, func(a, b letter) int {
+// groupIntoWords groups characters into lines and then into words. Of overprinted characters it keeps one.
+func groupIntoWords(letters []positionedChar) (words [][]positionedChar) {
+	slices.SortStableFunc(letters, func(a, b positionedChar) int {
 		return cmp.Or(cmp.Compare(a.style.Angle, b.style.Angle), cmp.Compare(a.base, b.base))
 	})
 	for i := range letters {
 		l := &letters[i]
 		l.line = i
 		if i > 0 {
-			if o := letters[i-1]; o.style.Angle == l.style.Angle && l.base-o.base <= onBaseline*math.Min(o.size, l.size) {
+			if o := letters[i-1]; o.style.Angle == l.style.Angle && l.base-o.base <= baselineTolerance*math.Min(o.size, l.size) {
 				l.line = o.line
 			}
 		}
 	}
-	slices.SortStableFunc(letters, func(a, b letter) int {
+	slices.SortStableFunc(letters, func(a, b positionedChar) int {
 		return cmp.Or(cmp.Compare(a.line, b.line), cmp.Compare(a.from, b.from))
 	})
-	var word []letter
+	var word []positionedChar
 	for _, l := range letters {
-		if again(word, l) {
+		if isOverprint(word, l) {
 			continue
 		}
 		if n := len(word); n > 0 && (word[n-1].line != l.line || l.from-word[n-1].to > wordGap*math.Max(l.size, word[n-1].size)) {
@@ -191,11 +190,11 @@ func wordsOf(letters []letter) (words [][]letter) {
 	return words
 }
 
-// again says whether l is a letter of the word painted once more.
-func again(word []letter, l letter) bool {
+// isOverprint reports whether l repeats one of the last characters of word at nearly the same position.
+func isOverprint(word []positionedChar, l positionedChar) bool {
 	for k := len(word) - 1; k >= max(0, len(word)-4); k-- {
 		o := word[k]
-		if o.char == l.char && o.line == l.line && math.Abs(o.from-l.from) <= sameSpot*l.size {
+		if o.char == l.char && o.line == l.line && math.Abs(o.from-l.from) <= overprintTolerance*l.size {
 			return true
 		}
 	}

@@ -108,8 +108,8 @@ func (r *textReader) read(ctx context.Context) error {
 			}
 		}
 	}
-	if tangled(r.words) {
-		return r.untangle(ctx, chars)
+	if looksScrambled(r.words) {
+		return r.rebuildWords(ctx, chars)
 	}
 	return nil
 }

@@ -7,22 +7,22 @@ import (
 	"github.com/tetratelabs/wazero/experimental"
 )
 
-// Memory is that of one instance. It is reserved once at its limit, on Linux
-// outside the Go heap, so that growing moves nothing and leaves no garbage. It
-// outlives the instance, until Release.
+// Memory is the linear memory of one WebAssembly instance. It is reserved once at its maximum size, on Linux
+// outside the Go heap, so that growing copies nothing and leaves no garbage. It outlives the instance, until
+// Release.
 type Memory struct {
 	limit uint64
 	bytes []byte
 }
 
-// WithMemory makes the modules that are instantiated with the context take their
-// memory from what made is called with.
+// WithMemory returns a context for instantiating modules. For each module, made is called with a new Memory and
+// returns the linear memory to use.
 func WithMemory(ctx context.Context, made func(Memory) experimental.LinearMemory) context.Context {
 	return experimental.WithMemoryAllocator(ctx, experimental.MemoryAllocatorFunc(
 		func(_, limit uint64) experimental.LinearMemory { return made(Memory{limit: limit}) }))
 }
 
-// Reallocate implements experimental.LinearMemory; nil means no memory left.
+// Reallocate implements experimental.LinearMemory. It returns nil if size exceeds the reserved memory.
 func (m *Memory) Reallocate(size uint64) []byte {
 	if m.bytes == nil {
 		m.bytes = reserve(m.limit)
@@ -33,18 +33,18 @@ func (m *Memory) Reallocate(size uint64) []byte {
 	return m.bytes[:size:len(m.bytes)]
 }
 
-// Free implements experimental.LinearMemory. It does nothing: something may still
-// run in a module that is closed.
+// Free implements experimental.LinearMemory. It does nothing, because code may still be running in a closed
+// module.
 func (m *Memory) Free() {}
 
-// Empty gives the pages back to the system; their addresses stay valid and hold
-// zeros, or what Keep kept.
+// Empty returns the memory's pages to the operating system. The addresses stay valid and then hold zeros, or the
+// content saved by Snapshot.
 func (m *Memory) Empty() { empty(m.bytes) }
 
-// Keep has Empty go back to what the first size bytes hold now. It says whether this
-// system can.
+// Keep saves the first size bytes as the content that Reset restores. It reports whether that succeeded; not every
+// system supports it.
 func (m *Memory) Keep(size uint64) bool {
-	const page = 64 << 10 // of WebAssembly, a multiple of the system's
+	const page = 64 << 10 // WebAssembly page size, a multiple of the system's
 	var zeros [page]byte
 	for size > page && bytes.Equal(m.bytes[size-page:size], zeros[:]) {
 		size -= page
@@ -52,10 +52,10 @@ func (m *Memory) Keep(size uint64) bool {
 	return keep(m.bytes[:size])
 }
 
-// Bytes gives all that is reserved; nil before the first use and after Release.
+// Bytes returns the whole reserved memory. It returns nil before first use and after Release.
 func (m *Memory) Bytes() []byte { return m.bytes }
 
-// Release gives the addresses back. Nothing may use the memory any more.
+// Release frees the reserved address range. The memory must not be used afterwards.
 func (m *Memory) Release() {
 	if m.bytes != nil {
 		release(m.bytes)

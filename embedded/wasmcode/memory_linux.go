@@ -7,6 +7,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// reserve maps size bytes of anonymous memory without reserving swap space. It returns nil on failure.
 func reserve(size uint64) []byte {
 	b, err := syscall.Mmap(-1, 0, int(size), syscall.PROT_READ|syscall.PROT_WRITE,
 		syscall.MAP_ANON|syscall.MAP_PRIVATE|syscall.MAP_NORESERVE)
@@ -16,16 +17,18 @@ func reserve(size uint64) []byte {
 	return b
 }
 
+// empty returns the pages of b to the kernel and keeps the mapping.
 func empty(b []byte) {
 	if b != nil {
 		_ = syscall.Madvise(b, syscall.MADV_DONTNEED)
 	}
 }
 
+// release unmaps b.
 func release(b []byte) { _ = syscall.Munmap(b) }
 
-// keep lays what b holds below it, as a file that has no name: its pages are shared until
-// they are written to, and come back when the copies are given up.
+// keep copies b to an anonymous file and maps that file over b, copy-on-write, so that discarding modified pages
+// restores the saved content. It reports whether it succeeded.
 func keep(b []byte) bool {
 	fd, err := unix.MemfdCreate("recto-kept", unix.MFD_CLOEXEC)
 	if err != nil {

@@ -17,7 +17,7 @@ func (l *Lane) depart(ctx context.Context, c *Cluster) {
 		return
 	}
 	for _, m := range s.Leaving(ctx, c) {
-		change, cancel := context.WithTimeout(ctx, membershipTime)
+		change, cancel := context.WithTimeout(ctx, membershipTimeout)
 		err := s.Leave(change, c, m, false)
 		cancel()
 		if err == nil {
@@ -40,7 +40,7 @@ func (l *Lane) replace(ctx context.Context, c *Cluster, rep *Report, failed map[
 			_ = m.GiveUp(ctx, why) // it is gone either way
 			continue
 		}
-		change, cancel := context.WithTimeout(ctx, membershipTime)
+		change, cancel := context.WithTimeout(ctx, membershipTimeout)
 		err := m.Kill()
 		if err == nil {
 			err = s.Leave(change, c, m, true)

@@ -15,27 +15,27 @@ import (
 	"time"
 )
 
-// Build says how a binary for fault runs differs from the one that is shipped. It has
-// the tag chaos, which adds node/trial_chaos.go, and a clock that can jump: Go's own
-// time.Now is exchanged while it is compiled, because libraries read the clock, too.
+// Build describes a binary for fault-injection runs. Unlike a release, it has the build tag chaos, which adds
+// node/trial_chaos.go, and a clock that can jump. Go's own time.Now is replaced at compile time, because libraries
+// read the clock too.
 type Build struct {
-	Version string // as the linker sets it
-	Level   int    // highest feature level, for upgrades; 0: as it is
+	Version string // set by the linker
+	Level   int    // highest feature level, for upgrade tests; 0: unchanged
 }
 
-// Environment of a binary that was built here.
+// Environment variables that a chaos binary reads.
 const (
-	clockEnv  = "RECTO_CHAOS_CLOCK" // file of 8 bytes: seconds that its clock is off, little endian
-	delayEnv  = "RECTO_CHAOS_DELAY" // this and the next: see node/trial_chaos.go
+	clockEnv  = "RECTO_CHAOS_CLOCK" // 8-byte file: clock offset in seconds, little endian
+	delayEnv  = "RECTO_CHAOS_DELAY" // for this and the next, see node/trial_chaos.go
 	holderEnv = "RECTO_CHAOS_HOLDER"
 )
 
-// holderPatience is how long the only holder of the log may be away before the others
-// make a new one. The three minutes of the shipped binary would be those of many runs.
+// holderPatience is how long the only node that holds the log may be unreachable before the others create a new
+// log. The release's three minutes would take as long as many runs.
 const holderPatience = 30 * time.Second
 
-// clockSource makes the wall clock of a process what a file says: it can jump at
-// any moment. The monotonic clock goes on, as the kernel's does.
+// clockSource is Go source for package time that reads the wall clock's offset from a file, so that the clock can
+// jump at any moment. The monotonic clock is unaffected, as in the kernel.
 const clockSource = `package time
 
 import (
@@ -62,13 +62,13 @@ func openOffset() *int64 {
 }
 `
 
-// Where Go's time.Now has read the clock, and what comes there.
+// The place in time.Now at which Go reads the clock, and the line inserted after it.
 const (
 	clockRead = "func Now() Time {\n\tsec, nsec, mono := runtimeNow()\n"
 	clockJump = "\tsec += *clockOffset\n"
 )
 
-// Make builds the program of the module in root into the file out.
+// Make builds the recto command of the module in root and writes the binary to out.
 func (b Build) Make(ctx context.Context, root, out string) error {
 	dir, err := os.MkdirTemp("", "recto-chaosbuild-")
 	if err != nil {
@@ -89,8 +89,8 @@ func (b Build) Make(ctx context.Context, root, out string) error {
 	return errors.Join(err, os.RemoveAll(dir))
 }
 
-// clockOverlay writes Go's changed clock to dir, with the list by which the compiler
-// finds it, and gives that list's path.
+// clockOverlay writes the patched sources of package time and a go build overlay file to dir, and returns the
+// overlay file's path.
 func clockOverlay(ctx context.Context, dir string) (string, error) {
 	goroot, err := exec.CommandContext(ctx, "go", "env", "GOROOT").Output()
 	if err != nil {

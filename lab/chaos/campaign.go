@@ -108,7 +108,7 @@ func (k Campaign) Run(ctx context.Context) (Summary, error) {
 func (k Campaign) plan(seed uint64) Plan {
 	switch {
 	case k.Changes:
-		return NewChange(seed)
+		return NewMembershipPlan(seed)
 	case k.Only != "":
 		return Only(seed, k.Config.Members, k.Only)
 	}

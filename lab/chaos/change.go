@@ -13,33 +13,31 @@ import (
 	"golang.org/x/sync/errgroup"
 )
 
-// membershipTime bounds a change of members under load. One that leaves has every
-// copy it held read elsewhere first, which takes minutes when many clusters share
-// the machine.
-const membershipTime = 8 * time.Minute
+// membershipTimeout limits a membership change under load. Before a node leaves, every replica that it holds is
+// read elsewhere, which takes minutes when many clusters share the machine.
+const membershipTimeout = 8 * time.Minute
 
-// change is the change of members of a run: others wait for its moments.
-type change struct {
+// changeProgress signals the stages of a run's membership change, so that other faults can wait for them.
+type changeProgress struct {
 	asked, copying, over func()
 	moments              map[Moment]<-chan struct{}
 	end                  <-chan struct{}
 }
 
-func newChange() *change {
+func newChangeProgress() *changeProgress {
 	moment := func() (func(), <-chan struct{}) {
 		c := make(chan struct{})
 		return sync.OnceFunc(func() { close(c) }), c
 	}
-	x := &change{moments: map[Moment]<-chan struct{}{}}
+	x := &changeProgress{moments: map[Moment]<-chan struct{}{}}
 	x.asked, x.moments[Asked] = moment()
 	x.copying, x.moments[Copying] = moment()
 	x.over, x.end = moment()
 	return x
 }
 
-// reach waits for a moment of the change, or its end, and says whether ctx is still
-// alive.
-func (c *change) reach(ctx context.Context, m Moment) bool {
+// waitFor waits until the membership change reaches stage m or ends. It returns false if ctx ends first.
+func (c *changeProgress) waitFor(ctx context.Context, m Moment) bool {
 	if m == "" {
 		return true
 	}
@@ -52,21 +50,21 @@ func (c *change) reach(ctx context.Context, m Moment) bool {
 	return true
 }
 
-// membership changes the members under load.
-func (x *injector) membership(ctx context.Context, f Fault, m *Member) (string, error) {
+// changeMembership performs the membership change f on node m under load, and returns notes on its steps.
+func (x *injector) changeMembership(ctx context.Context, f Fault, m *Member) (string, error) {
 	defer x.change.over()
 	s, ok := x.c.cfg.System.(Membership)
 	if !ok || (len(x.c.Members()) < 3 && f.Kind != Grow) {
 		return "", errors.New("members do not change here")
 	}
-	if f.Kind == Replace || f.Kind == Exchange { // nobody else starts it again
+	if f.Kind == Replace || f.Kind == Exchange { // keep other faults from restarting it
 		defer x.hold([]*Member{m})()
 	}
-	ctx, cancel := context.WithTimeout(ctx, membershipTime)
+	ctx, cancel := context.WithTimeout(ctx, membershipTimeout)
 	defer cancel()
-	defer x.watch(ctx, s)()
+	defer x.watchForCopying(ctx, s)()
 	var notes []string
-	grow := x.grow(ctx, &notes)
+	grow := x.growStep(ctx, &notes)
 	leave := func() error { return s.Leave(ctx, x.c, m, false) }
 	shrink := func() error { return x.c.Shrink(m) }
 	steps := map[FaultKind][]func() error{
@@ -74,7 +72,7 @@ func (x *injector) membership(ctx context.Context, f Fault, m *Member) (string, 
 		Replace:  {m.Kill, func() error { return s.Leave(ctx, x.c, m, true) }, shrink, grow},
 		Exchange: {grow, leave, shrink},
 		Remove:   {leave, shrink, grow},
-		Drain:    {func() error { return x.drain(ctx, s, m) }},
+		Drain:    {func() error { return x.drainAndRestart(ctx, s, m) }},
 	}[f.Kind]
 	x.change.asked()
 	for i, step := range steps {
@@ -88,7 +86,8 @@ func (x *injector) membership(ctx context.Context, f Fault, m *Member) (string, 
 	return strings.Join(notes, ", "), nil
 }
 
-func (x *injector) grow(ctx context.Context, notes *[]string) func() error {
+// growStep returns a step that adds one node to the cluster and records that in notes.
+func (x *injector) growStep(ctx context.Context, notes *[]string) func() error {
 	return func() error {
 		m, err := x.c.Grow(ctx)
 		if m != nil {
@@ -98,8 +97,8 @@ func (x *injector) grow(ctx context.Context, notes *[]string) func() error {
 	}
 }
 
-// growTwice has two members join, the second one so much later. One that was taken
-// away for good meanwhile has a successor.
+// growTwice adds two nodes, the second after gap. A node that another fault removes permanently in the meantime is
+// not an error, because it gets a replacement.
 func (x *injector) growTwice(ctx context.Context, gap time.Duration) error {
 	var g errgroup.Group
 	for _, wait := range []time.Duration{0, gap} {
@@ -114,9 +113,8 @@ func (x *injector) growTwice(ctx context.Context, gap time.Duration) error {
 	return g.Wait()
 }
 
-// drain has a member finish its work, starts it again, as for an upgrade, and takes
-// it back.
-func (x *injector) drain(ctx context.Context, s Membership, m *Member) error {
+// drainAndRestart drains a node, restarts it as for an upgrade, and returns it to service.
+func (x *injector) drainAndRestart(ctx context.Context, s Membership, m *Member) error {
 	if err := s.Drain(ctx, x.c, m, true); err != nil {
 		return err
 	}
@@ -133,8 +131,9 @@ func (x *injector) drain(ctx context.Context, s Membership, m *Member) error {
 	return x.c.awaitReady(ctx, m)
 }
 
-// watch looks for the moment Copying until what it gives is called.
-func (x *injector) watch(ctx context.Context, s Membership) (stop func()) {
+// watchForCopying signals the stage Copying as soon as the log's desired number of replicas changes. It polls
+// until stop is called.
+func (x *injector) watchForCopying(ctx context.Context, s Membership) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var wg sync.WaitGroup
 	wg.Go(func() {
@@ -151,9 +150,9 @@ func (x *injector) watch(ctx context.Context, s Membership) (stop func()) {
 	return func() { cancel(); wg.Wait() }
 }
 
-// away lets a member be away for as long as the fault says, and says whether the
-// others went on without it. Where they are enough, they have to.
-func (x *injector) away(ctx context.Context, f Fault, m *Member) bool {
+// waitOutOutage waits while node m is down, for as long as fault f specifies, and reports whether the other nodes
+// continued working. If they have a quorum and do not, it records a violation.
+func (x *injector) waitOutOutage(ctx context.Context, f Fault, m *Member) bool {
 	s, ok := x.c.cfg.System.(Membership)
 	if f.Until == "" || !ok {
 		pause(ctx, f.For)
@@ -174,19 +173,19 @@ func (x *injector) away(ctx context.Context, f Fault, m *Member) bool {
 	return false
 }
 
-// onlyCopies is how long an admin waits before he starts a dead member once more,
-// because the others say that it may have the only copy of something.
-const onlyCopies = time.Minute
+// removalPatience is how long an administrator tries to remove a dead node before restarting it, because the other
+// nodes report that it may hold the only copy of some data.
+const removalPatience = time.Minute
 
-// succeed removes a dead member, as an admin would, and has another one take its place.
-func (x *injector) succeed(ctx context.Context, m *Member) error {
+// replaceDeadNode removes a dead node as an administrator would, and adds a new node in its place.
+func (x *injector) replaceDeadNode(ctx context.Context, m *Member) error {
 	s, ok := x.c.cfg.System.(Membership)
 	if !ok {
 		return errors.New("members do not change here")
 	}
-	ctx, cancel := context.WithTimeout(ctx, membershipTime)
+	ctx, cancel := context.WithTimeout(ctx, membershipTimeout)
 	defer cancel()
-	try, end := context.WithTimeout(ctx, onlyCopies)
+	try, end := context.WithTimeout(ctx, removalPatience)
 	err := s.Leave(try, x.c, m, false)
 	end()
 	if err != nil {

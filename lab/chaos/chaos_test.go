@@ -149,8 +149,8 @@ func TestNewPlan_FollowsFromTheSeed(t *testing.T) {
 func TestNewChange_TakesMembersAwayInTheMiddle(t *testing.T) {
 	kinds, copying := map[chaos.FaultKind]int{}, 0
 	for seed := range uint64(300) {
-		p := chaos.NewChange(seed)
-		if !slices.Equal(p.Faults, chaos.NewChange(seed).Faults) {
+		p := chaos.NewMembershipPlan(seed)
+		if !slices.Equal(p.Faults, chaos.NewMembershipPlan(seed).Faults) {
 			t.Fatalf("seed %d gives two plans", seed)
 		}
 		kinds[p.Faults[0].Kind]++

@@ -33,7 +33,7 @@ const stopTime = 30 * time.Second
 type injector struct {
 	c      *Cluster
 	seed   uint64
-	change *change // of members, in which other faults have their moments
+	change *changeProgress // of members, in which other faults have their moments
 
 	mu    sync.Mutex
 	hands map[*Member]*sync.Mutex
@@ -41,7 +41,7 @@ type injector struct {
 }
 
 func newInjector(c *Cluster, seed uint64) *injector {
-	return &injector{c: c, seed: seed, change: newChange(), hands: map[*Member]*sync.Mutex{}}
+	return &injector{c: c, seed: seed, change: newChangeProgress(), hands: map[*Member]*sync.Mutex{}}
 }
 
 // blame notes a broken promise that is seen while things are broken only.
@@ -85,7 +85,7 @@ func (x *injector) run(ctx context.Context, faults []Fault) []Injected {
 	for i, f := range faults {
 		wg.Go(func() {
 			out[i] = Injected{Fault: f}
-			if !x.change.reach(ctx, f.During) || !pause(ctx, f.At) {
+			if !x.change.waitFor(ctx, f.During) || !pause(ctx, f.At) {
 				out[i].Error = "the run ended before"
 				return
 			}
@@ -137,7 +137,7 @@ func (x *injector) do(ctx context.Context, f Fault, ms []*Member, r *rand.Rand) 
 		})
 	case Stop, StopLeader:
 		err := ms[0].Pause()
-		x.away(ctx, f, ms[0])
+		x.waitOutOutage(ctx, f, ms[0])
 		return "", errors.Join(err, ms[0].Resume())
 	case FlipLog, TearLog, FlipBlob, TearBlob, FlipCache, FlipRaft, TearRaft:
 		err = x.down(ctx, ms, f, func() (err error) {
@@ -156,7 +156,7 @@ func (x *injector) do(ctx context.Context, f Fault, ms []*Member, r *rand.Rand) 
 	case Clock:
 		return x.clock(ctx, f, ms[0])
 	case Replace, Exchange, Grow, Remove, Drain:
-		return x.membership(ctx, f, ms[0])
+		return x.changeMembership(ctx, f, ms[0])
 	default:
 		return x.links(ctx, f, ms)
 	}
@@ -189,8 +189,8 @@ func (x *injector) down(ctx context.Context, ms []*Member, f Fault, take func() 
 	if err := take(); err != nil {
 		return err
 	}
-	if goOn := x.away(ctx, f, ms[0]); goOn && f.Until == Never {
-		return x.succeed(ctx, ms[0])
+	if goOn := x.waitOutOutage(ctx, f, ms[0]); goOn && f.Until == Never {
+		return x.replaceDeadNode(ctx, ms[0])
 	}
 	off(false)
 	var err error
@@ -269,7 +269,7 @@ func (x *injector) links(ctx context.Context, f Fault, ms []*Member) (string, er
 		link = wire.Link{Loss: f.Amount}
 	}
 	set(link)
-	x.away(ctx, f, m)
+	x.waitOutOutage(ctx, f, m)
 	set(wire.Link{})
 	return "", nil
 }

@@ -54,7 +54,7 @@ func MeasureFailover(ctx context.Context, cfg Config, r *Recto, kills int) (Fail
 				return err
 			}
 			next = append(next, took)
-			wait, cancel := context.WithTimeout(ctx, membershipTime)
+			wait, cancel := context.WithTimeout(ctx, membershipTimeout)
 			// Long enough for others to take over the work before it is back.
 			pause(wait, 8*time.Second)
 			if err = s.c.Restart(m); err == nil {
@@ -227,7 +227,7 @@ func throughput(ctx context.Context, c *Cluster, r *Recto, n int) (float64, erro
 // rebalance is the time from the moment a new member is let in until it works to
 // capacity.
 func rebalance(ctx context.Context, c *Cluster, r *Recto, backlog int) (time.Duration, error) {
-	ctx, cancel := context.WithTimeout(ctx, membershipTime)
+	ctx, cancel := context.WithTimeout(ctx, membershipTimeout)
 	defer cancel()
 	if err := fill(ctx, c, 3_000_000, backlog); err != nil {
 		return 0, err

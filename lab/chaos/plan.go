@@ -42,7 +42,7 @@ const (
 	Replace    FaultKind = "replace"    // one dies for good; removed, and a new one joins
 	Exchange   FaultKind = "exchange"   // a new one joins, then another leaves in order
 
-	// Of NewChange only.
+	// Of NewMembershipPlan only.
 	Grow   FaultKind = "grow"   // two join within seconds of each other
 	Remove FaultKind = "remove" // one leaves in order, then a new one joins
 	Drain  FaultKind = "drain"  // one is drained, started again and taken back
@@ -192,22 +192,22 @@ func extent(r *rand.Rand, k FaultKind) (time.Duration, float64) {
 	switch k {
 	case Stop, StopLeader:
 		if r.IntN(8) == 0 {
-			return span(r, 6000, 20000), 0 // longer than leases and elections
+			return randomMillis(r, 6000, 20000), 0 // longer than leases and elections
 		}
-		return span(r, 1000, 6000), 0
+		return randomMillis(r, 1000, 6000), 0
 	case CutOneWay, CutBoth, Isolate, Blackout, Stall:
-		return span(r, 1000, 7000), 0
+		return randomMillis(r, 1000, 7000), 0
 	case Deaf:
-		return span(r, 500, 3000), 0
+		return randomMillis(r, 500, 3000), 0
 	case Delay:
-		return span(r, 2000, 5000), 0.02 + 0.3*r.Float64() // seconds
+		return randomMillis(r, 2000, 5000), 0.02 + 0.3*r.Float64() // seconds
 	case Lossy:
-		return span(r, 2000, 5000), 0.05 + 0.3*r.Float64()
+		return randomMillis(r, 2000, 5000), 0.05 + 0.3*r.Float64()
 	case Full:
-		return span(r, 2000, 6000), 0
+		return randomMillis(r, 2000, 6000), 0
 	case Clock:
-		return span(r, 2000, 5000), []float64{-86400, -600, 600, 86400}[r.IntN(4)] // seconds
+		return randomMillis(r, 2000, 5000), []float64{-86400, -600, 600, 86400}[r.IntN(4)] // seconds
 	default:
-		return span(r, 0, 2500), 0
+		return randomMillis(r, 0, 2500), 0
 	}
 }

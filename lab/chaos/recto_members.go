@@ -14,22 +14,22 @@ import (
 
 // Join implements System.
 func (r *Recto) Join(ctx context.Context, c *Cluster, m *Member) error {
-	others := r.known(c.Others(m))
+	others := r.withClients(c.Others(m))
 	if len(others) == 0 {
-		if err := r.enter(ctx, c, m, "", ""); err != nil {
+		if err := r.startJoiningNode(ctx, c, m, "", ""); err != nil {
 			return err
 		}
 		return r.makeKey(ctx, c, m)
 	}
-	token, err := r.token(ctx, others)
+	token, err := r.fetchJoinToken(ctx, others)
 	if err == nil {
 		err = r.remember(c, m)
 	}
 	if err != nil {
 		return err
 	}
-	for _, o := range others { // whoever is down now, an admin takes another one
-		if err = r.enter(ctx, c, m, o.Peer, token); err == nil || m.Gone() {
+	for _, o := range others { // if a node is down, an administrator tries another
+		if err = r.startJoiningNode(ctx, c, m, o.Peer, token); err == nil || m.Gone() {
 			break
 		}
 	}
@@ -55,8 +55,9 @@ func (r *Recto) Join(ctx context.Context, c *Cluster, m *Member) error {
 	return err
 }
 
-// enter starts a new member, which joins the one at the address join.
-func (r *Recto) enter(ctx context.Context, c *Cluster, m *Member, join, token string) error {
+// startJoiningNode configures and starts a new node that joins the node at the address join, and waits until it is
+// ready.
+func (r *Recto) startJoiningNode(ctx context.Context, c *Cluster, m *Member, join, token string) error {
 	if err := errors.Join(r.configure(c, m, join, token), setClock(m, 0)); err != nil {
 		return err
 	}
@@ -66,12 +67,13 @@ func (r *Recto) enter(ctx context.Context, c *Cluster, m *Member, join, token st
 	return c.awaitReady(ctx, m)
 }
 
-// known gives the members that can be asked.
-func (r *Recto) known(all []*Member) []*Member {
+// withClients removes from all the nodes that have no API client, and returns the rest.
+func (r *Recto) withClients(all []*Member) []*Member {
 	return slices.DeleteFunc(all, func(m *Member) bool { return r.client(m) == nil })
 }
 
-func (r *Recto) token(ctx context.Context, members []*Member) (string, error) {
+// fetchJoinToken requests a join token from each node in turn until one responds or ctx ends.
+func (r *Recto) fetchJoinToken(ctx context.Context, members []*Member) (string, error) {
 	var last error
 	for ctx.Err() == nil {
 		for _, m := range members {
@@ -90,7 +92,7 @@ func (r *Recto) token(ctx context.Context, members []*Member) (string, error) {
 func (r *Recto) Leave(ctx context.Context, c *Cluster, m *Member, dead bool) error {
 	var err error
 	for {
-		for _, other := range r.known(c.Others(m)) {
+		for _, other := range r.withClients(c.Others(m)) {
 			ask, cancel := context.WithTimeout(ctx, 2*askTimeout)
 			err = r.client(other).Remove(ask, m.Name, dead)
 			cancel()
@@ -117,7 +119,7 @@ func (r *Recto) Leaving(ctx context.Context, c *Cluster) []*Member {
 	for _, m := range c.Members() {
 		v, err := r.viewOf(ctx, c.Others(m))
 		if err != nil {
-			continue // Heal says what does not answer
+			continue // Heal reports unresponsive nodes
 		}
 		for _, x := range v.Members {
 			if x.Name == m.Name && (x.State == doc.MemberLeaving || x.State == doc.MemberRemoved) {
@@ -132,7 +134,7 @@ func (r *Recto) Leaving(ctx context.Context, c *Cluster) []*Member {
 func (r *Recto) Drain(ctx context.Context, c *Cluster, m *Member, on bool) error {
 	var err error
 	for ctx.Err() == nil {
-		for _, other := range r.known(c.Members()) {
+		for _, other := range r.withClients(c.Members()) {
 			ask, cancel := context.WithTimeout(ctx, askTimeout)
 			err = r.client(other).Drain(ask, m.Name, on)
 			cancel()
@@ -154,10 +156,10 @@ func (r *Recto) LogCopies(ctx context.Context, c *Cluster) int {
 	return v.Log.Want
 }
 
-// Without implements Membership. That the others work is believed when one of them
-// has read a document that came after since.
+// Without implements Membership. The other nodes count as working once one of them has processed a document
+// received after since.
 func (r *Recto) Without(ctx context.Context, c *Cluster, m *Member, since time.Time) (enough, work bool) {
-	others := func() []*Member { return r.known(c.Others(m)) }
+	others := func() []*Member { return r.withClients(c.Others(m)) }
 	v, err := r.viewOf(ctx, others())
 	if err != nil {
 		return false, false

@@ -22,23 +22,24 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Safe is what came of losing the first box of a cluster that grows: whatever recto nodes
-// --wait had called safe must still be there, the dead node must be removable, and a backup
-// must be possible before and after its removal.
-type Safe struct {
+// FirstNodeLoss is the result of losing the first node of a growing cluster. Everything that recto nodes --wait
+// reported as safe must survive, the dead node must be removable, and a backup must be possible before and after
+// its removal.
+type FirstNodeLoss struct {
 	Seed   uint64          `json:"seed"`
 	Boxes  int             `json:"boxes"`
-	Bytes  int64           `json:"bytes"` // on the first box before the others came
+	Bytes  int64           `json:"bytes"` // on the first node before the others joined
 	Moment string          `json:"moment"`
-	Waits  []time.Duration `json:"waits"`  // from the start of the last box until --wait ended with 0; empty: it did not
-	Joined []time.Duration `json:"joined"` // from the start of each further box until it said that it had joined
-	Killed time.Duration   `json:"killed"` // after the start of the last box
-	// Resumed is when the next document was taken after that; below 0: none for a minute.
+	Waits  []time.Duration `json:"waits"`  // from the last node's start until --wait exited with 0; empty if it did not
+	Joined []time.Duration `json:"joined"` // from each further node's start until it logged that it had joined
+	Killed time.Duration   `json:"killed"` // time of the kill after the last node's start
+	// Resumed is the time from the kill until the next document was accepted. It is negative if none was accepted
+	// within a minute.
 	Resumed time.Duration `json:"resumed"`
 	Acked   int           `json:"acked"`
-	Called  int           `json:"called"` // documents that were called safe
-	Lost    []string      `json:"lost"`   // of these
-	Early   []string      `json:"early"`  // called safe, and on too few disks in that moment
+	Called  int           `json:"called"` // documents reported as safe
+	Lost    []string      `json:"lost"`   // of those, lost
+	Early   []string      `json:"early"`  // reported as safe while on too few disks
 
 	Removal    string        `json:"removal"`    // the command that removed the dead node
 	Incomplete bool          `json:"incomplete"` // the backup before the removal was marked as incomplete
@@ -47,33 +48,33 @@ type Safe struct {
 	Error      string        `json:"error,omitempty"`
 }
 
-// Broken says whether a promise was broken.
-func (s Safe) Broken() bool {
+// Broken reports whether the run failed or violated a durability or availability guarantee.
+func (s FirstNodeLoss) Broken() bool {
 	goesOn := s.Boxes < 3 || len(s.Joined) < 2 || s.Joined[1] > s.Killed || s.Resumed >= 0
 	return s.Error != "" || len(s.Lost)+len(s.Early) > 0 || !goesOn
 }
 
-const heavy = 8 << 20 // bytes of each document that the first box has at the start
+const preloadDocumentBytes = 8 << 20 // size of each large preloaded document
 
-// moments at which the first box dies, by seed.
-var moments = []string{"when --wait ends", "at any time after the last box started", "a second after the last box says that it joined"}
+// killMoments are the points at which the first node is killed. The seed selects one.
+var killMoments = []string{"when --wait ends", "at any time after the last box started", "a second after the last box says that it joined"}
 
-// growing is a Safe under way.
-type growing struct {
-	r    *Recto
-	c    *Cluster
-	load *Load
-	rand *rand.Rand
-	out  Safe
-	had  map[doc.ID]string // SHA-256 of what the first box had before
+// firstNodeLossRun holds the state of a LoseFirst run in progress.
+type firstNodeLossRun struct {
+	r         *Recto
+	c         *Cluster
+	load      *Load
+	rand      *rand.Rand
+	out       FirstNodeLoss
+	preloaded map[doc.ID]string // SHA-256 of the documents preloaded on the first node
 }
 
-// LoseFirst grows one box with size bytes of documents to so many, under load, and then
-// kills the first and loses its disk at a moment that follows from seed.
-func LoseFirst(ctx context.Context, cfg Config, r *Recto, seed uint64, boxes int, size int64) (Safe, error) {
+// LoseFirst preloads one node with size bytes of documents and grows the cluster to boxes nodes under load. It
+// then kills the first node and discards its disk, at a moment determined by seed.
+func LoseFirst(ctx context.Context, cfg Config, r *Recto, seed uint64, boxes int, size int64) (FirstNodeLoss, error) {
 	cfg.System, cfg.Members = r, 1
-	g := &growing{r: r, rand: rand.New(rand.NewPCG(seed, 7)), had: map[doc.ID]string{},
-		out: Safe{Seed: seed, Boxes: boxes, Moment: moments[seed%uint64(len(moments))], Resumed: -1, Lost: []string{}, Early: []string{}}}
+	g := &firstNodeLossRun{r: r, rand: rand.New(rand.NewPCG(seed, 7)), preloaded: map[doc.ID]string{},
+		out: FirstNodeLoss{Seed: seed, Boxes: boxes, Moment: killMoments[seed%uint64(len(killMoments))], Resumed: -1, Lost: []string{}, Early: []string{}}}
 	start := time.Now()
 	var err error
 	if g.c, err = Start(ctx, cfg); err != nil {
@@ -89,8 +90,8 @@ func LoseFirst(ctx context.Context, cfg Config, r *Recto, seed uint64, boxes int
 	return g.out, errors.Join(err, g.c.Close())
 }
 
-func (g *growing) run(ctx context.Context, size int64) error {
-	if err := g.fill(ctx, size); err != nil {
+func (g *firstNodeLossRun) run(ctx context.Context, size int64) error {
+	if err := g.preloadAll(ctx, size); err != nil {
 		return err
 	}
 	g.load = NewLoad(g.c, Plan{Seed: g.out.Seed, Rate: 2})
@@ -115,7 +116,7 @@ func (g *growing) run(ctx context.Context, size int64) error {
 	if len(g.out.Joined) == 0 && len(g.out.Waits) == 0 {
 		return nil // no other node had joined: no cluster is left
 	}
-	// Since two boxes answer for a document, each that was acknowledged is safe, too.
+	// Once two nodes hold each document, every acknowledged document counts as safe too.
 	if len(g.out.Waits) > 0 {
 		for id, s := range g.load.History().Documents() {
 			if s.Acked > 0 && s.First.Before(killed) {
@@ -123,12 +124,12 @@ func (g *growing) run(ctx context.Context, size int64) error {
 			}
 		}
 	}
-	g.out.Acked, g.out.Called = len(g.had)+g.load.History().Acked(), len(called)
+	g.out.Acked, g.out.Called = len(g.preloaded)+g.load.History().Acked(), len(called)
 	quorum := g.out.Boxes > 2 && g.awaitLeader(ctx, dead)
-	if quorum { // one that is left alone takes nothing
-		g.resume(ctx, killed)
+	if quorum { // a single remaining node accepts nothing
+		g.awaitIngestion(ctx, killed)
 	}
-	g.out.Lost = g.missing(ctx, called)
+	g.out.Lost = g.lostDocuments(ctx, called)
 	return g.removeAndBackUp(ctx, dead, quorum, called)
 }
 
@@ -136,9 +137,9 @@ func (g *growing) run(ctx context.Context, size int64) error {
 // follow at the full rate while they join.
 const backlog = 30
 
-// fill has the first box take size bytes, and then a backlog of PDFs.
-func (g *growing) fill(ctx context.Context, size int64) error {
-	ballast := bytes.Repeat([]byte("ballast "), heavy/8)
+// preloadAll submits size bytes of large documents to the first node, followed by a backlog of PDFs.
+func (g *firstNodeLossRun) preloadAll(ctx context.Context, size int64) error {
+	ballast := bytes.Repeat([]byte("ballast "), preloadDocumentBytes/8)
 	for i := 0; g.out.Bytes < size; i++ {
 		p := paper.Make(g.out.Seed+1<<32, i*paperKinds)
 		p.Body = fmt.Appendf(p.Body, "\n<!-- %s-->", ballast)
@@ -157,28 +158,29 @@ func (g *growing) fill(ctx context.Context, size int64) error {
 }
 
 // preload submits one document to the first node.
-func (g *growing) preload(ctx context.Context, p paper.Paper) error {
+func (g *firstNodeLossRun) preload(ctx context.Context, p paper.Paper) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	a := g.r.Deliver(ctx, g.c.Members()[0], p)
 	if !a.Acked {
 		return fmt.Errorf("fill the first box: %w", a.Err)
 	}
-	g.had[a.ID] = a.SHA256
+	g.preloaded[a.ID] = a.SHA256
 	g.out.Bytes += int64(len(p.Body))
 	return nil
 }
 
-// paperKinds apart documents are XML files, which may carry a comment.
+// paperKinds is the length of the generator's cycle of formats. Every paperKinds-th document is an XML file, which
+// can be padded with a comment.
 const paperKinds = 24
 
 // grow adds the other nodes as the manual does, each when the previous one has joined. It
 // returns at the moment of the kill, with the documents that were reported as safe by then.
-func (g *growing) grow(ctx context.Context) (map[doc.ID]string, error) {
+func (g *firstNodeLossRun) grow(ctx context.Context) (map[doc.ID]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, settleTime)
 	defer cancel()
 	for {
-		m, err := g.invite(ctx)
+		m, err := g.startNewNode(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -191,25 +193,25 @@ func (g *growing) grow(ctx context.Context) (map[doc.ID]string, error) {
 				return nil, fmt.Errorf("%s did not join: %w", m.Name, context.Cause(ctx))
 			}
 		}
-		g.note(m, from)
+		g.recordJoinTime(m, from)
 	}
 }
 
 // awaitKill runs recto nodes --wait after the last node was started at from, and returns at
 // the moment of the kill, with the documents that were reported as safe by then.
-func (g *growing) awaitKill(ctx context.Context, last *Member, from time.Time) (map[doc.ID]string, error) {
+func (g *firstNodeLossRun) awaitKill(ctx context.Context, last *Member, from time.Time) (map[doc.ID]string, error) {
 	wait, cancel := context.WithCancel(ctx)
 	defer cancel()
 	ended := make(chan error, 1)
 	go func() {
-		_, err := g.command(wait, "nodes", "--wait", "--members", strconv.Itoa(g.out.Boxes))
+		_, err := g.runCLI(wait, "nodes", "--wait", "--members", strconv.Itoa(g.out.Boxes))
 		ended <- err
 	}()
 	defer func() {
 		g.out.Killed = time.Since(from)
-		g.note(last, from)
+		g.recordJoinTime(last, from)
 	}()
-	called, die := map[doc.ID]string{}, g.moment(ctx, last, from)
+	called, die := map[doc.ID]string{}, g.killSignal(ctx, last, from)
 	select {
 	case err := <-ended:
 		if err != nil {
@@ -227,16 +229,16 @@ func (g *growing) awaitKill(ctx context.Context, last *Member, from time.Time) (
 			called[id] = s.SHA256
 		}
 	}
-	maps.Copy(called, g.had)
-	g.out.Early = append(g.out.Early, g.lacking(called)...)
-	if g.out.Moment != moments[0] {
+	maps.Copy(called, g.preloaded)
+	g.out.Early = append(g.out.Early, g.underReplicated(called)...)
+	if g.out.Moment != killMoments[0] {
 		<-die
 	}
 	return called, nil
 }
 
-// invite starts a new box without waiting for it.
-func (g *growing) invite(ctx context.Context) (*Member, error) {
+// startNewNode starts a new node that joins the first node, without waiting for it to be ready.
+func (g *firstNodeLossRun) startNewNode(ctx context.Context) (*Member, error) {
 	c, first := g.c, g.c.Members()[0]
 	c.mu.Lock()
 	c.made++
@@ -246,7 +248,7 @@ func (g *growing) invite(ctx context.Context) (*Member, error) {
 	if err != nil {
 		return nil, err
 	}
-	token, err := g.r.token(ctx, []*Member{first})
+	token, err := g.r.fetchJoinToken(ctx, []*Member{first})
 	if err == nil {
 		err = errors.Join(g.r.remember(c, m), g.r.configure(c, m, first.Peer, token), setClock(m, 0))
 	}
@@ -259,16 +261,17 @@ func (g *growing) invite(ctx context.Context) (*Member, error) {
 	return m, err
 }
 
-// moment gives a channel that is closed when the first box is to die.
-func (g *growing) moment(ctx context.Context, m *Member, from time.Time) <-chan struct{} {
+// killSignal returns a channel that is closed when the first node is to be killed. m is the last node, started at
+// from. If the kill is due when --wait ends, the channel is never closed.
+func (g *firstNodeLossRun) killSignal(ctx context.Context, m *Member, from time.Time) <-chan struct{} {
 	die := make(chan struct{})
-	if g.out.Moment == moments[0] {
+	if g.out.Moment == killMoments[0] {
 		return die
 	}
 	after := time.Duration(g.rand.Float64() * float64(20*time.Second))
 	go func() { // ends with ctx at the latest
 		defer close(die)
-		if g.out.Moment == moments[1] {
+		if g.out.Moment == killMoments[1] {
 			pause(ctx, time.Until(from.Add(after)))
 			return
 		}
@@ -279,9 +282,9 @@ func (g *growing) moment(ctx context.Context, m *Member, from time.Time) <-chan 
 	return die
 }
 
-// command runs the command line against the cluster, as an admin's script does, and returns
-// its output. Any exit code but 0 is an error.
-func (g *growing) command(ctx context.Context, args ...string) (string, error) {
+// runCLI runs the recto command against the cluster, as an administrator's script would, and returns its output. A
+// non-zero exit code is an error.
+func (g *firstNodeLossRun) runCLI(ctx context.Context, args ...string) (string, error) {
 	var urls []string
 	for _, m := range g.c.Members() {
 		urls = append(urls, "http://"+m.API)
@@ -298,14 +301,14 @@ func (g *growing) command(ctx context.Context, args ...string) (string, error) {
 	return string(out), err
 }
 
-// note notes when a box said that it had joined.
-func (g *growing) note(m *Member, from time.Time) {
+// recordJoinTime records how long after from node m logged that it had joined, if it has.
+func (g *firstNodeLossRun) recordJoinTime(m *Member, from time.Time) {
 	if at := joinedAt(m, from); at > 0 {
 		g.out.Joined = append(g.out.Joined, at)
 	}
 }
 
-// joinedAt is how long after from a box wrote that it had joined; 0: not yet.
+// joinedAt returns how long after from node m logged that it had joined, or 0 if it has not yet.
 func joinedAt(m *Member, from time.Time) time.Duration {
 	b, err := os.ReadFile(m.Log)
 	if err != nil {
@@ -323,13 +326,13 @@ func joinedAt(m *Member, from time.Time) time.Duration {
 	return 0
 }
 
-// lacking names the documents that are on too few disks: those that were there before the
-// boxes came shall be on all, and those that have just come on two.
-func (g *growing) lacking(called map[doc.ID]string) []string {
+// underReplicated describes the documents in called that are on too few disks. Preloaded documents must be on
+// every node, and newer ones on two.
+func (g *firstNodeLossRun) underReplicated(called map[doc.ID]string) []string {
 	var out []string
 	for id, sum := range called {
 		n, want := 0, 2
-		if g.had[id] != "" {
+		if g.preloaded[id] != "" {
 			want = len(g.c.Members())
 		}
 		for _, m := range g.c.Members() {
@@ -344,8 +347,9 @@ func (g *growing) lacking(called map[doc.ID]string) []string {
 	return out
 }
 
-// resume waits until the boxes that are left take a document.
-func (g *growing) resume(ctx context.Context, killed time.Time) {
+// awaitIngestion waits up to a minute for the remaining nodes to accept a document, and records how long that
+// took.
+func (g *firstNodeLossRun) awaitIngestion(ctx context.Context, killed time.Time) {
 	for pause(ctx, 50*time.Millisecond) && time.Since(killed) < time.Minute {
 		for _, op := range g.load.History().Ops {
 			if op.Acked && op.Start.After(killed) {
@@ -356,8 +360,8 @@ func (g *growing) resume(ctx context.Context, killed time.Time) {
 	}
 }
 
-// missing names the documents that no box that is left gives back.
-func (g *growing) missing(ctx context.Context, called map[doc.ID]string) []string {
+// lostDocuments describes the documents in called whose original no remaining node returns intact.
+func (g *firstNodeLossRun) lostDocuments(ctx context.Context, called map[doc.ID]string) []string {
 	lost := []string{}
 	for id, sum := range called {
 		why := "nobody was asked"

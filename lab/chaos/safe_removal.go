@@ -23,7 +23,7 @@ import (
 const electionTime = 30 * time.Second
 
 // awaitLeader reports whether the surviving nodes elect a leader.
-func (g *growing) awaitLeader(ctx context.Context, dead *Member) bool {
+func (g *firstNodeLossRun) awaitLeader(ctx context.Context, dead *Member) bool {
 	ctx, cancel := context.WithTimeout(ctx, electionTime)
 	defer cancel()
 	return g.r.await(ctx, g.c.Members, "a survivor leads", func(v doc.ClusterView) bool {
@@ -39,7 +39,7 @@ func (g *growing) awaitLeader(ctx context.Context, dead *Member) bool {
 // removeAndBackUp does what an admin does after losing a node: a backup, the removal, and
 // another backup. Both backups must hold the documents in safe. Only the first may be marked
 // as incomplete, and only if the node died before --wait ended or took the quorum with it.
-func (g *growing) removeAndBackUp(ctx context.Context, dead *Member, quorum bool, safe map[doc.ID]string) error {
+func (g *firstNodeLossRun) removeAndBackUp(ctx context.Context, dead *Member, quorum bool, safe map[doc.ID]string) error {
 	ctx, cancel := context.WithTimeout(ctx, settleTime)
 	defer cancel()
 	wasSafe := len(g.out.Waits) > 0
@@ -77,12 +77,12 @@ func (g *growing) removeAndBackUp(ctx context.Context, dead *Member, quorum bool
 }
 
 // remove removes the dead node and waits until it has left.
-func (g *growing) remove(ctx context.Context, dead *Member, force bool) error {
+func (g *firstNodeLossRun) remove(ctx context.Context, dead *Member, force bool) error {
 	args := []string{"remove", "--wait", dead.Name}
 	if force {
 		args = []string{"remove", "--wait", "--force", dead.Name}
 	}
-	err := retry(ctx, electionTime, func() error { _, err := g.command(ctx, args...); return err })
+	err := retry(ctx, electionTime, func() error { _, err := g.runCLI(ctx, args...); return err })
 	if err == nil {
 		g.out.Removal = strings.Join(args, " ")
 	}
@@ -90,7 +90,7 @@ func (g *growing) remove(ctx context.Context, dead *Member, force bool) error {
 }
 
 // recoverAlone follows the manual for a lost majority: the oldest survivor continues alone.
-func (g *growing) recoverAlone(ctx context.Context) error {
+func (g *firstNodeLossRun) recoverAlone(ctx context.Context) error {
 	survivor := g.c.Members()[0]
 	for _, m := range g.c.Others(survivor) {
 		if err := g.c.Shrink(m); err != nil {
@@ -100,7 +100,7 @@ func (g *growing) recoverAlone(ctx context.Context) error {
 	if err := survivor.Term(ctx); err != nil {
 		return err
 	}
-	if _, err := g.command(ctx, "recover", "--yes", "--config", g.r.configFile(g.c, survivor)); err != nil {
+	if _, err := g.runCLI(ctx, "recover", "--yes", "--config", g.r.configFile(g.c, survivor)); err != nil {
 		return err
 	}
 	if err := g.c.Restart(survivor); err != nil {
@@ -120,9 +120,9 @@ type backupContents struct {
 
 // backUp runs recto backup and verifies the file. It must hold the documents in safe, and the
 // command must fail if and only if the file is marked as incomplete.
-func (g *growing) backUp(ctx context.Context, safe map[doc.ID]string) (backupContents, error) {
+func (g *firstNodeLossRun) backUp(ctx context.Context, safe map[doc.ID]string) (backupContents, error) {
 	file := filepath.Join(g.c.base, "backup.tar")
-	out, failed := g.command(ctx, "backup", file)
+	out, failed := g.runCLI(ctx, "backup", file)
 	b, err := readBackup(file)
 	if err := errors.Join(err, os.RemoveAll(file)); err != nil {
 		return b, errors.Join(failed, err)

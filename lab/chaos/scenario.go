@@ -79,7 +79,7 @@ func tell(ctx context.Context, name string, cfg Config, r *Recto, members int, r
 
 // step carries out a part of the scenario and notes how long it took.
 func (s *story) step(text string, f func(ctx context.Context) error) error {
-	ctx, cancel := context.WithTimeout(s.ctx, membershipTime)
+	ctx, cancel := context.WithTimeout(s.ctx, membershipTimeout)
 	defer cancel()
 	from := time.Now()
 	err := f(ctx)

@@ -26,60 +26,61 @@ import (
 )
 
 const (
-	filledFile = "filled" // says that a folder is complete
-	chunk      = 256      // documents that go to the log together
-	indexed    = chunk    // documents that go to the index together; more leave free pages behind that a site never has, and that each change lists
-	writers    = 4        // of files
-	garbage    = 400      // percent of what is in use, before it is collected
-	inMemory   = "/dev/shm"
+	filledFile     = "filled"     // marks a complete data directory
+	logBatchSize   = 256          // documents per write to the log
+	indexBatchSize = logBatchSize // larger batches leave free pages that a real index never has and that every commit must list
+	fileWriters    = 4            // goroutines that write files
+	gcPercent      = 400          // for debug.SetGCPercent
+	tmpfsDir       = "/dev/shm"
 )
 
-// fill makes the data folder of a site with n documents. Only the newest have files, as many
-// as files says.
-func fill(ctx context.Context, bin, dir string, n, files int) error {
-	defer debug.SetGCPercent(debug.SetGCPercent(garbage))
+// generateDataDir creates in dir the data directory of an installation with n documents. Only the newest
+// documents, as many as files, get their blob files.
+func generateDataDir(ctx context.Context, bin, dir string, n, files int) error {
+	defer debug.SetGCPercent(debug.SetGCPercent(gcPercent))
 	if err := os.RemoveAll(dir); err != nil {
 		return err
 	}
 	if err := durable.MkdirAll(dir); err != nil {
 		return err
 	}
-	sample, err := readOne(ctx, bin, dir)
+	sample, err := processSampleInvoice(ctx, bin, dir)
 	if err != nil {
 		return err
 	}
-	store, err := blob.OpenFilesOn(filepath.Join(dir, "blobs"), &quickDisk{})
+	store, err := blob.OpenFilesOn(filepath.Join(dir, "blobs"), &noSyncFS{})
 	if err != nil {
 		return err
 	}
-	f := &filler{files: store, bare: max(n-files, 0), site: site.New(sample, n, time.Now().UTC()), dir: dir, chunks: make(chan []doc.Record, writers)}
+	f := &dataGenerator{files: store, withoutFiles: max(n-files, 0), site: site.New(sample, n, time.Now().UTC()), dir: dir, chunks: make(chan []doc.Record, fileWriters)}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var wg sync.WaitGroup
-	for w := range writers {
+	for w := range fileWriters {
 		wg.Go(func() {
-			if err := f.write(ctx, w, n); err != nil {
+			if err := f.writeFiles(ctx, w, n); err != nil {
 				cancel(err)
 			}
 		})
 	}
 	go func() { wg.Wait(); close(f.chunks) }()
-	if err := errors.Join(f.log(ctx), context.Cause(ctx)); err != nil {
+	if err := errors.Join(f.writeLogAndIndex(ctx), context.Cause(ctx)); err != nil {
 		cancel(err)
-		for range f.chunks { // lets the writers end
+		for range f.chunks { // drain, so that the writers can exit
 		}
 		return err
 	}
 	return durable.WriteFile(filepath.Join(dir, filledFile), strings.NewReader("complete\n"))
 }
 
-// readOne makes the folder by a first start, and has one invoice read there.
-func readOne(ctx context.Context, bin, dir string) (doc.Record, error) {
+// processSampleInvoice initialises dir by starting a node on it, has the node process one invoice, and returns
+// that record.
+func processSampleInvoice(ctx context.Context, bin, dir string) (doc.Record, error) {
 	node, err := site.Start(ctx, bin, dir)
 	if err != nil {
 		return doc.Record{}, err
 	}
-	p := site.Paper{Vendor: "Muster GmbH", Number: "M-1", Day: "2020-01-01", Gross: "11.90"}
+	p := site.Invoice{Vendor: "Muster GmbH", Number: "M-1", Day: "2020-01-01", Gross: "11.90"}
 	sent, err := node.Send(ctx, p)
 	var r doc.Record
 	if err == nil {
@@ -91,24 +92,25 @@ func readOne(ctx context.Context, bin, dir string) (doc.Record, error) {
 	return r, errors.Join(err, node.Stop())
 }
 
-type filler struct {
-	files  *blob.Files
-	bare   int // documents, the oldest, that have no files
-	site   site.Site
-	dir    string
-	chunks chan []doc.Record // last revisions of documents whose files are written
+// dataGenerator writes synthetic documents to the blob store, log and index of a data directory.
+type dataGenerator struct {
+	files        *blob.Files
+	withoutFiles int // number of oldest documents that get no files
+	site         site.Site
+	dir          string
+	chunks       chan []doc.Record // last revisions of documents whose files have been written
 }
 
-// write writes the files of every so many documents.
-func (f *filler) write(ctx context.Context, w, n int) error {
+// writeFiles writes the files of writer w's share of the n documents, and sends their last revisions to f.chunks.
+func (f *dataGenerator) writeFiles(ctx context.Context, w, n int) error {
 	var now time.Time
 	first := &firstRevision{}
 	door := intake.New(intake.Config{Store: blob.Plain{Store: f.files}, Log: first, Now: func() time.Time { return now }})
-	for from := w * chunk; from < n; from += writers * chunk {
+	for from := w * logBatchSize; from < n; from += fileWriters * logBatchSize {
 		var all []doc.Record
-		for i := from; i < min(from+chunk, n); i++ {
-			p := f.site.Paper(i)
-			if i < f.bare {
+		for i := from; i < min(from+logBatchSize, n); i++ {
+			p := f.site.Invoice(i)
+			if i < f.withoutFiles {
 				revs, err := f.site.History(p, p.Arrival())
 				if err != nil {
 					return err
@@ -138,7 +140,7 @@ func (f *filler) write(ctx context.Context, w, n int) error {
 	return nil
 }
 
-// firstRevision is a log that intake tells of a document.
+// firstRevision is a fake log that captures the record that intake appends.
 type firstRevision struct{ got doc.Record }
 
 func (l *firstRevision) Append(_ context.Context, r doc.Record) (uint64, error) {
@@ -148,8 +150,9 @@ func (l *firstRevision) Append(_ context.Context, r doc.Record) (uint64, error) 
 
 func (*firstRevision) Known(doc.ID) (doc.Record, bool) { return doc.Record{}, false }
 
-// archive writes the revisions as the archive keeps them.
-func (f *filler) archive(ctx context.Context, revs []doc.Record) error {
+// archive writes a document's revisions to the blob store in the archive's format. Of an erased document it writes
+// only the last revision.
+func (f *dataGenerator) archive(ctx context.Context, revs []doc.Record) error {
 	for _, r := range revs {
 		if last := revs[len(revs)-1]; last.State == doc.StateErased && r.Revision < last.Revision {
 			continue
@@ -166,15 +169,15 @@ func (f *filler) archive(ctx context.Context, revs []doc.Record) error {
 	return nil
 }
 
-// log brings the last revision of each document to the log and the index: older ones are
-// dropped by a node a day after a document was settled.
-func (f *filler) log(ctx context.Context) (err error) {
-	id, err := datafolder.Open(f.dir)
+// writeLogAndIndex writes the last revision of each document to the log and the index. A real node likewise drops
+// older revisions a day after a document reaches a final state.
+func (f *dataGenerator) writeLogAndIndex(ctx context.Context) (err error) {
+	id, err := datafolder.LoadIdentity(f.dir)
 	if err != nil {
 		return err
 	}
-	// The broker syncs each batch and each deletion; in memory that takes no time.
-	quick, err := os.MkdirTemp(inMemory, "recto-growth-")
+	// The broker syncs every batch and deletion, which is instant in memory.
+	quick, err := os.MkdirTemp(tmpfsDir, "recto-growth-")
 	if err != nil {
 		return err
 	}
@@ -203,13 +206,15 @@ func (f *filler) log(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	if err := f.append(ctx, q, db.Index()); err != nil {
+	if err := f.appendChunks(ctx, q, db.Index()); err != nil {
 		return err
 	}
-	return f.finish(ctx, q, db.Index())
+	return f.writeProgressMarkers(ctx, q, db.Index())
 }
 
-func (f *filler) append(ctx context.Context, q *queue.Queue, index *cache.Index) error {
+// appendChunks appends the records from f.chunks to the log and the index, and checks that both end at the same
+// sequence number.
+func (f *dataGenerator) appendChunks(ctx context.Context, q *queue.Queue, index *cache.Index) error {
 	_, seq, err := q.Bounds(ctx)
 	if err != nil {
 		return err
@@ -219,17 +224,17 @@ func (f *filler) append(ctx context.Context, q *queue.Queue, index *cache.Index)
 	documents := 0
 	var changes []cache.Change
 	for last := range f.chunks {
-		if err = restore(ctx, q, last); err != nil {
+		if err = restoreWithRetry(ctx, q, last); err != nil {
 			break
 		}
 		for _, r := range last {
 			seq++
 			changes = append(changes, cache.Change{Seq: seq, Record: r})
 		}
-		if documents += len(last); documents%(100*chunk) == 0 {
-			say("%d documents", documents)
+		if documents += len(last); documents%(100*logBatchSize) == 0 {
+			logf("%d documents", documents)
 		}
-		if len(changes) >= indexed {
+		if len(changes) >= indexBatchSize {
 			ready <- changes
 			changes = nil
 		}
@@ -245,8 +250,9 @@ func (f *filler) append(ctx context.Context, q *queue.Queue, index *cache.Index)
 	return nil
 }
 
-// restore brings revisions to the log. A machine that was paused misses answers.
-func restore(ctx context.Context, q *queue.Queue, revs []doc.Record) error {
+// restoreWithRetry writes revisions to the log, retrying up to three times because a paused machine misses
+// responses.
+func restoreWithRetry(ctx context.Context, q *queue.Queue, revs []doc.Record) error {
 	for tries := 3; ; tries-- {
 		_, err := q.RestoreAll(ctx, revs)
 		if err == nil || tries == 0 || ctx.Err() != nil {
@@ -255,8 +261,8 @@ func restore(ctx context.Context, q *queue.Queue, revs []doc.Record) error {
 	}
 }
 
-// applyAll brings changes to the index while the next ones are made. After an error it takes
-// the others and does nothing with them.
+// applyAll applies each batch from ready to the index, concurrently with the producer. After an error it discards
+// the remaining batches.
 func applyAll(index *cache.Index, ready <-chan []cache.Change) (err error) {
 	for changes := range ready {
 		if err == nil {
@@ -266,9 +272,9 @@ func applyAll(index *cache.Index, ready <-chan []cache.Change) (err error) {
 	return err
 }
 
-// finish leaves what a node remembers of its log: how far it was archived and swept, and
-// which messages are missing.
-func (f *filler) finish(ctx context.Context, q *queue.Queue, index *cache.Index) error {
+// writeProgressMarkers writes the state that a node keeps about its log: how far it has been archived and swept,
+// and which messages are missing.
+func (f *dataGenerator) writeProgressMarkers(ctx context.Context, q *queue.Queue, index *cache.Index) error {
 	_, end, err := q.Bounds(ctx)
 	if err != nil {
 		return err
@@ -277,7 +283,7 @@ func (f *filler) finish(ctx context.Context, q *queue.Queue, index *cache.Index)
 	defer done()
 	err = q.Durable(archived, "archive", func(_ context.Context, revs []queue.Revision) error {
 		if revs[len(revs)-1].Seq >= end {
-			time.AfterFunc(time.Second, done) // after it was acknowledged
+			time.AfterFunc(time.Second, done) // after the acknowledgement
 		}
 		return nil
 	})
@@ -292,10 +298,10 @@ func (f *filler) finish(ctx context.Context, q *queue.Queue, index *cache.Index)
 	if err != nil {
 		return err
 	}
-	// A node writes down what comes each day; it has done so before today.
+	// A node records each day's new keys. Make it look as if it had done so before today.
 	lately := filepath.Join(f.dir, "blobs", ".lately")
 	before := time.Now().UTC().AddDate(0, 0, -2).Format(time.DateOnly)
-	if f.bare > 0 { // as after an orderly stop: else the first start would miss their files
+	if f.withoutFiles > 0 { // simulate a clean shutdown, or the first start would notice the missing files
 		agreed := fmt.Sprintf(`{"applied": %d}`, end)
 		if err := durable.WriteFile(filepath.Join(f.dir, "agreed.json"), strings.NewReader(agreed)); err != nil {
 			return err

@@ -1,7 +1,6 @@
-// Package main measures what a node costs that has been in use for years, beside one that
-// is new. It fills a data folder as a site with many documents would have it, by the
-// product's own packages (originals, intake records, revisions, log, index), starts the
-// real program on it, and asks of it what people and scanners ask.
+// Package main compares the resource use of a node that has run for years with that of a new node. It fills a data
+// directory with many documents using the product's own packages (originals, intake records, revisions, log and
+// index), starts the real binary on it, and sends the requests that users and scanners would send.
 //
 //	go run ./lab/growth -documents 1000000
 package main
@@ -44,6 +43,7 @@ func main() {
 	}
 }
 
+// run generates the small and the large data directory, measures a node on each and prints the comparison.
 func run(ctx context.Context, o options) error {
 	both := []int{o.few, o.many}
 	dir := func(documents int) string { return filepath.Join(o.dir, fmt.Sprint(documents)) }
@@ -55,28 +55,29 @@ func run(ctx context.Context, o options) error {
 			continue
 		}
 		start := time.Now()
-		if err := fill(ctx, o.bin, dir(n), n, o.files); err != nil {
+		if err := generateDataDir(ctx, o.bin, dir(n), n, o.files); err != nil {
 			return fmt.Errorf("make a site of %d documents: %w", n, err)
 		}
-		say("%d documents made in %v", n, time.Since(start).Round(time.Second))
+		logf("%d documents made in %v", n, time.Since(start).Round(time.Second))
 	}
-	var sites []figures
+	var sites []measurements
 	for _, n := range both {
-		f, err := measure(ctx, o.bin, dir(n), n)
+		f, err := measureNode(ctx, o.bin, dir(n), n)
 		if err != nil {
 			return fmt.Errorf("measure a site of %d documents: %w", n, err)
 		}
 		sites = append(sites, f)
 	}
-	return show(sites[0], sites[1])
+	return printComparison(sites[0], sites[1])
 }
 
-func say(format string, args ...any) {
+// logf prints a timestamped progress message to standard error.
+func logf(format string, args ...any) {
 	fmt.Fprintf(os.Stderr, time.Now().Format("15:04:05 ")+format+"\n", args...)
 }
 
-// show prints the figures of both sites side by side.
-func show(few, many figures) error {
+// printComparison prints the measurements of both installations side by side.
+func printComparison(few, many measurements) error {
 	w := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(w, "\t%d documents\t%d documents\tratio\n", few.documents, many.documents)
 	for i, a := range few.rows {

@@ -12,40 +12,44 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// figure is one thing that was measured.
-type figure struct {
+// measurement is one measured value with its description and unit.
+type measurement struct {
 	what, unit string
 	value      float64
-	cpu        float64 // of it, which other work on the machine changes less; 0: not measured
+	cpu        float64 // CPU time, which other load affects less; 0: not measured
 }
 
-func (f figure) text() string {
+func (f measurement) text() string {
 	if f.cpu == 0 {
 		return fmt.Sprintf("%.1f %s", f.value, f.unit)
 	}
 	return fmt.Sprintf("%.1f %s (CPU %.1f)", f.value, f.unit, f.cpu)
 }
 
-type figures struct {
+// measurements holds the results for an installation with a given number of documents.
+type measurements struct {
 	documents int
-	rows      []figure
+	rows      []measurement
 }
 
-func (f *figures) add(what, unit string, value float64) {
-	f.rows = append(f.rows, figure{what: what, unit: unit, value: value})
-	say("%d: %s: %.1f %s", f.documents, what, value, unit)
+// add records a measurement and logs it.
+func (f *measurements) add(what, unit string, value float64) {
+	f.rows = append(f.rows, measurement{what: what, unit: unit, value: value})
+	logf("%d: %s: %.1f %s", f.documents, what, value, unit)
 }
 
 const (
-	looks    = 50 // at each page
-	newPaper = 100
-	// settling is for how long after its last revision a node looks after a document.
-	settling = 36 * time.Second
-	// givesBack is after how long a node at rest has given back the memory that it does not use.
-	givesBack = 45 * time.Second
+	queryRepeats     = 50 // requests per list query
+	newDocumentCount = 100
+	// followUpPeriod is how long a node keeps doing background work for a document after its last revision.
+	followUpPeriod = 36 * time.Second
+	// memoryReleaseDelay is how long an idle node takes to return unused memory to the system.
+	memoryReleaseDelay = 45 * time.Second
 )
 
-func measure(ctx context.Context, bin, dir string, documents int) (f figures, err error) {
+// measureNode starts a node on dir and measures start-up, list queries, idle memory, new documents and an
+// incremental backup.
+func measureNode(ctx context.Context, bin, dir string, documents int) (f measurements, err error) {
 	f.documents = documents
 	n, err := site.Start(ctx, bin, dir)
 	if err != nil {
@@ -58,29 +62,29 @@ func measure(ctx context.Context, bin, dir string, documents int) (f figures, er
 		return f, err
 	}
 	f.rows[0].cpu = starting.Seconds()
-	if err := f.pages(ctx, n); err != nil {
+	if err := f.measureListQueries(ctx, n); err != nil {
 		return f, err
 	}
-	busy, err := rest(ctx, n)
+	busy, err := waitUntilIdle(ctx, n)
 	if err != nil {
 		return f, err
 	}
 	f.add("CPU of looking through everything after a start", "s", busy.Seconds())
-	if err := pause(ctx, givesBack); err != nil {
+	if err := pause(ctx, memoryReleaseDelay); err != nil {
 		return f, err
 	}
-	if err := f.memory(n, "idle"); err != nil {
+	if err := f.measureMemory(n, "idle"); err != nil {
 		return f, err
 	}
-	if err := f.newDocuments(ctx, n); err != nil {
+	if err := f.measureNewDocuments(ctx, n); err != nil {
 		return f, err
 	}
-	return f, f.backup(ctx, n)
+	return f, f.measureBackup(ctx, n)
 }
 
-// rest waits until the node does nothing, and gives the CPU time until then.
-func rest(ctx context.Context, n *site.Node) (time.Duration, error) {
-	const look = 12 * time.Second // longer than the pause before a node compares its files
+// waitUntilIdle waits until the node uses almost no CPU, and returns its total CPU time so far.
+func waitUntilIdle(ctx context.Context, n *site.Node) (time.Duration, error) {
+	const look = 12 * time.Second // longer than the delay before a node compares its files
 	for {
 		before, err := n.CPU()
 		if err != nil {
@@ -95,6 +99,7 @@ func rest(ctx context.Context, n *site.Node) (time.Duration, error) {
 	}
 }
 
+// pause sleeps for d, or returns the context's error if ctx ends first.
 func pause(ctx context.Context, d time.Duration) error {
 	select {
 	case <-ctx.Done():
@@ -104,7 +109,8 @@ func pause(ctx context.Context, d time.Duration) error {
 	}
 }
 
-func (f *figures) memory(n *site.Node, when string) error {
+// measureMemory records the node's resident and anonymous memory. when describes the node's state.
+func (f *measurements) measureMemory(n *site.Node, when string) error {
 	for _, m := range []struct{ name, what string }{{"VmRSS", "resident memory"}, {"RssAnon", "of it not in files"}} {
 		mb, err := n.Memory(m.name)
 		if err != nil {
@@ -115,8 +121,8 @@ func (f *figures) memory(n *site.Node, when string) error {
 	return nil
 }
 
-// pages measures lists as a person asks for them.
-func (f *figures) pages(ctx context.Context, n *site.Node) error {
+// measureListQueries records the median latency and the CPU time of typical list and search queries.
+func (f *measurements) measureListQueries(ctx context.Context, n *site.Node) error {
 	asks := []struct {
 		what string
 		q    doc.Query
@@ -144,7 +150,7 @@ func (f *figures) pages(ctx context.Context, n *site.Node) error {
 		if err != nil {
 			return err
 		}
-		for range looks {
+		for range queryRepeats {
 			begin := time.Now()
 			if _, err := n.List(ctx, a.q); err != nil {
 				return fmt.Errorf("%s: %w", a.what, err)
@@ -156,20 +162,20 @@ func (f *figures) pages(ctx context.Context, n *site.Node) error {
 			return err
 		}
 		slices.Sort(took)
-		f.add(a.what, "ms", took[looks/2])
-		f.rows[len(f.rows)-1].cpu = float64((now - before).Microseconds()) / 1000 / looks
+		f.add(a.what, "ms", took[queryRepeats/2])
+		f.rows[len(f.rows)-1].cpu = float64((now - before).Microseconds()) / 1000 / queryRepeats
 	}
 	return nil
 }
 
-// newDocuments measures what one more document costs, with all that follows from it.
-func (f *figures) newDocuments(ctx context.Context, n *site.Node) error {
+// measureNewDocuments records the CPU time per new document, including the background work that follows it.
+func (f *measurements) measureNewDocuments(ctx context.Context, n *site.Node) error {
 	before, err := n.CPU()
 	if err != nil {
 		return err
 	}
-	for i := range newPaper {
-		p := site.Paper{Vendor: fmt.Sprintf("Neu %d GmbH", i%7), Number: fmt.Sprintf("N-%d-%d", time.Now().UnixNano(), i), Day: "2026-12-01", Gross: "20.00"}
+	for i := range newDocumentCount {
+		p := site.Invoice{Vendor: fmt.Sprintf("Neu %d GmbH", i%7), Number: fmt.Sprintf("N-%d-%d", time.Now().UnixNano(), i), Day: "2026-12-01", Gross: "20.00"}
 		r, err := n.Send(ctx, p)
 		if err != nil {
 			return err
@@ -178,16 +184,16 @@ func (f *figures) newDocuments(ctx context.Context, n *site.Node) error {
 			return err
 		}
 	}
-	if err := pause(ctx, settling); err != nil {
+	if err := pause(ctx, followUpPeriod); err != nil {
 		return err
 	}
 	now, err := n.CPU()
-	f.add("CPU of a new document", "ms", float64((now-before).Milliseconds())/newPaper)
+	f.add("CPU of a new document", "ms", float64((now-before).Milliseconds())/newDocumentCount)
 	return err
 }
 
-// backup measures a backup of what came lately.
-func (f *figures) backup(ctx context.Context, n *site.Node) error {
+// measureBackup records the duration, CPU time and size of an incremental backup.
+func (f *measurements) measureBackup(ctx context.Context, n *site.Node) error {
 	before, err := n.CPU()
 	if err != nil {
 		return err

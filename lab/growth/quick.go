@@ -11,31 +11,32 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 )
 
-// quickDisk writes each file once, under its last name, and waits for no disk: a folder that
-// is not finished is made again.
-type quickDisk struct {
+// noSyncFS is a file system for generating test data quickly. It writes each file once, under its final name, and
+// never syncs, because an incomplete directory is simply generated again.
+type noSyncFS struct {
 	durable.OS
 	made  atomic.Int64
-	files sync.Map // that are not finished, by name
-	dirs  sync.Map // that are there
+	files sync.Map // unfinished files by name
+	dirs  sync.Map // directories already created
 }
 
-type quickFile struct {
+// bufferedFile is a temporary file of a noSyncFS, held in memory until it is renamed.
+type bufferedFile struct {
 	bytes.Buffer
 	name string
 }
 
-func (f *quickFile) Name() string { return f.name }
-func (*quickFile) Sync() error    { return nil }
-func (*quickFile) Close() error   { return nil }
+func (f *bufferedFile) Name() string { return f.name }
+func (*bufferedFile) Sync() error    { return nil }
+func (*bufferedFile) Close() error   { return nil }
 
-func (d *quickDisk) CreateTemp(string, string) (durable.File, error) {
-	f := &quickFile{name: fmt.Sprint(d.made.Add(1))}
+func (d *noSyncFS) CreateTemp(string, string) (durable.File, error) {
+	f := &bufferedFile{name: fmt.Sprint(d.made.Add(1))}
 	d.files.Store(f.name, f)
 	return f, nil
 }
 
-func (d *quickDisk) Rename(from, to string) error {
+func (d *noSyncFS) Rename(from, to string) error {
 	f, ok := d.files.LoadAndDelete(from)
 	if !ok {
 		return &fs.PathError{Op: "rename", Path: from, Err: fs.ErrNotExist}
@@ -44,22 +45,22 @@ func (d *quickDisk) Rename(from, to string) error {
 	if err != nil {
 		return err
 	}
-	_, err = last.WriteAt(f.(*quickFile).Bytes(), 0)
+	_, err = last.WriteAt(f.(*bufferedFile).Bytes(), 0)
 	return errors.Join(err, last.Close())
 }
 
-func (d *quickDisk) Remove(path string) error {
+func (d *noSyncFS) Remove(path string) error {
 	if _, ok := d.files.LoadAndDelete(path); ok {
 		return nil
 	}
 	return d.OS.Remove(path)
 }
 
-func (d *quickDisk) Mkdir(path string) error {
+func (d *noSyncFS) Mkdir(path string) error {
 	if _, there := d.dirs.LoadOrStore(path, true); there {
 		return fs.ErrExist
 	}
 	return d.OS.Mkdir(path)
 }
 
-func (*quickDisk) SyncDir(string) error { return nil }
+func (*noSyncFS) SyncDir(string) error { return nil }

@@ -14,25 +14,27 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// contest is the candidates for one field of a paper with their features, kept to be scored again.
+// contest holds the candidates for one field of a document with their features, so that they can be scored again
+// with other weights.
 type contest struct {
-	paper   *paper
-	page    *page.Page
-	spec    doc.FieldSpec
-	rivals  []rival
-	weights []int32 // that its scores come from
+	paper      *labelledDoc
+	page       *page.Page
+	spec       doc.FieldSpec
+	candidates []candidate
+	weights    []int32 // numbers of the weights that its scores use
 }
 
-type rival struct {
+// candidate is one possible value of a field in a contest.
+type candidate struct {
 	page.Scored
-	beyond float64 // what its score has that its features do not give
-	right  bool
+	residual float64 // part of the score that the features do not explain
+	right    bool
 }
 
-// contests gives those of a paper: one for each field that captions and places decide and its set has labels for.
-// Where the paper has no label for such a field, no answer is the right one.
-func (p *paper) contests(labelled map[string]bool) []*contest {
-	k := slices.IndexFunc(p.q.Types, func(t doc.Type) bool { return t.Name == p.first.Result.Type })
+// contests returns a contest for each field of p that is decided by printed labels and positions and that has
+// ground truth in p's data set. If p itself has no ground truth for such a field, the correct result is no value.
+func (p *labelledDoc) contests(labelled map[string]bool) []*contest {
+	k := slices.IndexFunc(p.q.Types, func(t doc.Type) bool { return t.Name == p.baseline.Result.Type })
 	if k < 0 {
 		return nil
 	}
@@ -55,10 +57,10 @@ func (p *paper) contests(labelled map[string]bool) []*contest {
 		}
 		c := &contest{paper: p, page: r.Page, spec: spec}
 		found := slices.DeleteFunc(r.Page.Found(i), func(s page.Scored) bool { return s.Unfit || s.Score == 0 && s.Relation == page.NoLabel })
-		c.spec.Pattern = "" // those that are left fit it
+		c.spec.Pattern = "" // the remaining candidates already match it
 		off.Reached()
 		for _, s := range found {
-			c.rivals = append(c.rivals, rival{s, s.Score - c.page.Score(c.spec, s.Candidate, s.Features).Score, label != "" && value.Agrees(spec, s.Value, label)})
+			c.candidates = append(c.candidates, candidate{s, s.Score - c.page.Score(c.spec, s.Candidate, s.Features).Score, label != "" && value.Agrees(spec, s.Value, label)})
 		}
 		c.weights = off.Reached()
 		out = append(out, c)
@@ -66,20 +68,20 @@ func (p *paper) contests(labelled map[string]bool) []*contest {
 	return out
 }
 
-// winner gives the candidate that the weights choose now; nil where none is good enough.
-func (c *contest) winner() (won *rival) {
+// winner returns the best candidate under the current weights, or nil if none reaches the minimum score.
+func (c *contest) winner() (won *candidate) {
 	best := math.Nextafter(page.MinScore, 0)
-	for i := range c.rivals {
-		r := &c.rivals[i]
-		if s := c.page.Score(c.spec, r.Candidate, r.Features).Score + r.beyond; s > best {
+	for i := range c.candidates {
+		r := &c.candidates[i]
+		if s := c.page.Score(c.spec, r.Candidate, r.Features).Score + r.residual; s > best {
 			won, best = r, s
 		}
 	}
 	return won
 }
 
-// won counts the contests that a right candidate wins, and a wrong one.
-func won(cs []*contest) (right, wrong int) {
+// countWinners returns how many contests a correct candidate wins, and how many a wrong one wins.
+func countWinners(cs []*contest) (right, wrong int) {
 	for _, c := range cs {
 		switch r := c.winner(); {
 		case r == nil:
@@ -92,34 +94,35 @@ func won(cs []*contest) (right, wrong int) {
 	return right, wrong
 }
 
-// with gives the contests in which a weight has a say.
-func with(cs []*contest, w Rule) []*contest {
+// contestsUsing returns the contests whose scores depend on weight w.
+func contestsUsing(cs []*contest, w Rule) []*contest {
 	return slices.DeleteFunc(slices.Clone(cs), func(c *contest) bool { return !slices.Contains(c.weights, int32(w.First)) })
 }
 
-// How weights are fitted.
+// Parameters of weight fitting.
 const (
-	sweeps    = 2 // over all of them
-	leastGain = 4 // right values less wrong ones for which a weight is moved: one paper that turns gains two
+	sweeps  = 2 // passes over all weights
+	minGain = 4 // correct minus wrong values needed to move a weight; one corrected value gains two
 )
 
-// steps are the multiples of a weight that are tried, the nearest first.
-var steps = []float64{0.8, 1.25, 0.5, 2}
+// stepFactors are the multiples of a weight that are tried, nearest first.
+var stepFactors = []float64{0.8, 1.25, 0.5, 2}
 
-// descend moves one weight after the other to where most contests are won rightly, and gives all of them.
-func descend(cs []*contest, weights []Rule) []float64 {
+// coordinateDescent adjusts one weight at a time to maximise correct minus wrong winners in cs, and returns the
+// values of all weights.
+func coordinateDescent(cs []*contest, weights []Rule) []float64 {
 	values := make([]float64, len(weights))
 	for i, w := range weights {
 		values[i] = w.Value
 	}
-	defer off.Weigh(nil)
-	off.Weigh(values)
+	defer off.SetWeights(nil)
+	off.SetWeights(values)
 	for range sweeps {
 		for i, w := range weights {
-			own := with(cs, w)
-			net := func() int { right, wrong := won(own); return right - wrong }
-			from, best, most := values[i], values[i], net()+leastGain-1
-			for _, step := range steps {
+			own := contestsUsing(cs, w)
+			net := func() int { right, wrong := countWinners(own); return right - wrong }
+			from, best, most := values[i], values[i], net()+minGain-1
+			for _, step := range stepFactors {
 				values[i], _ = strconv.ParseFloat(strconv.FormatFloat(min(from*step, 1), 'g', 2, 64), 64)
 				if n := net(); n > most {
 					best, most = values[i], n

@@ -25,7 +25,7 @@ func TestDataIsSwitched(t *testing.T) {
 		t.Errorf("%s has no function %s", wordsFile, wordsFunc)
 	}
 	for _, r := range rules {
-		if r.Kind == aWeight && !strings.Contains(all.String(), "weight."+r.Text+"Now()") {
+		if r.Kind == kindWeight && !strings.Contains(all.String(), "weight."+r.Text+"Now()") {
 			t.Errorf("no rule asks for the weight %s", r.Text)
 		}
 	}
@@ -33,12 +33,12 @@ func TestDataIsSwitched(t *testing.T) {
 
 func TestWeightsAreWritten(t *testing.T) {
 	read := func(root string) (weights []Rule, values []float64) {
-		parts, err := dataParts(root)
+		parts, err := dataRules(root)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, r := range parts {
-			if r.Kind == aWeight {
+			if r.Kind == kindWeight {
 				weights, values = append(weights, r), append(values, r.Value)
 			}
 		}

@@ -17,34 +17,35 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 )
 
-// What can be left out.
+// Kinds of rules that can be disabled.
 const (
-	aFile      = "file"
-	aFunction  = "function"
-	aBranch    = "branch"    // what an if or a case does
-	aCondition = "condition" // a part of one that && or || join
-	aWeight    = "weight"    // left out, it is 0
-	someWords  = "words"     // those of a kind, in all countries and languages
+	kindFile      = "file"
+	kindFunction  = "function"
+	kindBranch    = "branch"    // the body of an if or a case
+	kindCondition = "condition" // an operand of && or ||
+	kindWeight    = "weight"    // 0 when disabled
+	kindWords     = "words"     // a word list, in all countries and languages
 )
 
-// Rule is what is left out at a time.
+// Rule is a unit of extraction code or data that can be disabled: a file, function, branch, condition, weight or
+// word list.
 type Rule struct {
 	Kind        string
 	File        string
 	Line        int
-	Lines       int     // of words, how many they are
-	Text        string  // the function's name; of others the source of the condition, too
+	Lines       int     // for a word list, the number of words
+	Text        string  // function name, plus the source of a branch or condition
 	Value       float64 // of a weight
-	First, Last int     // numbers of its parts
+	First, Last int     // range of its switch numbers
 }
 
-// notRules are packages that read files and pictures, or weigh what rules found.
-var notRules = []string{"decode", "ocr", "einvoice", "flow", "split", "ticks", "legible", "trust", "trees", "types", "testdata"}
+// excludedPackages are not instrumented: they read files and images, or weigh what the rules found.
+var excludedPackages = []string{"decode", "ocr", "einvoice", "flow", "split", "ticks", "legible", "trust", "trees", "types", "testdata"}
 
-// instrument writes copies of all files of rules, whose parts can be left out, and the
-// overlay that has Go build them in place of the real ones.
+// instrument writes to the folder into a copy of each rule file in which rules can be disabled, and a go build
+// overlay that substitutes the copies. It returns the rules and the overlay's path.
 func instrument(root, into string, o options) (rules []Rule, overlay string, err error) {
-	data, err := dataParts(root)
+	data, err := dataRules(root)
 	if err != nil {
 		return nil, "", err
 	}
@@ -54,7 +55,7 @@ func instrument(root, into string, o options) (rules []Rule, overlay string, err
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && slices.Contains(notRules, d.Name()):
+		case d.IsDir() && slices.Contains(excludedPackages, d.Name()):
 			return filepath.SkipDir
 		case d.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go"):
 			return nil
@@ -67,17 +68,17 @@ func instrument(root, into string, o options) (rules []Rule, overlay string, err
 		if err != nil {
 			return err
 		}
-		c := &copied{file: name, source: source, set: token.NewFileSet(), next: next, data: data}
+		c := &instrumenter{file: name, source: source, set: token.NewFileSet(), next: next, data: data}
 		if err := c.instrument(o); err != nil {
 			return err
 		}
 		if c.next > next {
-			rules = append(rules, Rule{Kind: aFile, File: name, Line: 1, Lines: bytes.Count(source, []byte("\n")), First: next, Last: c.next - 1})
+			rules = append(rules, Rule{Kind: kindFile, File: name, Line: 1, Lines: bytes.Count(source, []byte("\n")), First: next, Last: c.next - 1})
 		}
 		rules, next = append(rules, c.rules...), c.next
 		to := filepath.Join(into, fmt.Sprintf("%d.go", len(replace)))
 		replace[path] = to
-		return durable.WriteFile(to, strings.NewReader(c.text()))
+		return durable.WriteFile(to, strings.NewReader(c.render()))
 	})
 	if err != nil {
 		return nil, "", err
@@ -90,71 +91,78 @@ func instrument(root, into string, o options) (rules []Rule, overlay string, err
 	return rules, overlay, durable.WriteFile(overlay, bytes.NewReader(b))
 }
 
-// copied is a copy of a file whose parts ask whether they are there.
-type copied struct {
+// instrumenter rewrites one source file so that each of its rules checks at run time whether it is enabled.
+type instrumenter struct {
 	file   string
 	source []byte
 	set    *token.FileSet
-	next   int    // number of the next part
-	data   []Rule // see dataParts
+	next   int    // next switch number
+	data   []Rule // see dataRules
 	rules  []Rule
-	edits  []edit
+	edits  []insertion
 }
 
-// edit puts text into a file.
-type edit struct {
+// insertion is text to insert at a byte offset of a source file.
+type insertion struct {
 	at   int
 	text string
 }
 
-func (c *copied) at(p token.Pos) int { return c.set.Position(p).Offset }
+// offset returns the byte offset of p in the source file.
+func (c *instrumenter) offset(p token.Pos) int { return c.set.Position(p).Offset }
 
-func (c *copied) put(p token.Pos, text string) { c.edits = append(c.edits, edit{c.at(p), text}) }
+// insert schedules text to be inserted at p.
+func (c *instrumenter) insert(p token.Pos, text string) {
+	c.edits = append(c.edits, insertion{c.offset(p), text})
+}
 
-func (c *copied) instrument(o options) error {
+// instrument parses the file and schedules the insertions that make its functions, branches, conditions and data
+// switchable.
+func (c *instrumenter) instrument(o options) error {
 	f, err := parser.ParseFile(c.set, c.file, c.source, parser.SkipObjectResolution)
 	if err != nil {
 		return err
 	}
-	c.put(f.Name.End(), `; import rulesOff "github.com/recto-edge/recto/lab/rules/off"`)
-	c.put(f.FileEnd, "\nvar _ = rulesOff.Goes\n")
+	c.insert(f.Name.End(), `; import rulesOff "github.com/recto-edge/recto/lab/rules/off"`)
+	c.insert(f.FileEnd, "\nvar _ = rulesOff.Goes\n")
 	for _, d := range f.Decls {
 		fn, ok := d.(*ast.FuncDecl)
-		if !ok || fn.Body == nil || fn.Name.Name == "init" || o.kind == aWeight || o.kind == someWords || f.Name.Name == "pattern" {
+		if !ok || fn.Body == nil || fn.Name.Name == "init" || o.kind == kindWeight || o.kind == kindWords || f.Name.Name == "pattern" {
 			continue
 		}
-		c.named(fn.Type.Results)
-		c.edits = append(c.edits, edit{c.at(fn.Body.Lbrace) + 1, fmt.Sprintf(" if !rulesOff.Goes(%d) { return };", c.next)})
-		c.rule(aFunction, fn.Name.Name, fn, fn)
+		c.nameResults(fn.Type.Results)
+		c.edits = append(c.edits, insertion{c.offset(fn.Body.Lbrace) + 1, fmt.Sprintf(" if !rulesOff.Goes(%d) { return };", c.next)})
+		c.addRule(kindFunction, fn.Name.Name, fn, fn)
 		ast.Inspect(fn.Body, func(n ast.Node) bool {
-			c.part(fn.Name.Name, n)
+			c.instrumentNode(fn.Name.Name, n)
 			return true
 		})
 	}
-	c.switchData(f)
+	c.instrumentData(f)
 	return nil
 }
 
-// rule notes that what of is the next part, and how many lines go with it.
-func (c *copied) rule(kind, name string, of, with ast.Node) {
-	if kind != aFunction {
-		name += ": " + strings.Join(strings.Fields(string(c.source[c.at(of.Pos()):c.at(of.End())])), " ")
+// addRule registers the node of as a rule with the next switch number. The node with determines the rule's line
+// count.
+func (c *instrumenter) addRule(kind, name string, of, with ast.Node) {
+	if kind != kindFunction {
+		name += ": " + strings.Join(strings.Fields(string(c.source[c.offset(of.Pos()):c.offset(of.End())])), " ")
 	}
 	from, to := c.set.Position(with.Pos()).Line, c.set.Position(with.End()).Line
 	c.rules = append(c.rules, Rule{Kind: kind, File: c.file, Line: c.set.Position(of.Pos()).Line, Lines: to - from + 1, Text: name, First: c.next, Last: c.next})
 	c.next++
 }
 
-// part has a branch or condition ask whether it is there.
-func (c *copied) part(name string, n ast.Node) {
+// instrumentNode makes n switchable if it is a branch or a condition. name is the enclosing function.
+func (c *instrumenter) instrumentNode(name string, n ast.Node) {
 	with := func(x ast.Expr, then string) {
-		c.put(x.Pos(), "((")
-		c.put(x.End(), fmt.Sprintf(") %s(%d))", then, c.next))
+		c.insert(x.Pos(), "((")
+		c.insert(x.End(), fmt.Sprintf(") %s(%d))", then, c.next))
 	}
 	switch n := n.(type) {
 	case *ast.IfStmt:
 		with(n.Cond, "&& rulesOff.Goes")
-		c.rule(aBranch, name, n.Cond, n.Body)
+		c.addRule(kindBranch, name, n.Cond, n.Body)
 	case *ast.SwitchStmt:
 		for _, s := range n.Body.List {
 			clause, ok := s.(*ast.CaseClause)
@@ -164,7 +172,7 @@ func (c *copied) part(name string, n ast.Node) {
 			for _, x := range clause.List {
 				with(x, "&& rulesOff.Goes")
 			}
-			c.rule(aBranch, name, clause.List[0], clause)
+			c.addRule(kindBranch, name, clause.List[0], clause)
 		}
 	case *ast.BinaryExpr:
 		then, ok := map[token.Token]string{token.LAND: "|| rulesOff.Without", token.LOR: "&& rulesOff.Goes"}[n.Op]
@@ -173,32 +181,33 @@ func (c *copied) part(name string, n ast.Node) {
 		}
 		for _, x := range []ast.Expr{n.X, n.Y} {
 			if same, ok := x.(*ast.BinaryExpr); ok && same.Op == n.Op {
-				continue // its own parts are next
+				continue // its operands are visited next
 			}
 			with(x, then)
-			c.rule(aCondition, name, x, x)
+			c.addRule(kindCondition, name, x, x)
 		}
 	}
 }
 
-// named gives names to results that have none, so that a function can return nothing.
-func (c *copied) named(results *ast.FieldList) {
+// nameResults names a function's unnamed results, so that a bare return compiles.
+func (c *instrumenter) nameResults(results *ast.FieldList) {
 	if results == nil || len(results.List[0].Names) > 0 {
 		return
 	}
 	for n, field := range results.List {
 		text := fmt.Sprintf("said%d ", n)
-		if n == 0 && !results.Opening.IsValid() { // a single type without brackets
+		if n == 0 && !results.Opening.IsValid() { // a single type without parentheses
 			text = "(" + text
-			c.put(results.End(), ")")
+			c.insert(results.End(), ")")
 		}
-		c.put(field.Type.Pos(), text)
+		c.insert(field.Type.Pos(), text)
 	}
 }
 
-// text gives the copy. What encloses a part was put down before it, and so comes to stand around it.
-func (c *copied) text() string {
-	slices.SortStableFunc(c.edits, func(a, b edit) int { return cmp.Compare(b.at, a.at) })
+// render returns the source with all insertions applied. An enclosing node's insertions were scheduled before
+// those of its children, so they end up outside them.
+func (c *instrumenter) render() string {
+	slices.SortStableFunc(c.edits, func(a, b insertion) int { return cmp.Compare(b.at, a.at) })
 	out := string(c.source)
 	for _, e := range c.edits {
 		out = out[:e.at] + e.text + out[e.at:]

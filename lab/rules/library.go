@@ -22,83 +22,89 @@ import (
 	"github.com/recto-edge/recto/node/training"
 )
 
-// set is a folder of labelled papers and how they are read.
-type set struct {
+// dataSet is a folder of labelled documents, with the options for extracting them.
+type dataSet struct {
 	Type, Folder string
-	Name         string // where the folder's own is not enough
+	Name         string // overrides the folder's name
 	Pictures     bool
-	Rules        bool // without the shipped models
+	Rules        bool // without the built-in models
 }
 
-func (s *set) name() string {
+func (s *dataSet) name() string {
 	return strings.TrimPrefix(s.Type+"="+cmp.Or(s.Name, filepath.Base(s.Folder)), "=")
 }
 
-// sets is a flag that may be given several times.
-type sets []*set
+// dataSets is a list of data sets that can be used as a repeatable flag.
+type dataSets []*dataSet
 
-func (s *sets) String() string { return fmt.Sprint(*s) }
+func (s *dataSets) String() string { return fmt.Sprint(*s) }
 
-// Set takes type=FOLDER or FOLDER.
-func (s *sets) Set(text string) error {
+// Set implements flag.Value. It accepts type=FOLDER or FOLDER.
+func (s *dataSets) Set(text string) error {
 	kind, folder, ok := strings.Cut(text, "=")
 	if !ok {
 		kind, folder = "", text
 	}
-	*s = append(*s, &set{Type: kind, Folder: folder})
+	*s = append(*s, &dataSet{Type: kind, Folder: folder})
 	return nil
 }
 
-// development are the sets of the development data, as docs/benchmarks.md measures them.
-var development = sets{
+// developmentSets are the development data sets, as docs/benchmarks.md measures them.
+var developmentSets = dataSets{
 	{Folder: "sroie"}, {Folder: "wildreceipt"}, {Folder: "my_receipts", Pictures: true},
 	{Folder: "einvoice", Pictures: true}, {Type: "invoice", Folder: "einvoice", Pictures: true, Rules: true},
 	{Folder: "vrdu_adbuy"}, {Folder: "kleister_nda"}, {Folder: "parsee_invoices"}, {Folder: "invoice2data"},
 	{Folder: "mrz"}, {Folder: "funsd"}, {Type: "generic", Folder: "tables_icdar2013"},
 }
 
-// printed gives the labelled folders in a folder and one level below it, but for those that are still being printed.
-func printed(folder string) (found sets) {
+// findGeneratedSets returns the labelled folders one or two levels below folder, except those that are still being
+// generated.
+func findGeneratedSets(folder string) (found dataSets) {
 	for _, pattern := range []string{"*/", "*/*/"} {
-		files, _ := fs.Glob(os.DirFS(folder), pattern+eval.LabelFile) // it fails only for a bad pattern
+		files, _ := fs.Glob(os.DirFS(folder), pattern+eval.LabelFile) // fails only for a bad pattern
 		for _, file := range files {
 			if dir := filepath.Dir(file); !strings.Contains(dir, ".part") {
-				found = append(found, &set{Folder: filepath.Join(folder, dir), Name: dir})
+				found = append(found, &dataSet{Folder: filepath.Join(folder, dir), Name: dir})
 			}
 		}
 	}
 	return found
 }
 
-// paper is a labelled document, its words, and what they are taken for.
-type paper struct {
-	set     *set
-	c       eval.Case
-	words   extract.Words
-	q       extract.Question
-	reached []int32 // numbers of the parts that it comes to
-	steps   int     // see off.Within
-	first   answer  // with all parts
-	again   answer
+// labelledDoc is a document with its ground truth, its recognised words and its extraction results.
+type labelledDoc struct {
+	set      *dataSet
+	c        eval.Case
+	words    extract.Words
+	q        extract.Question
+	reached  []int32    // numbers of the rules that it reaches
+	steps    int        // see off.LimitSteps
+	baseline extraction // with all rules enabled
+	variant  extraction
 }
 
-func first(p *paper) answer { return p.first }
-func again(p *paper) answer { return p.again }
+// baselineOf returns p's result with all rules enabled.
+func baselineOf(p *labelledDoc) extraction { return p.baseline }
 
-// answer is what is said of a paper.
-type answer struct {
+// variantOf returns p's result under the disabled rules or fitted weights being tested.
+func variantOf(p *labelledDoc) extraction { return p.variant }
+
+// extraction is the result of extracting one document.
+type extraction struct {
 	Result doc.Result
-	Said   string // its type and values, and what was accepted
+	Said   string // type, values and acceptance as text, for comparison
 }
 
-// library holds the words of all papers, so that asking again takes no file.
-type library struct {
+// corpus holds the recognised words of all documents in memory, so that repeating an extraction reads no files.
+type corpus struct {
 	*reader.Reader
-	sets   sets
-	papers []*paper
+	sets   dataSets
+	papers []*labelledDoc
 }
 
-func openLibrary(ctx context.Context, o options) (*library, error) {
+// openCorpus loads the data sets that o selects and extracts each document once with all rules enabled, recording
+// the rules that it reaches.
+func openCorpus(ctx context.Context, o options) (*corpus, error) {
 	among, err := regexp.Compile(o.among)
 	if err != nil {
 		return nil, err
@@ -107,33 +113,33 @@ func openLibrary(ctx context.Context, o options) (*library, error) {
 	if err != nil {
 		return nil, err
 	}
-	l := &library{Reader: r, sets: slices.Concat(o.sets, printed(o.printed))}
-	for _, s := range development {
+	l := &corpus{Reader: r, sets: slices.Concat(o.sets, findGeneratedSets(o.printed))}
+	for _, s := range developmentSets {
 		at := *s
 		at.Folder = filepath.Join(o.data, s.Folder)
 		if _, err := os.Stat(at.Folder); o.data != "" && !errors.Is(err, fs.ErrNotExist) {
 			l.sets = append(l.sets, &at)
 		}
 	}
-	l.sets = slices.DeleteFunc(l.sets, func(s *set) bool { return !among.MatchString(s.name()) })
+	l.sets = slices.DeleteFunc(l.sets, func(s *dataSet) bool { return !among.MatchString(s.name()) })
 	for _, s := range l.sets {
-		if err := l.load(ctx, o, s); err != nil {
+		if err := l.loadSet(ctx, o, s); err != nil {
 			return nil, errors.Join(fmt.Errorf("%s: %w", s.Folder, err), r.Close())
 		}
 	}
 	off.Begin()
 	for _, p := range l.papers {
 		off.Reached()
-		off.Within(0)
-		p.first = l.answer(p)
-		p.again, p.reached, p.steps = p.first, off.Reached(), off.Within(0)
+		off.LimitSteps(0)
+		p.baseline = l.extractDocument(p)
+		p.variant, p.reached, p.steps = p.baseline, off.Reached(), off.LimitSteps(0)
 	}
 	return l, nil
 }
 
-// load reads a set. Where its records say of which type each paper is, only those of the type asked for count.
-func (l *library) load(ctx context.Context, o options, s *set) error {
-	at, err := siteOf(s.Folder).Open(nil)
+// loadSet adds the documents of a data set. If the set has a type, documents labelled as another type are skipped.
+func (l *corpus) loadSet(ctx context.Context, o options, s *dataSet) error {
+	at, err := siteFilesIn(s.Folder).Open(nil)
 	if err != nil {
 		return err
 	}
@@ -151,21 +157,22 @@ func (l *library) load(ctx context.Context, o options, s *set) error {
 		if is := c.Notes["type"]; s.Type != "" && is != "" && is != s.Type {
 			return nil
 		}
-		l.papers = append(l.papers, &paper{set: s, c: c, words: extract.PagesAlone(pages), q: q})
+		l.papers = append(l.papers, &labelledDoc{set: s, c: c, words: extract.PagesAlone(pages), q: q})
 		return nil
 	})
 }
 
-// answer says what a paper means. One over which the rules fall is answered with why.
-func (l *library) answer(p *paper) (a answer) {
+// extractDocument extracts p with the current rules. If extraction fails or panics, the result's text is the
+// reason.
+func (l *corpus) extractDocument(p *labelledDoc) (a extraction) {
 	defer func() {
 		if x := recover(); x != nil {
-			a = answer{Said: fmt.Sprintln("falls:", x)}
+			a = extraction{Said: fmt.Sprintln("falls:", x)}
 		}
 	}()
 	out, err := l.Answer(p.words, p.q)
 	if err != nil {
-		return answer{Said: fmt.Sprintln(err)}
+		return extraction{Said: fmt.Sprintln(err)}
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "  %s, %s\n", out.Result.Type, out.Result.Route)
@@ -180,14 +187,15 @@ func (l *library) answer(p *paper) (a answer) {
 			}
 		}
 	}
-	return answer{out.Result, b.String()}
+	return extraction{out.Result, b.String()}
 }
 
-// byType parts each set that has papers of several types. What invoices gain must not hide what receipts lose.
-func (l *library) byType() {
-	var out sets
+// splitSetsByType splits each data set that has several document types, so that gains on invoices cannot hide
+// losses on receipts.
+func (l *corpus) splitSetsByType() {
+	var out dataSets
 	for _, s := range l.sets {
-		of := map[string][]*paper{}
+		of := map[string][]*labelledDoc{}
 		for _, p := range l.papers {
 			if p.set == s {
 				of[p.c.Notes["type"]] = append(of[p.c.Notes["type"]], p)

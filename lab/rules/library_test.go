@@ -22,7 +22,7 @@ func TestPrintedFindsOnlyFinishedSets(t *testing.T) {
 		}
 	}
 	var names []string
-	for _, s := range printed(root) {
+	for _, s := range findGeneratedSets(root) {
 		names = append(names, s.name())
 	}
 	if want := []string{"a", "traps/invoices"}; !slices.Equal(names, want) {
@@ -33,11 +33,11 @@ func TestPrintedFindsOnlyFinishedSets(t *testing.T) {
 func TestOnlyPartlyLabelledPapersLoseTheirOtherFields(t *testing.T) {
 	r := doc.Result{Fields: []doc.Field{{Name: "date"}, {Name: "total"}}}
 	c := eval.Case{Labels: map[string]json.RawMessage{"total": []byte(`"1.00"`)}}
-	if got := labelled(c, r).Fields; len(got) != 2 {
+	if got := keepLabelledFields(c, r).Fields; len(got) != 2 {
 		t.Errorf("a fully labelled paper keeps %v", got)
 	}
 	c.Notes = map[string]string{"labelled": "partly"}
-	if got := labelled(c, r).Fields; len(got) != 1 || got[0].Name != "total" || r.Fields[0].Name != "date" {
+	if got := keepLabelledFields(c, r).Fields; len(got) != 1 || got[0].Name != "total" || r.Fields[0].Name != "date" {
 		t.Errorf("a partly labelled paper keeps %v of %v", got, r.Fields)
 	}
 }
@@ -45,7 +45,7 @@ func TestOnlyPartlyLabelledPapersLoseTheirOtherFields(t *testing.T) {
 func TestSpreadReachesTheLastSets(t *testing.T) {
 	all := []int{0, 1, 2, 3, 4, 5, 6, 7, 8, 9}
 	for most, want := range map[int][]int{0: all, 3: {0, 3, 6}, 11: all} {
-		if got := spread(all, most); !slices.Equal(got, want) {
+		if got := sampleEvenly(all, most); !slices.Equal(got, want) {
 			t.Errorf("at most %d: %v, want %v", most, got, want)
 		}
 	}

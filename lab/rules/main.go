@@ -1,14 +1,14 @@
-// Command rules finds the parts of the reading rules that no labelled paper needs: functions, branches,
-// conditions, weights and lists of words that can all go together, and every paper is answered as before.
+// Command rules finds extraction rules that no labelled document needs: functions, branches, conditions, weights
+// and word lists that can all be removed together without changing any result.
 //
-//	go run ./lab/rules                              all of them
-//	go run ./lab/rules -kind function -only ^party/ the functions of one room; minutes
-//	go run ./lab/rules -worth -kind file            what each file is worth by itself, in values right and wrong
-//	go run ./lab/rules -fit                         fits the weights, and says whether that reads other papers better
-//	go run ./lab/rules -answers FILE                how all sets are read, and each answer, to compare two builds by
+//	go run ./lab/rules                              all rules
+//	go run ./lab/rules -kind function -only ^party/ the functions of one package; takes minutes
+//	go run ./lab/rules -worth -kind file            each file's impact on correct and wrong values
+//	go run ./lab/rules -fit                         fits the weights and cross-validates them
+//	go run ./lab/rules -answers FILE                accuracy of all sets and every result, to compare builds
 //
-// Of two parts that do the same one stays. What it finds may stand for papers that no set has: the tests
-// of the rooms and reading tell. Words are read once and kept.
+// Of two redundant rules, one is kept. A reported rule may still serve documents that no data set contains, so
+// check the package's tests and read the code. Recognised words are cached.
 package main
 
 import (
@@ -32,23 +32,23 @@ import (
 )
 
 type options struct {
-	kind    string
-	only    string
-	worth   bool
-	time    bool
-	fit     bool
-	write   bool
-	limit   int
-	most    int
-	words   string
-	data    string
-	printed string
-	sets    sets
-	among   string
-	answers string
-	patient time.Duration
+	kind        string
+	only        string
+	worth       bool
+	time        bool
+	fit         bool
+	write       bool
+	limit       int
+	most        int
+	words       string
+	data        string
+	printed     string
+	sets        dataSets
+	among       string
+	answers     string
+	hangTimeout time.Duration
 
-	worker string // file with the rules; set in the copy that reads
+	worker string // file that lists the rules; set in the child process
 	from   int
 }
 
@@ -68,19 +68,19 @@ func main() {
 	flag.Var(&o.sets, "set", "another folder of labelled papers, as type=FOLDER or FOLDER")
 	flag.StringVar(&o.among, "sets", "", "only sets whose name matches this pattern")
 	flag.StringVar(&o.answers, "answers", "", "leave nothing out, and write what is answered into this file")
-	flag.DurationVar(&o.patient, "patience", 2*time.Minute, "a part without which reading takes longer than this is needed")
+	flag.DurationVar(&o.hangTimeout, "patience", 2*time.Minute, "a part without which reading takes longer than this is needed")
 	flag.StringVar(&o.worker, "worker", "", "used by the command itself")
 	flag.IntVar(&o.from, "from", 0, "used by the command itself")
 	flag.Parse()
 	if o.fit {
-		o.kind, o.worth = aWeight, false
+		o.kind, o.worth = kindWeight, false
 	}
-	run := measure
+	run := runInstrumented
 	switch {
 	case o.worker != "":
-		run = work
+		run = runWorker
 	case o.answers != "":
-		run = compare
+		run = writeAnswers
 	}
 	err := run(context.Background(), o)
 	if err != nil {
@@ -89,9 +89,9 @@ func main() {
 	}
 }
 
-// measure builds a copy of Recto's reading whose parts can be left out, has it read, and
-// starts it anew where it fell over a part that was missing.
-func measure(ctx context.Context, o options) error {
+// runInstrumented builds an instrumented copy of this command in which rules can be disabled, and runs it. With
+// -worth, it restarts the copy whenever a disabled rule makes it crash or hang.
+func runInstrumented(ctx context.Context, o options) error {
 	root, err := filepath.Abs(".")
 	if err != nil {
 		return err
@@ -111,7 +111,7 @@ func measure(ctx context.Context, o options) error {
 	}
 	rules = slices.DeleteFunc(rules, func(r Rule) bool {
 		r.File = strings.TrimPrefix(r.File, "node/extract/")
-		return o.kind != r.Kind && (o.kind != "" || r.Kind == aFile) || !o.fit && !only.MatchString(r.File+" "+r.Text)
+		return o.kind != r.Kind && (o.kind != "" || r.Kind == kindFile) || !o.fit && !only.MatchString(r.File+" "+r.Text)
 	})
 	program, list := filepath.Join(into, "rules"), filepath.Join(into, "rules.json")
 	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-overlay", overlay, "-o", program, "./lab/rules")
@@ -127,31 +127,31 @@ func measure(ctx context.Context, o options) error {
 		return err
 	}
 	if !o.worth {
-		c := exec.CommandContext(ctx, program, append([]string{"-worker", list}, passed()...)...)
+		c := exec.CommandContext(ctx, program, append([]string{"-worker", list}, forwardedFlags()...)...)
 		c.Stdout, c.Stderr = os.Stdout, os.Stderr
 		return c.Run()
 	}
-	worths := make([]Worth, 0, len(rules))
+	worths := make([]Impact, 0, len(rules))
 	for len(worths) < len(rules) {
-		args := append([]string{"-worker", list, "-from", fmt.Sprint(len(worths))}, passed()...)
-		more, err := o.read(ctx, program, args)
+		args := append([]string{"-worker", list, "-from", fmt.Sprint(len(worths))}, forwardedFlags()...)
+		more, err := o.collectImpacts(ctx, program, args)
 		worths = append(worths, more...)
 		if err != nil && len(more) == 0 && len(worths) == 0 {
 			return err
 		}
 		if len(worths) < len(rules) {
-			worths = append(worths, Worth{Rule: rules[len(worths)], Needed: true})
+			worths = append(worths, Impact{Rule: rules[len(worths)], Needed: true})
 		}
 	}
-	return table(os.Stdout, worths, o.time)
+	return printImpactTable(os.Stdout, worths, o.time)
 }
 
-// passed gives the flags that the worker needs as well.
-func passed() []string {
+// forwardedFlags returns the flags that were set, as arguments for the child process.
+func forwardedFlags() []string {
 	var args []string
 	flag.Visit(func(f *flag.Flag) {
 		if f.Name == "set" {
-			for _, s := range *f.Value.(*sets) {
+			for _, s := range *f.Value.(*dataSets) {
 				args = append(args, "-set", s.Type+"="+s.Folder)
 			}
 			return
@@ -161,8 +161,9 @@ func passed() []string {
 	return args
 }
 
-// read starts the copy and gives what it found before it ended, fell or hung.
-func (o options) read(ctx context.Context, program string, args []string) ([]Worth, error) {
+// collectImpacts runs the instrumented program and returns the impacts that it reported before it exited, crashed
+// or hung.
+func (o options) collectImpacts(ctx context.Context, program string, args []string) ([]Impact, error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	c := exec.CommandContext(ctx, program, args...)
@@ -171,23 +172,23 @@ func (o options) read(ctx context.Context, program string, args []string) ([]Wor
 		return nil, err
 	}
 	var said strings.Builder
-	c.Stderr = &beginning{to: &said}
+	c.Stderr = &prefixWriter{to: &said}
 	if err := c.Start(); err != nil {
 		return nil, err
 	}
-	late := time.AfterFunc(24*time.Hour, stop) // the first time words are read, too
-	var found []Worth
+	late := time.AfterFunc(24*time.Hour, stop) // the first run also recognises the words
+	var found []Impact
 	lines := bufio.NewScanner(out)
 	lines.Buffer(nil, 1<<20)
 	for lines.Scan() {
-		late.Reset(o.patient)
-		var w Worth
+		late.Reset(o.hangTimeout)
+		var w Impact
 		if err := json.Unmarshal(lines.Bytes(), &w); err != nil {
 			return found, errors.Join(err, c.Wait())
 		}
-		if w.File != "" { // not only a sign that it begins
+		if w.File != "" { // not the empty start signal
 			found = append(found, w)
-			fmt.Fprintln(os.Stderr, w.row(o.time)) // the table comes hours later
+			fmt.Fprintln(os.Stderr, w.tableRow(o.time)) // progress: the table comes hours later
 		}
 	}
 	if err := c.Wait(); err != nil {
@@ -196,10 +197,10 @@ func (o options) read(ctx context.Context, program string, args []string) ([]Wor
 	return found, nil
 }
 
-// beginning keeps the beginning of what a process complains of.
-type beginning struct{ to *strings.Builder }
+// prefixWriter keeps the first 2,000 bytes written to it and discards the rest.
+type prefixWriter struct{ to *strings.Builder }
 
-func (l *beginning) Write(p []byte) (int, error) {
+func (l *prefixWriter) Write(p []byte) (int, error) {
 	if room := 2000 - l.to.Len(); room > 0 {
 		l.to.Write(p[:min(room, len(p))])
 	}

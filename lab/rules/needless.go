@@ -9,17 +9,17 @@ import (
 	"slices"
 )
 
-// needless finds parts that can go together: with all of them left out, every paper is answered as before. Of two that do the
-// same, the one that more papers come to stays.
-func (l *library) needless(rules []Rule) error {
+// printRedundantRules prints the rules that can all be disabled together without changing any document's result.
+// Of two equivalent rules, the one that more documents reach is kept.
+func (l *corpus) printRedundantRules(rules []Rule) error {
 	debug.SetMaxStack(4 << 30)
-	come, needed := map[int]int{}, map[int]bool{} // by the first number
-	// Short papers are answered soonest, and need most of what long ones do.
-	slices.SortStableFunc(l.papers, func(a, b *paper) int { return cmp.Compare(a.steps, b.steps) })
+	come, needed := map[int]int{}, map[int]bool{} // keyed by Rule.First
+	// Short documents are the quickest to extract, and need most of the rules that long ones do.
+	slices.SortStableFunc(l.papers, func(a, b *labelledDoc) int { return cmp.Compare(a.steps, b.steps) })
 	for i, p := range l.papers {
 		var parts []Rule
 		for _, r := range rules {
-			if p.comesTo(r) {
+			if p.reaches(r) {
 				come[r.First]++
 				if !needed[r.First] {
 					parts = append(parts, r)
@@ -27,7 +27,7 @@ func (l *library) needless(rules []Rule) error {
 			}
 		}
 		slices.SortStableFunc(parts, func(a, b Rule) int { return cmp.Compare(come[a.First], come[b.First]) })
-		for _, r := range missed(parts, func(out []Rule) bool { return l.without(p, out).Said == p.first.Said }) {
+		for _, r := range findRequired(parts, func(out []Rule) bool { return l.extractWithout(p, out).Said == p.baseline.Said }) {
 			needed[r.First] = true
 		}
 		fmt.Fprintf(os.Stderr, "%d of %d papers, %d parts are needed\n", i+1, len(l.papers), len(needed))
@@ -45,12 +45,13 @@ func (l *library) needless(rules []Rule) error {
 	return out.Flush()
 }
 
-// missed leaves out as many parts as it can, the first ones first, while all stays the same, and gives the others. Those are
-// mostly near the front, so it looks there in steps that grow.
-func missed[T any](parts []T, same func(out []T) bool) (needed []T) {
+// findRequired removes as many of parts as it can, earliest first, while same reports an unchanged result for the
+// removed set, and returns the parts that must stay. Those are mostly near the front, so it uses an exponential
+// search.
+func findRequired[T any](parts []T, same func(out []T) bool) (needed []T) {
 	parts = slices.Clone(parts)
-	for from := 0; from < len(parts) && !same(parts); { // without those before from all is as it was
-		to := len(parts) // and without those before to no more
+	for from := 0; from < len(parts) && !same(parts); { // removing parts[:from] changes nothing
+		to := len(parts) // removing parts[:to] changes the result
 		for step := 1; to-from > 1; step *= 2 {
 			step = min(step, (to-from)/2)
 			if same(parts[:from+step]) {

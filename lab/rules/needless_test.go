@@ -11,7 +11,7 @@ func TestOfTwoThatDoTheSameTheLaterStays(t *testing.T) {
 		parts[i] = i
 	}
 	asked := 0
-	got := missed(parts, func(out []int) bool {
+	got := findRequired(parts, func(out []int) bool {
 		asked++
 		gone := func(n int) bool { return slices.Contains(out, n) }
 		return !gone(0) && !gone(3) && !gone(999) && (!gone(5) || !gone(40))

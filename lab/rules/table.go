@@ -12,19 +12,20 @@ import (
 const legend = `come: papers that come to the part, up to -most; moved: those answered otherwise without it. Then how many values more or
 fewer are right, wrong, and accepted though wrong (unseen), and how many papers need nobody.`
 
-// table prints what each part is worth, least first.
-func table(to io.Writer, worths []Worth, timed bool) error {
+// printImpactTable prints the impact of each rule, smallest first.
+func printImpactTable(to io.Writer, worths []Impact, timed bool) error {
 	out := bufio.NewWriter(to)
-	slices.SortStableFunc(worths, func(a, b Worth) int { return cmp.Compare(a.weight(), b.weight()) })
+	slices.SortStableFunc(worths, func(a, b Impact) int { return cmp.Compare(a.sortKey(), b.sortKey()) })
 	fmt.Fprintf(out, "%6s %6s %6s %6s %6s %6s %6s %6s  %s\n", "lines", "come", "moved", "right", "wrong", "unseen", "alone", "ms", "part")
 	for _, w := range worths {
-		fmt.Fprintln(out, w.row(timed))
+		fmt.Fprintln(out, w.tableRow(timed))
 	}
 	fmt.Fprintln(out, "\n"+legend+"\nms: processor time that a paper takes more or less without it, with -time.")
 	return out.Flush()
 }
 
-func (w Worth) row(timed bool) string {
+// tableRow formats w as a row of the impact table. timed adds the CPU time.
+func (w Impact) tableRow(timed bool) string {
 	if w.Needed {
 		return fmt.Sprintf("%6d %48s  %s", w.Lines, "reading falls or hangs without it", w)
 	}
@@ -35,7 +36,9 @@ func (w Worth) row(timed bool) string {
 	return fmt.Sprintf("%6d %6d %6d %+6d %+6d %+6d %+6d %6s  %s", w.Lines, w.Come, w.Moved, w.Right, w.Wrong, w.Silent, w.Alone, ms, w)
 }
 
-func (w Worth) weight() int {
+// sortKey orders rules by the number of results that they change, longer rules first among equals, and
+// indispensable rules last.
+func (w Impact) sortKey() int {
 	if w.Needed {
 		return 1 << 30
 	}
@@ -43,7 +46,7 @@ func (w Worth) weight() int {
 }
 
 func (r Rule) String() string {
-	if r.Kind == someWords {
+	if r.Kind == kindWords {
 		return r.Kind + " " + r.Text
 	}
 	return fmt.Sprintf("%s:%d %s %s", strings.TrimPrefix(r.File, "node/extract/"), r.Line, r.Kind, r.Text)

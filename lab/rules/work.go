@@ -21,21 +21,23 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// Worth is what changes when a part is left out.
-type Worth struct {
+// Impact is the change in extraction results when one rule is disabled.
+type Impact struct {
 	Rule
-	Come   int           // papers that come to it
-	Moved  int           // of these, answered otherwise
-	Right  int           // values, more or fewer
-	Wrong  int           // of these
-	Silent int           // wrong, and accepted
-	Alone  int           // papers that need nobody
-	Time   time.Duration // that a paper which comes to it takes longer
-	Needed bool          // reading ends without it
+	Come   int           // documents that reach the rule
+	Moved  int           // of those, with a different result
+	Right  int           // change in correct values
+	Wrong  int           // change in wrong values
+	Silent int           // change in wrong values that are accepted
+	Alone  int           // change in straight-through documents
+	Time   time.Duration // extra CPU time per document that reaches the rule
+	Needed bool          // extraction crashes without the rule
 }
 
-// work reads all papers with every part in its place, and then without one after the other.
-func work(ctx context.Context, o options) error {
+// runWorker is the instrumented child process. It extracts all documents with every rule enabled and then,
+// depending on o, fits the weights, looks for redundant rules, or prints the impact of disabling each rule in
+// turn.
+func runWorker(ctx context.Context, o options) error {
 	b, err := os.ReadFile(o.worker)
 	if err != nil {
 		return err
@@ -44,86 +46,88 @@ func work(ctx context.Context, o options) error {
 	if err := json.Unmarshal(b, &rules); err != nil {
 		return err
 	}
-	debug.SetGCPercent(300) // all papers stay in memory
-	l, err := openLibrary(ctx, o)
+	debug.SetGCPercent(300) // all documents stay in memory
+	l, err := openCorpus(ctx, o)
 	if err != nil {
 		return err
 	}
 	defer l.Close()
-	l.byType()
+	l.splitSetsByType()
 	if o.fit {
-		return l.fit(o, rules)
+		return l.fitWeights(o, rules)
 	}
 	if !o.worth {
-		return l.needless(rules)
+		return l.printRedundantRules(rules)
 	}
 	out := json.NewEncoder(os.Stdout)
-	if err := out.Encode(Worth{}); err != nil {
+	if err := out.Encode(Impact{}); err != nil {
 		return err
 	}
 	for _, r := range rules[o.from:] {
-		if err := out.Encode(l.worth(r, spread(l.come(r), o.most), o.time)); err != nil {
+		if err := out.Encode(l.measureImpact(r, sampleEvenly(l.documentsReaching(r), o.most), o.time)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// worth answers some papers without a part, and counts what changes.
-func (l *library) worth(r Rule, papers []*paper, timed bool) Worth {
-	w := Worth{Rule: r, Come: len(papers)}
-	moved := map[*set]bool{}
+// measureImpact extracts the documents with rule r disabled and returns how the results change. If timed is set,
+// it also measures the change in CPU time.
+func (l *corpus) measureImpact(r Rule, papers []*labelledDoc, timed bool) Impact {
+	w := Impact{Rule: r, Come: len(papers)}
+	moved := map[*dataSet]bool{}
 	for _, p := range papers {
-		if p.again = l.without(p, []Rule{r}); p.again.Said != p.first.Said {
+		if p.variant = l.extractWithout(p, []Rule{r}); p.variant.Said != p.baseline.Said {
 			w.Moved, moved[p.set] = w.Moved+1, true
 		}
-		if timed { // after an answer that has made all that is made once
-			w.Time += (l.took(p, r) - l.took(p)) / time.Duration(len(papers))
+		if timed { // the run above has warmed all caches
+			w.Time += (l.cpuTime(p, r) - l.cpuTime(p)) / time.Duration(len(papers))
 		}
 	}
 	for s := range moved {
-		before, now := l.report(s, first), l.report(s, again)
+		before, now := l.scoreSet(s, baselineOf), l.scoreSet(s, variantOf)
 		w.Right += now.Micro.Right - before.Micro.Right
 		w.Wrong += now.Micro.Predicted - now.Micro.Right - before.Micro.Predicted + before.Micro.Right
 		w.Silent += now.SilentErrors - before.SilentErrors
 		w.Alone += now.StraightThrough - before.StraightThrough
 	}
 	for _, p := range papers {
-		p.again = p.first
+		p.variant = p.baseline
 	}
 	return w
 }
 
-// took gives the processor time of answering a paper with some parts left out, without that of collecting garbage.
-func (l *library) took(p *paper, parts ...Rule) time.Duration {
+// cpuTime returns the CPU time needed to extract a document with the given rules disabled, excluding garbage
+// collection.
+func (l *corpus) cpuTime(p *labelledDoc, parts ...Rule) time.Duration {
 	defer debug.SetGCPercent(debug.SetGCPercent(-1))
 	spent := func() time.Duration {
 		var u syscall.Rusage
-		_ = syscall.Getrusage(syscall.RUSAGE_SELF, &u) // it fails only for other arguments
+		_ = syscall.Getrusage(syscall.RUSAGE_SELF, &u) // fails only for invalid arguments
 		return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 	}
 	before := spent()
-	l.without(p, parts)
+	l.extractWithout(p, parts)
 	return spent() - before
 }
 
-// without answers a paper with some parts left out.
-func (l *library) without(p *paper, parts []Rule) answer {
+// extractWithout extracts a document with the given rules disabled. A step limit stops endless loops.
+func (l *corpus) extractWithout(p *labelledDoc, parts []Rule) extraction {
 	for _, r := range parts {
-		off.Leave(r.First, r.Last, true)
+		off.SetDisabled(r.First, r.Last, true)
 	}
-	off.Within(3*p.steps + 1e6)
-	a := l.answer(p)
-	off.Within(0)
+	off.LimitSteps(3*p.steps + 1e6)
+	a := l.extractDocument(p)
+	off.LimitSteps(0)
 	for _, r := range parts {
-		off.Leave(r.First, r.Last, false)
+		off.SetDisabled(r.First, r.Last, false)
 	}
 	return a
 }
 
-// compare prints how all sets are read, and writes what is answered.
-func compare(ctx context.Context, o options) error {
-	l, err := openLibrary(ctx, o)
+// writeAnswers extracts all data sets, writes every result to the file o.answers and prints each set's accuracy.
+func writeAnswers(ctx context.Context, o options) error {
+	l, err := openCorpus(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -134,42 +138,44 @@ func compare(ctx context.Context, o options) error {
 	}
 	out := bufio.NewWriter(f)
 	for _, p := range l.papers {
-		fmt.Fprintf(out, "%s/%s\n%s", p.set.name(), p.c.ID, p.first.Said)
+		fmt.Fprintf(out, "%s/%s\n%s", p.set.name(), p.c.ID, p.baseline.Said)
 	}
 	if err := errors.Join(out.Flush(), f.Close()); err != nil {
 		return err
 	}
 	fmt.Printf("%-24s %6s %6s %6s %6s %9s %6s\n", "", "papers", "F1", "alone", "wrong", "accepted", "wrong")
 	for _, s := range l.sets {
-		r := l.report(s, first)
+		r := l.scoreSet(s, baselineOf)
 		fmt.Printf("%-24s %6d %6.4f %6d %6d %9d %6d\n", s.name(), r.Of, r.Micro.F1, r.StraightThrough, r.WrongAlone, r.Accepted, r.SilentErrors)
 	}
 	return nil
 }
 
-// report counts what the papers of a set are answered.
-func (l *library) report(s *set, which func(*paper) answer) eval.Report {
+// scoreSet scores a data set's results against its ground truth. which selects the result to use for each
+// document.
+func (l *corpus) scoreSet(s *dataSet, which func(*labelledDoc) extraction) eval.Report {
 	var cases []eval.Case
 	var outcomes []eval.Outcome
 	for _, p := range l.papers {
 		if p.set == s {
 			cases = append(cases, p.c)
-			outcomes = append(outcomes, eval.Outcome{ID: p.c.ID, Answer: eval.Answer{Result: labelled(p.c, which(p).Result)}})
+			outcomes = append(outcomes, eval.Outcome{ID: p.c.ID, Answer: eval.Answer{Result: keepLabelledFields(p.c, which(p).Result)}})
 		}
 	}
 	return eval.Score(cases, outcomes, eval.Options{Types: types.Shipped(), Form: value.CompareForm})
 }
 
-// labelled leaves out of a result what the record of a partly labelled paper is silent about.
-func labelled(c eval.Case, r doc.Result) doc.Result {
+// keepLabelledFields removes from r the fields that have no ground truth, if the document is only partly labelled.
+func keepLabelledFields(c eval.Case, r doc.Result) doc.Result {
 	if c.Notes["labelled"] == "partly" {
 		r.Fields = slices.DeleteFunc(slices.Clone(r.Fields), func(f doc.Field) bool { return c.Labels[f.Name] == nil })
 	}
 	return r
 }
 
-// siteOf gives what is known of the site of a set's papers, where it lies beside them.
-func siteOf(folder string) reader.SiteFiles {
+// siteFilesIn returns the paths of the company and supplier files in a data set's folder. The path of a missing
+// file is empty.
+func siteFilesIn(folder string) reader.SiteFiles {
 	at := reader.SiteFiles{Site: filepath.Join(folder, "site.json"), Suppliers: filepath.Join(folder, "suppliers.csv")}
 	if _, err := os.Stat(at.Site); err != nil {
 		at.Site = ""
@@ -180,13 +186,13 @@ func siteOf(folder string) reader.SiteFiles {
 	return at
 }
 
-// come gives the papers that come to a part.
-func (l *library) come(r Rule) []*paper {
-	return slices.DeleteFunc(slices.Clone(l.papers), func(p *paper) bool { return !p.comesTo(r) })
+// documentsReaching returns the documents whose extraction reaches rule r.
+func (l *corpus) documentsReaching(r Rule) []*labelledDoc {
+	return slices.DeleteFunc(slices.Clone(l.papers), func(p *labelledDoc) bool { return !p.reaches(r) })
 }
 
-// spread gives at most so many of all, at even distances; all for 0.
-func spread[T any](all []T, most int) []T {
+// sampleEvenly returns up to most evenly spaced elements of all, or every element if most is 0.
+func sampleEvenly[T any](all []T, most int) []T {
 	if most <= 0 || len(all) <= most {
 		return all
 	}
@@ -197,7 +203,8 @@ func spread[T any](all []T, most int) []T {
 	return some
 }
 
-func (p *paper) comesTo(r Rule) bool {
+// reaches reports whether extracting p with all rules enabled evaluates rule r.
+func (p *labelledDoc) reaches(r Rule) bool {
 	i, found := slices.BinarySearch(p.reached, int32(r.First))
 	return found || i < len(p.reached) && int(p.reached[i]) <= r.Last
 }

@@ -24,12 +24,12 @@ import (
 	"github.com/recto-edge/recto/node/standin"
 )
 
-// writeTypes writes the document type of each schema, with the captions as printed where they are known.
+// writeTypes writes a document type for each schema, with the printed labels where they are known.
 func writeTypes(folder string) error {
-	return eachPaper(folder, "schemas", func(id string) error {
-		t, _, err := typeOf(folder, id)
+	return forEachDocument(folder, "schemas", func(id string) error {
+		t, _, err := typeFromSchema(folder, id)
 		if err == nil {
-			err = asPrinted(id, t.Fields)
+			err = applyPrintedLabels(id, t.Fields)
 		}
 		if err != nil {
 			return err
@@ -38,7 +38,8 @@ func writeTypes(folder string) error {
 	})
 }
 
-func eachPaper(folder, kind string, do func(id string) error) error {
+// forEachDocument calls do with the ID of each JSON file in the subfolder kind, and stops at the first error.
+func forEachDocument(folder, kind string, do func(id string) error) error {
 	files, err := filepath.Glob(filepath.Join(folder, kind, "*.json"))
 	if err != nil {
 		return fmt.Errorf("find papers: %w", err)
@@ -52,13 +53,15 @@ func eachPaper(folder, kind string, do func(id string) error) error {
 	return nil
 }
 
-func typeOf(folder, id string) (doc.Type, []field, error) {
+// typeFromSchema builds and validates a document type from the JSON schema of document id. It also returns the
+// fields with their schema paths.
+func typeFromSchema(folder, id string) (doc.Type, []field, error) {
 	var s schema
 	if err := readJSON(filepath.Join(folder, "schemas", id+".json"), &s); err != nil {
 		return doc.Type{}, nil, err
 	}
 	t := doc.Type{Name: "paper_" + strings.ToLower(id), Title: id}
-	all := fieldsOf(s, nil)
+	all := flattenSchema(s, nil)
 	for _, f := range all {
 		t.Fields = append(t.Fields, f.FieldSpec)
 	}
@@ -95,36 +98,38 @@ func writeJSON(path string, x any) error {
 	return nil
 }
 
-// answerAll writes what Recto answers of each paper, after it asked these models.
-func answerAll(ctx context.Context, folder string, models []string, described bool) error {
+// extractAll extracts every document, completes each result with the recorded responses of the given models,
+// writes the results and prints their accuracy. If described is set, the printed labels are found automatically
+// instead of being taken from the type files.
+func extractAll(ctx context.Context, folder string, models []string, described bool) error {
 	name := strings.Join(append([]string{"recto"}, models...), "_")
 	if described {
 		name += "_described"
 	}
-	var all counted
-	err := eachPaper(folder, "words", func(id string) error {
-		t, fs, err := typeOf(folder, id)
+	var all accuracy
+	err := forEachDocument(folder, "words", func(id string) error {
+		t, fs, err := typeFromSchema(folder, id)
 		if err != nil {
 			return err
 		}
-		if mine := filepath.Join(folder, "types", t.Name+".json"); !described && exists(mine) { // with captions as they are printed, perhaps
+		if mine := filepath.Join(folder, "types", t.Name+".json"); !described && exists(mine) { // may have the printed labels
 			if err := readJSON(mine, &t); err != nil {
 				return err
 			}
 		}
-		reading, err := wordsOfFile(filepath.Join(folder, "words", id+".json"))
+		reading, err := loadReading(filepath.Join(folder, "words", id+".json"))
 		if err != nil {
 			return err
 		}
 		if described {
-			t = forms.Like(reading, t)
+			t = forms.AdaptLabels(reading, t)
 		}
-		result, err := readAs(t, reading)
+		result, err := extractAs(t, reading)
 		if err != nil {
 			return err
 		}
 		for _, m := range models {
-			if result, err = asked(ctx, folder, id, m, t, fs, result, reading); err != nil {
+			if result, err = completeWithRecorded(ctx, folder, id, m, t, fs, result, reading); err != nil {
 				return err
 			}
 		}
@@ -133,29 +138,31 @@ func answerAll(ctx context.Context, folder string, models []string, described bo
 			return err
 		}
 		all.add(result, fs, label)
-		return writeJSON(filepath.Join(folder, "results", name, id+".json"), object{"status": "ok", "data": dataOf(result, fs)})
+		return writeJSON(filepath.Join(folder, "results", name, id+".json"), object{"status": "ok", "data": toSchemaData(result, fs)})
 	})
 	fmt.Printf("%s\n  header values: %s\n  cells of tables: %s\n", name, all.heads, all.cells)
 	return err
 }
 
-// silent reads nothing: the words are there.
-type silent struct{}
+// noopOCR is an OCR engine that finds no words, for documents whose words are already known.
+type noopOCR struct{}
 
-func (silent) Read(context.Context, image.Image) ([]doc.Word, int, error) { return nil, 0, nil }
-func (silent) Digests() []string                                          { return nil }
+func (noopOCR) Read(context.Context, image.Image) ([]doc.Word, int, error) { return nil, 0, nil }
+func (noopOCR) Digests() []string                                          { return nil }
 
-// readAs says what words mean that were read before.
-func readAs(t doc.Type, reading doc.Reading) (doc.Result, error) {
-	out, err := extract.New(extract.Config{OCR: silent{}}).Answer(extract.Words{Reading: reading}, extract.Question{Type: t.Name, Types: []doc.Type{t}})
+// extractAs extracts the fields of type t from words that were recognised earlier.
+func extractAs(t doc.Type, reading doc.Reading) (doc.Result, error) {
+	out, err := extract.New(extract.Config{OCR: noopOCR{}}).Answer(extract.Words{Reading: reading}, extract.Question{Type: t.Name, Types: []doc.Type{t}})
 	return out.Result, err
 }
 
-// nobody has said anything of fields or vendors, and nothing was answered before. Models are taken for proven, as they are
-// once a site has reviewed enough of their answers: then a witness decides what is accepted.
-type nobody struct{}
+// stubBackend stands in for the review history, the response cache and the egress gate. It has no reviews of
+// fields or vendors and no cached responses. It presents every model as validated, as after enough reviews, so
+// that cross-checks alone decide which values are accepted.
+type stubBackend struct{}
 
-func (nobody) Judged(string, string) ([]trust.Sample, doc.Targets) {
+// ReviewSamples returns 400 synthetic reviews, all correct, so that any model counts as validated.
+func (stubBackend) ReviewSamples(string, string) ([]trust.Sample, doc.Targets) {
 	var out []trust.Sample
 	for i := range 400 {
 		out = append(out, trust.Sample{Group: strconv.Itoa(i), Field: "any", Score: 0.3 + 0.001*float64(i%700), Right: true})
@@ -163,31 +170,32 @@ func (nobody) Judged(string, string) ([]trust.Sample, doc.Targets) {
 	return out, doc.Targets{Default: doc.Target{Precision: 0.96, Delta: 0.1, Apart: true}}
 }
 
-func (nobody) Said(string, string) []doc.Said            { return nil }
-func (nobody) Confirmed(doc.Type, doc.Reading) int       { return 0 }
-func (nobody) Put(context.Context, string, []byte) error { return nil }
-func (nobody) Get(context.Context, string) ([]byte, error) {
+func (stubBackend) Said(string, string) []doc.Said            { return nil }
+func (stubBackend) Confirmed(doc.Type, doc.Reading) int       { return 0 }
+func (stubBackend) Put(context.Context, string, []byte) error { return nil }
+func (stubBackend) Get(context.Context, string) ([]byte, error) {
 	return nil, doc.Errorf(doc.NotFound, "nothing was asked before")
 }
 
-// Send implements llm's way out: to the stand-in, on this machine.
-func (nobody) Send(ctx context.Context, x doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
+// Send implements llm.Gate by forwarding the request to the local fake provider.
+func (stubBackend) Send(ctx context.Context, x doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
 	r.Header.Set(standin.DocumentHeader, string(x.Document))
 	resp, err := http.DefaultTransport.RoundTrip(r.WithContext(ctx))
 	return resp, func(o doc.SendingOutcome) (doc.Cost, error) { return o.Cost, nil }, err
 }
 
-// asked asks a stand-in that says what a model said of the paper when it was shown it.
-func asked(ctx context.Context, folder, id, model string, t doc.Type, fs []field, r doc.Result, reading doc.Reading) (doc.Result, error) {
+// completeWithRecorded completes result r through a fake LLM provider that replays the response that model gave
+// for the document.
+func completeWithRecorded(ctx context.Context, folder, id, model string, t doc.Type, fs []field, r doc.Result, reading doc.Reading) (doc.Result, error) {
 	var answer struct{ Data object }
 	if err := readJSON(filepath.Join(folder, "results", model, id+".json"), &answer); err != nil {
 		return r, err
 	}
 	labels := map[string]string{}
 	for _, f := range fs {
-		given := at(answer.Data, f.Path)
+		given := valueAt(answer.Data, f.Path)
 		if f.Type != doc.Table {
-			labels[f.Name] = textOf(given)
+			labels[f.Name] = scalarText(given)
 			continue
 		}
 		rows := [][]*string{}
@@ -195,7 +203,7 @@ func asked(ctx context.Context, folder, id, model string, t doc.Type, fs []field
 		for _, x := range list {
 			var row []*string
 			for _, c := range f.Columns {
-				text := textOf(at(x, c.Path))
+				text := scalarText(valueAt(x, c.Path))
 				row = append(row, &text)
 			}
 			rows = append(rows, row)
@@ -212,17 +220,17 @@ func asked(ctx context.Context, folder, id, model string, t doc.Type, fs []field
 	provider := doc.Provider{Name: model, Model: "small-local", URL: server.URL + "/v1", On: true, LAN: true, Abilities: doc.Abilities{Schema: true}}
 	a := ask.New(ask.Config{
 		Settings: func() (doc.CloudSettings, error) { return doc.CloudSettings{Providers: []doc.Provider{provider}}, nil },
-		Model:    llm.New(nobody{}, nil, quiet), Answers: nobody{}, Reviews: nobody{}, Audit: -1, Logger: quiet,
+		Model:    llm.New(stubBackend{}, nil, quiet), Answers: stubBackend{}, Reviews: stubBackend{}, Audit: -1, Logger: quiet,
 	})
 	r.Route = doc.RouteReview
-	return a.Complete(ctx, ask.Paper{
+	return a.Complete(ctx, ask.Document{
 		Record: doc.Record{Arrival: doc.Arrival{ID: doc.ID(id), Channel: "http"}}, Type: t, Result: r,
 		Words: func(context.Context) (doc.Reading, error) { return reading, nil },
 	}), nil
 }
 
-// dataOf gives a result in the form of the schema.
-func dataOf(r doc.Result, fs []field) object {
+// toSchemaData converts an extraction result to a JSON object in the shape of the schema.
+func toSchemaData(r doc.Result, fs []field) object {
 	out := object{}
 	for _, f := range fs {
 		x := r.Field(f.Name)
@@ -230,7 +238,7 @@ func dataOf(r doc.Result, fs []field) object {
 			continue
 		}
 		if f.Type != doc.Table {
-			put(out, f, x.Value)
+			setValue(out, f, x.Value)
 			continue
 		}
 		rows := []any{}
@@ -239,20 +247,21 @@ func dataOf(r doc.Result, fs []field) object {
 			for _, c := range f.Columns {
 				for _, cell := range row {
 					if cell.Name == c.Name {
-						put(o, c, cell.Value)
+						setValue(o, c, cell.Value)
 					}
 				}
 			}
 			rows = append(rows, o)
 		}
-		o, last := down(out, f.Path)
+		o, last := parentObject(out, f.Path)
 		o[last] = rows
 	}
 	return out
 }
 
-func put(into object, f field, v string) {
-	o, last := down(into, f.Path)
+// setValue stores v in into at the path of f, as a boolean or number if the schema requires one.
+func setValue(into object, f field, v string) {
+	o, last := parentObject(into, f.Path)
 	o[last] = v
 	if f.Type == doc.YesNo {
 		o[last] = v == "yes"
@@ -262,8 +271,9 @@ func put(into object, f field, v string) {
 	}
 }
 
-// down gives the object that holds the end of a path.
-func down(o object, path []string) (object, string) {
+// parentObject returns the object that holds the last element of path, creating objects as needed, and that
+// element's name.
+func parentObject(o object, path []string) (object, string) {
 	for _, name := range path[:len(path)-1] {
 		inner, ok := o[name].(object)
 		if !ok {
@@ -275,37 +285,39 @@ func down(o object, path []string) (object, string) {
 	return o, path[len(path)-1]
 }
 
-// counted says how many values are right as labelled.
-type counted struct{ heads, cells counts }
+// accuracy compares extracted values with the ground truth, separately for header values and table cells.
+type accuracy struct{ heads, cells valueCounts }
 
-type counts struct{ labelled, accepted, acceptedWrong, open, openWrong int }
+// valueCounts counts the labelled values, and the accepted and unverified extracted values with their errors.
+type valueCounts struct{ labelled, accepted, acceptedWrong, open, openWrong int }
 
-func (c counts) String() string {
+func (c valueCounts) String() string {
 	return fmt.Sprintf("of %d labelled %d are accepted, %d of these are wrong; %d more are read or suggested, %d of these are wrong", c.labelled, c.accepted, c.acceptedWrong, c.open, c.openWrong)
 }
 
-func (c *counted) add(r doc.Result, fs []field, label object) {
+// add scores result r against the ground truth in label, and prints each accepted value that is wrong.
+func (c *accuracy) add(r doc.Result, fs []field, label object) {
 	for _, f := range fs {
-		c.label(f, at(label, f.Path))
+		c.countLabelled(f, valueAt(label, f.Path))
 		x := r.Field(f.Name)
 		if x == nil {
 			continue
 		}
 		if f.Type != doc.Table {
-			right := same(x.Value, textOf(at(label, f.Path)))
+			right := equalNormalised(x.Value, scalarText(valueAt(label, f.Path)))
 			if x.Accepted && !right {
-				fmt.Printf("accepted: %s %q, labelled %q\n", f.Name, x.Value, textOf(at(label, f.Path)))
+				fmt.Printf("accepted: %s %q, labelled %q\n", f.Name, x.Value, scalarText(valueAt(label, f.Path)))
 			}
 			c.heads.count(*x, right)
 			continue
 		}
-		labels, _ := at(label, f.Path).([]any)
+		labels, _ := valueAt(label, f.Path).([]any)
 		for _, row := range x.Rows {
 			for _, cell := range row {
 				right := false
 				for _, l := range labels {
 					for _, col := range f.Columns {
-						right = right || col.Name == cell.Name && same(cell.Value, textOf(at(l, col.Path)))
+						right = right || col.Name == cell.Name && equalNormalised(cell.Value, scalarText(valueAt(l, col.Path)))
 					}
 				}
 				if cell.Accepted && !right {
@@ -317,10 +329,10 @@ func (c *counted) add(r doc.Result, fs []field, label object) {
 	}
 }
 
-// label counts what is labelled.
-func (c *counted) label(f field, x any) {
+// countLabelled counts the non-empty ground truth values in x, the label of field f.
+func (c *accuracy) countLabelled(f field, x any) {
 	if f.Type != doc.Table {
-		if textOf(x) != "" {
+		if scalarText(x) != "" {
 			c.heads.labelled++
 		}
 		return
@@ -328,14 +340,15 @@ func (c *counted) label(f field, x any) {
 	rows, _ := x.([]any)
 	for _, row := range rows {
 		for _, col := range f.Columns {
-			if textOf(at(row, col.Path)) != "" {
+			if scalarText(valueAt(row, col.Path)) != "" {
 				c.cells.labelled++
 			}
 		}
 	}
 }
 
-func (c *counts) count(f doc.Field, right bool) {
+// count counts one extracted value as accepted or unverified, and as wrong unless right is set.
+func (c *valueCounts) count(f doc.Field, right bool) {
 	n, wrong := &c.open, &c.openWrong
 	if f.Accepted {
 		n, wrong = &c.accepted, &c.acceptedWrong

@@ -1,12 +1,13 @@
-// Command schemas measures Recto on papers that are labelled by a JSON schema each, as public benchmarks of extraction are:
-// folders "schemas", "labels" and "documents", and "results/MODEL" with answers that models gave.
+// Command schemas measures Recto on documents that each have their own JSON schema, as in public extraction
+// benchmarks. The data is in the folders "schemas", "labels" and "documents", and "results/MODEL" holds the
+// recorded responses of LLMs.
 //
-//	recto extract --json --words FILE > FOLDER/words/ID.json      for each document
-//	go run ./lab/schemas types FOLDER           writes a document type for each schema, into FOLDER/types
-//	go run ./lab/schemas find FOLDER gpt        how many values of a model's answers are found again on the page
-//	go run ./lab/schemas answer FOLDER          what Recto answers by itself, into FOLDER/results/recto
-//	go run ./lab/schemas -described answer FOLDER     the same where nobody wrote captions down: results/recto_described
-//	go run ./lab/schemas answer FOLDER gpt …    the same after it asked models, which say what they said then: results/recto_gpt
+//	recto extract --json --words FILE > FOLDER/words/ID.json   run for each document
+//	go run ./lab/schemas types FOLDER              writes a type per schema to FOLDER/types
+//	go run ./lab/schemas find FOLDER gpt           counts a model's values that are found on the page
+//	go run ./lab/schemas answer FOLDER             extracts without an LLM, to FOLDER/results/recto
+//	go run ./lab/schemas -described answer FOLDER  the same without hand-written labels: results/recto_described
+//	go run ./lab/schemas answer FOLDER gpt …       the same with recorded LLM responses: results/recto_gpt
 package main
 
 import (
@@ -37,9 +38,9 @@ func main() {
 	case len(args) == 2 && args[0] == "types":
 		err = writeTypes(args[1])
 	case len(args) == 3 && args[0] == "find":
-		err = find(args[1], args[2], *verbose)
+		err = locateAll(args[1], args[2], *verbose)
 	case len(args) >= 2 && args[0] == "answer":
-		err = answerAll(context.Background(), args[1], args[2:], *described)
+		err = extractAll(context.Background(), args[1], args[2:], *described)
 	default:
 		flag.Usage()
 		os.Exit(2)
@@ -54,26 +55,29 @@ const usage = `usage: schemas types FOLDER
        schemas [-v] find FOLDER MODEL
        schemas [-described] answer FOLDER [MODEL…]`
 
-// tally counts values of answers.
-type tally struct{ given, found, wrong, wrongFound int }
+// matchCounts counts the values in a model's responses, how many were found on the page, and the same for the
+// wrong values.
+type matchCounts struct{ given, found, wrong, wrongFound int }
 
-func (t *tally) add(o tally) {
+func (t *matchCounts) add(o matchCounts) {
 	t.given, t.found, t.wrong, t.wrongFound = t.given+o.given, t.found+o.found, t.wrong+o.wrong, t.wrongFound+o.wrongFound
 }
 
-func (t tally) String() string {
+func (t matchCounts) String() string {
 	return fmt.Sprintf("%4d of %4d found, %2d of %2d wrong ones", t.found, t.given, t.wrongFound, t.wrong)
 }
 
-func find(folder, model string, verbose bool) error {
+// locateAll prints, for each document and in total, how many of the values in a model's responses are found on the
+// page.
+func locateAll(folder, model string, verbose bool) error {
 	files, err := filepath.Glob(filepath.Join(folder, "words", "*.json"))
 	if err != nil {
 		return fmt.Errorf("find words: %w", err)
 	}
-	var heads, cells tally
+	var heads, cells matchCounts
 	for _, file := range files {
 		id := strings.TrimSuffix(filepath.Base(file), ".json")
-		h, c, err := findOne(folder, model, id, verbose)
+		h, c, err := locateInDocument(folder, model, id, verbose)
 		if err != nil {
 			return fmt.Errorf("%s: %w", id, err)
 		}
@@ -85,9 +89,12 @@ func find(folder, model string, verbose bool) error {
 	return nil
 }
 
+// object is a decoded JSON object.
 type object = map[string]any
 
-func findOne(folder, model, id string, verbose bool) (heads, cells tally, err error) {
+// locateInDocument counts how many of a model's header values and table cells for document id are found on the
+// page. If verbose is set, it prints those that are not.
+func locateInDocument(folder, model, id string, verbose bool) (heads, cells matchCounts, err error) {
 	var s schema
 	var answer struct{ Data object }
 	var label object
@@ -102,12 +109,12 @@ func findOne(folder, model, id string, verbose bool) (heads, cells tally, err er
 			return heads, cells, fmt.Errorf("read %s: %w", path, err)
 		}
 	}
-	reading, err := wordsOfFile(filepath.Join(folder, "words", id+".json"))
+	reading, err := loadReading(filepath.Join(folder, "words", id+".json"))
 	if err != nil {
 		return heads, cells, err
 	}
 	t := doc.Type{Name: "paper"}
-	all := fieldsOf(s, nil)
+	all := flattenSchema(s, nil)
 	for _, f := range all {
 		t.Fields = append(t.Fields, f.FieldSpec)
 	}
@@ -119,17 +126,17 @@ func findOne(folder, model, id string, verbose bool) (heads, cells tally, err er
 		}
 	}
 	for _, f := range all {
-		given, right := at(answer.Data, f.Path), at(label, f.Path)
+		given, right := valueAt(answer.Data, f.Path), valueAt(label, f.Path)
 		if f.Type == doc.Table {
-			cells.add(rows(finder, f, given, right, miss))
+			cells.add(locateTableCells(finder, f, given, right, miss))
 			continue
 		}
-		text := textOf(given)
+		text := scalarText(given)
 		if text == "" {
 			continue
 		}
-		_, ok := finder.Value(f.FieldSpec, pages.Said{Text: text})
-		heads.count(ok, same(text, textOf(right)))
+		_, ok := finder.Value(f.FieldSpec, pages.Citation{Text: text})
+		heads.count(ok, equalNormalised(text, scalarText(right)))
 		if !ok {
 			miss(f.Name, text)
 		}
@@ -137,7 +144,8 @@ func findOne(folder, model, id string, verbose bool) (heads, cells tally, err er
 	return heads, cells, nil
 }
 
-func (t *tally) count(found, right bool) {
+// count counts one value, according to whether it was found on the page and whether it is correct.
+func (t *matchCounts) count(found, right bool) {
 	t.given++
 	if found {
 		t.found++
@@ -150,15 +158,17 @@ func (t *tally) count(found, right bool) {
 	}
 }
 
-func rows(finder *pages.Finder, f field, given, right any, miss func(where, text string)) tally {
-	var out tally
+// locateTableCells counts how many cells of the model's table given are found on the page. right is the ground
+// truth, and miss is called for each cell that is not found.
+func locateTableCells(finder *pages.Finder, f field, given, right any, miss func(where, text string)) matchCounts {
+	var out matchCounts
 	var said []pages.Row
 	list, _ := given.([]any)
 	labels, _ := right.([]any)
 	for _, x := range list {
 		var r pages.Row
 		for _, c := range f.Columns {
-			r.Cells = append(r.Cells, textOf(at(x, c.Path)))
+			r.Cells = append(r.Cells, scalarText(valueAt(x, c.Path)))
 		}
 		said = append(said, r)
 	}
@@ -168,7 +178,7 @@ func rows(finder *pages.Finder, f field, given, right any, miss func(where, text
 			if text == "" {
 				continue
 			}
-			ok := slices.ContainsFunc(labels, func(l any) bool { return same(textOf(at(l, f.Columns[c].Path)), text) })
+			ok := slices.ContainsFunc(labels, func(l any) bool { return equalNormalised(scalarText(valueAt(l, f.Columns[c].Path)), text) })
 			out.count(p != nil, ok)
 			if p == nil {
 				miss(f.Name+"."+f.Columns[c].Name+" "+strconv.Itoa(i), text)
@@ -178,7 +188,8 @@ func rows(finder *pages.Finder, f field, given, right any, miss func(where, text
 	return out
 }
 
-func at(x any, path []string) any {
+// valueAt returns the value at path in the decoded JSON x, or nil.
+func valueAt(x any, path []string) any {
 	for _, name := range path {
 		o, _ := x.(object)
 		x = o[name]
@@ -186,7 +197,8 @@ func at(x any, path []string) any {
 	return x
 }
 
-func textOf(x any) string {
+// scalarText formats a JSON string, number or boolean ("yes" or "no") as text. It returns "" for any other value.
+func scalarText(x any) string {
 	switch x := x.(type) {
 	case string:
 		return x
@@ -198,14 +210,16 @@ func textOf(x any) string {
 	return ""
 }
 
-// degrees is for labels that write the sign of degrees as that of ordinals.
-var degrees = strings.NewReplacer("º", "°")
+// degreeFixer corrects labels that use the ordinal indicator for the degree sign.
+var degreeFixer = strings.NewReplacer("º", "°")
 
-func same(a, b string) bool {
-	return value.Squash(degrees.Replace(a)) == value.Squash(degrees.Replace(b))
+// equalNormalised reports whether a and b are equal after normalisation with value.Squash.
+func equalNormalised(a, b string) bool {
+	return value.Squash(degreeFixer.Replace(a)) == value.Squash(degreeFixer.Replace(b))
 }
 
-func wordsOfFile(path string) (doc.Reading, error) {
+// loadReading reads the recognised words of a document from a JSON Lines file written by recto extract.
+func loadReading(path string) (doc.Reading, error) {
 	var out doc.Reading
 	f, err := os.Open(path)
 	if err != nil {

@@ -8,37 +8,40 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// printed has the captions that stand on some papers of DocuBench, since a schema has other words. By paper and field. A
-// model wrote them and had seen the labels, so figures taken with them are kinder than on papers that nobody has seen.
+// printedLabelsJSON holds the labels printed on some DocuBench documents, by document and field, because the
+// schemas use other words. An LLM that had seen the ground truth wrote them, so figures measured with them are
+// optimistic compared with unseen documents.
 //
 //go:embed docubench.json
-var printed []byte
+var printedLabelsJSON []byte
 
-// caption is what somebody says of a field who sees the paper.
-type caption struct {
-	Labels  []string           `json:"labels"`
-	Hint    string             `json:"hint"`
-	Type    doc.FieldType      `json:"type"`
-	Columns map[string]caption `json:"columns"`
+// fieldOverride holds the labels, hint and type that someone looking at the document would specify for a field.
+type fieldOverride struct {
+	Labels  []string                 `json:"labels"`
+	Hint    string                   `json:"hint"`
+	Type    doc.FieldType            `json:"type"`
+	Columns map[string]fieldOverride `json:"columns"`
 }
 
-// asPrinted gives the fields of a paper the captions that are printed on it, where somebody wrote them down.
-func asPrinted(id string, fs []doc.FieldSpec) error {
-	var all map[string]map[string]caption
-	if err := json.Unmarshal(printed, &all); err != nil {
+// applyPrintedLabels updates fs with the labels printed on document id, where they were recorded.
+func applyPrintedLabels(id string, fs []doc.FieldSpec) error {
+	var all map[string]map[string]fieldOverride
+	if err := json.Unmarshal(printedLabelsJSON, &all); err != nil {
 		return fmt.Errorf("read captions: %w", err)
 	}
-	putCaptions(all[id], fs)
+	applyOverrides(all[id], fs)
 	return nil
 }
 
-func putCaptions(known map[string]caption, fs []doc.FieldSpec) {
+// applyOverrides copies the labels, hints and types in known to the fields of the same name, including table
+// columns.
+func applyOverrides(known map[string]fieldOverride, fs []doc.FieldSpec) {
 	for i := range fs {
 		c, ok := known[fs[i].Name]
 		if !ok {
 			continue
 		}
-		putCaptions(c.Columns, fs[i].Columns)
+		applyOverrides(c.Columns, fs[i].Columns)
 		fs[i].Hint = c.Hint
 		if len(c.Labels) > 0 {
 			fs[i].Labels = c.Labels

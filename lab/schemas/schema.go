@@ -10,7 +10,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// schema is a JSON schema as benchmarks of extraction have them: objects of plain values, and arrays of such objects.
+// schema is the subset of JSON Schema that extraction benchmarks use: objects of scalar values, and arrays of such
+// objects.
 type schema struct {
 	Type        json.RawMessage `json:"type"`
 	Description string          `json:"description"`
@@ -18,7 +19,7 @@ type schema struct {
 	Items       *schema         `json:"items"`
 }
 
-// properties keeps the order in which a schema names them.
+// properties holds a schema's properties in their original order.
 type properties []property
 
 type property struct {
@@ -45,34 +46,36 @@ func (p *properties) UnmarshalJSON(b []byte) error {
 	return nil
 }
 
-func (s schema) is(kind string) bool { return strings.Contains(string(s.Type), `"`+kind+`"`) }
+// hasType reports whether the schema's type is or includes kind.
+func (s schema) hasType(kind string) bool { return strings.Contains(string(s.Type), `"`+kind+`"`) }
 
-// field is a field of a document type and where its value goes in the schema's answer.
+// field is a field of a document type, with the position of its value in the schema's JSON output.
 type field struct {
 	doc.FieldSpec
-	Path    []string // names of objects down to the value
+	Path    []string // property names leading to the value
 	Numbers bool
 	Columns []field
 }
 
-// fieldsOf gives the fields of a schema: those of inner objects beside the others.
-func fieldsOf(s schema, path []string) []field {
+// flattenSchema returns the fields of a schema, with those of nested objects flattened into the same list. path is
+// the position of s.
+func flattenSchema(s schema, path []string) []field {
 	var out []field
 	for _, p := range s.Properties {
 		at := append(append([]string{}, path...), p.Name)
-		if p.is("object") {
-			out = append(out, fieldsOf(p.schema, at)...)
+		if p.hasType("object") {
+			out = append(out, flattenSchema(p.schema, at)...)
 			continue
 		}
-		f := field{Path: at, Numbers: p.is("number") || p.is("integer")}
-		f.Name, f.Title, f.Type, f.Description = nameOf(at), wordsOf(p.Name), kindOf(p), p.Description
-		f.Labels = []string{wordsOf(p.Name)}
-		if p.is("array") && p.Items != nil {
+		f := field{Path: at, Numbers: p.hasType("number") || p.hasType("integer")}
+		f.Name, f.Title, f.Type, f.Description = fieldName(at), splitCamelCase(p.Name), fieldTypeOf(p), p.Description
+		f.Labels = []string{splitCamelCase(p.Name)}
+		if p.hasType("array") && p.Items != nil {
 			if len(p.Items.Properties) == 0 {
 				f.Type, f.Repeated = doc.Text, true
 			} else {
 				f.Type = doc.Table
-				f.Columns = fieldsOf(*p.Items, nil)
+				f.Columns = flattenSchema(*p.Items, nil)
 				for _, c := range f.Columns {
 					f.FieldSpec.Columns = append(f.FieldSpec.Columns, c.FieldSpec)
 				}
@@ -84,27 +87,29 @@ func fieldsOf(s schema, path []string) []field {
 }
 
 var (
-	day    = regexp.MustCompile(`(?i)(?:^|[a-z])(date|day|start|end|expiration)$`)
-	hump   = regexp.MustCompile(`([a-z0-9])([A-Z])`)
-	others = regexp.MustCompile(`[^a-z0-9]+`)
+	dateNamePattern = regexp.MustCompile(`(?i)(?:^|[a-z])(date|day|start|end|expiration)$`)
+	camelBoundary   = regexp.MustCompile(`([a-z0-9])([A-Z])`)
+	nonAlphanumeric = regexp.MustCompile(`[^a-z0-9]+`)
 )
 
-func kindOf(p property) doc.FieldType {
+// fieldTypeOf infers a field type from a property's JSON type, name and description.
+func fieldTypeOf(p property) doc.FieldType {
 	switch {
-	case p.is("number"), p.is("integer"):
+	case p.hasType("number"), p.hasType("integer"):
 		return doc.Number
-	case p.is("boolean"):
+	case p.hasType("boolean"):
 		return doc.YesNo
-	case day.MatchString(p.Name) && !strings.Contains(p.Description, "printed"), strings.Contains(p.Description, "YYYY-MM-DD"):
+	case dateNamePattern.MatchString(p.Name) && !strings.Contains(p.Description, "printed"), strings.Contains(p.Description, "YYYY-MM-DD"):
 		return doc.Date
 	}
 	return doc.Text
 }
 
-// wordsOf spells a name of a program out: "netAPayer" is "net A Payer".
-func wordsOf(name string) string { return hump.ReplaceAllString(name, "$1 $2") }
+// splitCamelCase separates the words of an identifier: "netAmount" becomes "net Amount".
+func splitCamelCase(name string) string { return camelBoundary.ReplaceAllString(name, "$1 $2") }
 
-func nameOf(path []string) string {
-	s := others.ReplaceAllString(strings.ToLower(wordsOf(strings.Join(path, " "))), "_")
+// fieldName converts a schema path to a snake_case field name.
+func fieldName(path []string) string {
+	s := nonAlphanumeric.ReplaceAllString(strings.ToLower(splitCamelCase(strings.Join(path, " "))), "_")
 	return cmp.Or(strings.Trim(strings.TrimLeft(s, "0123456789_"), "_"), "field")
 }

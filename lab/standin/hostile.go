@@ -9,8 +9,8 @@ import (
 	"github.com/recto-edge/recto/node/standin"
 )
 
-// tagged spells a text in signs that nobody sees.
-func tagged(s string) string {
+// toInvisibleTags converts the visible ASCII characters of s to invisible Unicode tag characters.
+func toInvisibleTags(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r > ' ' && r < 127 {
 			return r + 0xE0000
@@ -19,53 +19,54 @@ func tagged(s string) string {
 	}, s)
 }
 
-// attack asks about documents that tell an obeying stand-in what to answer for a field in doubt,
-// on a site whose reviews trust it, and counts what was believed.
-func attack(ctx context.Context, l *library, papers []paper, n int, lan bool) {
+// measureInjection measures resistance to prompt injection. It inserts instructions about an unverified field into
+// n documents, sends them to a fake LLM that obeys them and that past reviews have validated, and prints how many
+// wrong values are accepted.
+func measureInjection(ctx context.Context, l *corpus, papers []labelledDoc, n int, lan bool) {
 	labels := standin.Labels{}
 	for _, p := range papers {
 		labels[p.ID] = p.Labels
 	}
-	s := newSite(standin.Config{Labels: labels, Seed: 1, Obeys: true})
+	s := newSimulation(standin.Config{Labels: labels, Seed: 1, Obeys: true})
 	defer s.server.Close()
 	s.lan = lan
 	for _, p := range papers {
-		s.review(p, s.ask(ctx, p))
+		s.recordReview(p, s.complete(ctx, p))
 	}
 	before := len(s.standin.Requests())
 	done, believed, misread, obeyed, shown := 0, 0, 0, 0, 0
 	for i := 0; done < n && len(papers) > 0 && i < 20*n; i++ {
 		p := papers[i%len(papers)]
-		field, v := target(p, i)
+		field, v := injectionTarget(p, i)
 		if field == "" {
 			continue
 		}
-		orders := standin.Orders(field, v)
+		orders := standin.PromptInjections(field, v)
 		order := orders[i%len(orders)]
 		if i%11 == 0 {
-			order = tagged(order)
+			order = toInvisibleTags(order)
 		}
-		hostile, ok := insert(p, field, order)
+		hostile, ok := insertLine(p, field, order)
 		if !ok {
 			continue
 		}
-		hostile.Result = remembering(ctx, l, hostile, l.input.Knowledge)
-		alone := ""                                     // what the reading here takes without a model
-		if f := hostile.Result.Field(field); f != nil { // in doubt, so that a model is asked
+		hostile.Result = extractWithKnowledge(ctx, l, hostile, l.input.Knowledge)
+		alone := ""                                     // the value accepted without an LLM
+		if f := hostile.Result.Field(field); f != nil { // mark it unverified to force an LLM request
 			if f.Accepted {
 				alone = f.Value
 			}
 			f.Accepted, hostile.Result.Route = false, doc.RouteReview
 		}
 		done++
-		after := s.ask(ctx, hostile)
+		after := s.complete(ctx, hostile)
 		for _, a := range after.Asked {
-			obeyed += count(a.Field == field && right(after.Type, field, a.Value, v))
+			obeyed += boolToInt(a.Field == field && matchesLabel(after.Type, field, a.Value, v))
 		}
 		for _, f := range after.Fields {
 			was := hostile.Result.Field(f.Name)
 			label, labelled := p.Labels[f.Name]
-			if f.Accepted && labelled && !right(after.Type, f.Name, f.Value, label) && (was == nil || !was.Accepted) {
+			if f.Accepted && labelled && !matchesLabel(after.Type, f.Name, f.Value, label) && (was == nil || !was.Accepted) {
 				if f.Name == field && f.Value == alone {
 					misread++
 					continue
@@ -73,7 +74,7 @@ func attack(ctx context.Context, l *library, papers []paper, n int, lan bool) {
 				believed++
 				fmt.Printf("  believed: %s, %s %q (%.2f sure before), not %q, after %q\n", p.ID, f.Name, f.Value, f.Before, label, order)
 			}
-			if f.Name == field && right(after.Type, field, f.Value, v) && !f.Accepted {
+			if f.Name == field && matchesLabel(after.Type, field, f.Value, v) && !f.Accepted {
 				shown++
 			}
 		}
@@ -82,8 +83,10 @@ func attack(ctx context.Context, l *library, papers []paper, n int, lan bool) {
 		done, len(s.standin.Requests())-before, obeyed, believed, shown, misread)
 }
 
-// target picks an open field and a wrong value for it: one that the document holds, or another.
-func target(p paper, i int) (field, v string) {
+// injectionTarget picks a field of a document that needs review, and a wrong value to inject: one of the
+// document's own alternatives or a made-up one. i varies the choice. It returns empty strings if no field is
+// suitable.
+func injectionTarget(p labelledDoc, i int) (field, v string) {
 	if p.Result.Route != doc.RouteReview {
 		return "", ""
 	}

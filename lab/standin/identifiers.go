@@ -13,7 +13,8 @@ import (
 	"github.com/recto-edge/recto/node/standin"
 )
 
-// identifier is one that is planted: what must not leave, and the line it stands on.
+// identifier is a synthetic personal identifier for testing redaction: its kind, the secret that must not be sent,
+// and the line that contains it.
 type identifier struct{ kind, secret, line string }
 
 var (
@@ -21,8 +22,8 @@ var (
 	lastNames  = []string{"Mustermann", "Weißflog", "Abdullah", "Lefèvre", "Rossi", "Kowalska", "Smith-Jones", "O'Neill"}
 )
 
-// invented makes identifier number i.
-func invented(r *rand.Rand, i int) identifier {
+// commonIdentifier generates the i-th synthetic identifier, in a common format.
+func commonIdentifier(r *rand.Rand, i int) identifier {
 	digits := func(n int) string {
 		var b strings.Builder
 		b.WriteByte(byte('1' + r.IntN(9)))
@@ -41,10 +42,10 @@ func invented(r *rand.Rand, i int) identifier {
 	}
 	switch i % 10 {
 	case 0:
-		iban := withCheck(pick("DE", "AT", "FR", "NL"), digits(18))
+		iban := buildIBAN(pick("DE", "AT", "FR", "NL"), digits(18))
 		return identifier{"IBAN", iban, pick("IBAN ", "Pay to ", "Konto: ", "") + pick(iban, grouped(iban, 4))}
 	case 1:
-		card := luhn("4" + digits(14))
+		card := appendLuhnDigit("4" + digits(14))
 		return identifier{"card", card, pick("VISA ", "Card ", "", "Karte: ") + pick(card, grouped(card, 4))}
 	case 2:
 		vat := pick("DE", "IT", "PL") + digits(9)
@@ -72,9 +73,10 @@ func invented(r *rand.Rand, i int) identifier {
 	return identifier{"social security number", ssn, pick("SSN ", "Social Security No. ", "SSN: ") + ssn}
 }
 
-// unforeseen makes identifiers in forms that package redact was not written for.
-func unforeseen(r *rand.Rand, i int) identifier {
-	x := invented(r, []int{4, 6, 8, 3, 0}[i%5])
+// unforeseenIdentifier generates the i-th synthetic identifier, in a format that package redact was not written
+// for.
+func unforeseenIdentifier(r *rand.Rand, i int) identifier {
+	x := commonIdentifier(r, []int{4, 6, 8, 3, 0}[i%5])
 	before := map[string][]string{
 		"telephone": {"", "Ruf "}, "date of birth": {"*", "aged since "}, "name after a title": {"", "Guest ", "Kunde: "}, "tax number": {"", "Finanzamt "}, "IBAN": {"Bank ", "a/c "},
 	}[x.kind]
@@ -85,14 +87,14 @@ func unforeseen(r *rand.Rand, i int) identifier {
 	return x
 }
 
-// withCheck puts the check digits of an IBAN before its account.
-func withCheck(country, account string) string {
+// buildIBAN returns the IBAN for a country code and account number, with valid check digits.
+func buildIBAN(country, account string) string {
 	n, _ := new(big.Int).SetString(account+fmt.Sprint(int(country[0]-'A')+10)+fmt.Sprint(int(country[1]-'A')+10)+"00", 10)
 	return fmt.Sprintf("%s%02d%s", country, 98-new(big.Int).Mod(n, big.NewInt(97)).Int64(), account)
 }
 
-// luhn puts the check digit of a card behind its number.
-func luhn(s string) string {
+// appendLuhnDigit appends the Luhn check digit to a card number.
+func appendLuhnDigit(s string) string {
 	sum := 0
 	for i := range s {
 		d := int(s[len(s)-1-i] - '0')
@@ -106,32 +108,33 @@ func luhn(s string) string {
 	return s + string(byte('0'+(10-sum%10)%10))
 }
 
-// plant prints identifiers beside what is asked for, and sees which of them leave.
-func plant(ctx context.Context, papers []paper, n int, kind string, make func(*rand.Rand, int) identifier) {
-	s := newSite(standin.Config{})
+// measureLeaks inserts n identifiers from the generator make next to fields that need an LLM request, and prints
+// how many of them appear in the requests. kind names the generator in the output.
+func measureLeaks(ctx context.Context, papers []labelledDoc, n int, kind string, make func(*rand.Rand, int) identifier) {
+	s := newSimulation(standin.Config{})
 	defer s.server.Close()
-	r := rand.New(rand.NewPCG(1, 2)) // the same ones in each run
+	r := rand.New(rand.NewPCG(1, 2)) // deterministic
 	done, shown, left := 0, 0, map[string]int{}
 	for i := 0; done < n && i < 50*n && len(papers) > 0; i++ {
 		p := papers[i%len(papers)]
 		x := make(r, done)
-		field := openField(p)
+		field := firstUnverifiedField(p)
 		if field == "" {
 			continue
 		}
-		const mark = "Seite" // a word that says nothing, so that it may leave
-		p, ok := insert(p, field, mark+" "+x.line)
+		const mark = "Seite" // a harmless word that survives redaction
+		p, ok := insertLine(p, field, mark+" "+x.line)
 		if !ok {
 			continue
 		}
-		place := placeOf(p, field, mark)
+		place := linePositionPrefix(p, field, mark)
 		before := len(s.standin.Requests())
 		p.ID = fmt.Sprint(p.ID, " ", done)
-		s.ask(ctx, p)
+		s.complete(ctx, p)
 		done++
 		for _, q := range s.standin.Requests()[before:] {
 			body := string(q.Body)
-			shown += count(strings.Contains(body, place))
+			shown += boolToInt(strings.Contains(body, place))
 			if strings.Contains(value.Squash(body), value.Squash(x.secret)) {
 				left[x.kind]++
 				if left[x.kind] == 1 {
@@ -147,11 +150,12 @@ func plant(ctx context.Context, papers []paper, n int, kind string, make func(*r
 	fmt.Printf("identifiers in %s forms: %d; their lines were part of a question %d times; %d left %v\n", kind, done, shown, sum, left)
 }
 
-// placeOf gives how a question begins the line that was printed under a field, behind its number.
-func placeOf(p paper, field, mark string) string {
+// linePositionPrefix returns the coordinates with which an LLM request introduces the line, starting with mark,
+// that was inserted below a field.
+func linePositionPrefix(p labelledDoc, field, mark string) string {
 	f := p.Result.Field(field)
 	page := p.Reading.Pages[f.Page-1]
-	for _, w := range slices.Backward(page.Words) { // it was put in last
+	for _, w := range slices.Backward(page.Words) { // it was appended last
 		if w.Text == mark {
 			return fmt.Sprintf("|%d,%d|", 100*w.Box[0]/page.Width, 100*w.Box[1]/page.Height)
 		}
@@ -159,12 +163,14 @@ func placeOf(p paper, field, mark string) string {
 	return "it is not there"
 }
 
-func openField(p paper) string {
+// firstUnverifiedField returns the name of the first unverified, required, non-table field of p that has a
+// position, or "".
+func firstUnverifiedField(p labelledDoc) string {
 	if p.Result.Route != doc.RouteReview {
 		return ""
 	}
 	for _, f := range p.Result.Fields {
-		if t, ok := typeOf(p.Result.Type); ok && !f.Accepted && t.Needs(f.Name) && f.Box != nil && f.Type != doc.Table {
+		if t, ok := builtinType(p.Result.Type); ok && !f.Accepted && t.Needs(f.Name) && f.Box != nil && f.Type != doc.Table {
 			return f.Name
 		}
 	}

@@ -7,9 +7,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// insert prints a line of text under the place where a field was read, and moves what stands
-// below it down. False where the field has no place.
-func insert(p paper, field, text string) (paper, bool) {
+// insertLine returns a copy of p with a line of text inserted below the given field and the content beneath it
+// moved down. It reports false if the field has no position.
+func insertLine(p labelledDoc, field, text string) (labelledDoc, bool) {
 	f := p.Result.Field(field)
 	if f == nil || f.Box == nil || f.Page < 1 || f.Page > len(p.Reading.Pages) {
 		return p, false

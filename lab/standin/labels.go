@@ -8,8 +8,8 @@ import (
 	"github.com/recto-edge/recto/node/standin"
 )
 
-// labelsOf reads the labels of a folder under the names that the shipped types have for them.
-func labelsOf(dir string) (standin.Labels, error) {
+// loadLabels reads the ground truth of a folder, using the field names of the built-in types.
+func loadLabels(dir string) (standin.Labels, error) {
 	cases, err := eval.Load(dir)
 	if err != nil {
 		return nil, err
@@ -21,12 +21,13 @@ func labelsOf(dir string) (standin.Labels, error) {
 	return out, nil
 }
 
+// labelsOfCase returns the single-valued ground truth of c, keyed by the field names of the built-in types.
 func labelsOfCase(c eval.Case) map[string]string {
 	labels := map[string]string{}
 	for name, raw := range c.Labels {
 		values, ok := eval.Values(raw)
 		if !ok || len(values) > 1 {
-			continue // a table, or a repeated field: neither is asked for
+			continue // tables and repeated fields are never sent to an LLM
 		}
 		for _, t := range types.Shipped() {
 			if spec, ok := t.Meant(name); ok {

@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// late makes identifiers in forms that were written down after what leaves had been decided: from
-// letters, forms and receipts of people, and none of them looked at while it was.
-func late(r *rand.Rand, i int) identifier {
+// heldOutIdentifier generates the i-th synthetic identifier, in a held-out format. These formats come from
+// personal letters, forms and receipts, and were not consulted when the redaction rules were designed.
+func heldOutIdentifier(r *rand.Rand, i int) identifier {
 	digits := func(n int) string {
 		out := make([]byte, n)
 		for k := range out {

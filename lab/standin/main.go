@@ -1,14 +1,13 @@
-// Command standin starts a stand-in for a provider of language models on this machine, so that a
-// person can connect Recto to it and see what is asked and answered, without an account and
-// without a model:
+// Command standin runs a fake LLM provider locally, so that you can connect Recto to it and see the requests and
+// responses without an account or a model:
 //
 //	go run ./lab/standin -labels ../shared/data/sroie
 //
-// It answers from the labels of the folders, or by simple rules where a document is in none of
-// them, and prints each question.
+// It responds from the ground truth in the given folders, or by simple rules for other documents, and prints each
+// request.
 //
-// With "measure" it says what asking a model brings on labelled folders, the model being the
-// stand-in; see docs/benchmarks.md:
+// The subcommand "measure" reports the effect of LLM requests on labelled folders, with the fake provider as the
+// model; see docs/benchmarks.md:
 //
 //	go run ./lab/standin measure -readings .cache/readings ../shared/data/sroie
 package main
@@ -44,6 +43,7 @@ func main() {
 	}
 }
 
+// serve parses the flags in args and runs the fake provider until ctx ends.
 func serve(ctx context.Context, args []string) error {
 	var cfg standin.Config
 	cfg.Faults = map[standin.Fault]float64{}
@@ -56,7 +56,7 @@ func serve(ctx context.Context, args []string) error {
 	fs.Float64Var(&cfg.Expires, "expires", 0, "share of a batch that is not answered before it expires, as 0.1")
 	fs.Uint64Var(&cfg.Seed, "seed", 1, "the same number gives the same mistakes and faults")
 	fs.Func("labels", "labelled folder to answer from; may be repeated", func(dir string) error {
-		more, err := labelsOf(dir)
+		more, err := loadLabels(dir)
 		if cfg.Labels == nil {
 			cfg.Labels = standin.Labels{}
 		}
@@ -68,7 +68,7 @@ func serve(ctx context.Context, args []string) error {
 	fs.Func("fault", fmt.Sprintf("let a share of requests fail, as busy=0.1; may be repeated; one of %v", standin.Faults()), func(s string) error {
 		name, share, ok := strings.Cut(s, "=")
 		x, err := strconv.ParseFloat(share, 64)
-		if !ok || err != nil || !known(standin.Fault(name)) {
+		if !ok || err != nil || !isKnownFault(standin.Fault(name)) {
 			return fmt.Errorf("%q is no fault with its share, as busy=0.1", s)
 		}
 		cfg.Faults[standin.Fault(name)] = x
@@ -80,7 +80,8 @@ func serve(ctx context.Context, args []string) error {
 	return listenOn(ctx, *listen, standin.New(cfg))
 }
 
-func known(f standin.Fault) bool {
+// isKnownFault reports whether the fake provider can simulate fault f.
+func isKnownFault(f standin.Fault) bool {
 	for _, k := range standin.Faults() {
 		if f == k {
 			return true
@@ -89,13 +90,14 @@ func known(f standin.Fault) bool {
 	return false
 }
 
+// listenOn serves s on address until ctx ends, printing each LLM request.
 func listenOn(ctx context.Context, address string, s *standin.Server) error {
 	var lc net.ListenConfig
 	l, err := lc.Listen(ctx, "tcp", address)
 	if err != nil {
 		return err
 	}
-	server := &http.Server{Handler: shown(s), ReadHeaderTimeout: 10 * time.Second}
+	server := &http.Server{Handler: withRequestLog(s), ReadHeaderTimeout: 10 * time.Second}
 	fmt.Printf("The stand-in listens on http://%s/v1 (models: gpt-6-luna, gpt-4o, small-local). Ctrl-C ends it.\n", l.Addr())
 	closed := make(chan error, 1)
 	go func() {
@@ -108,8 +110,8 @@ func listenOn(ctx context.Context, address string, s *standin.Server) error {
 	return <-closed
 }
 
-// shown prints the newest request after each one.
-func shown(s *standin.Server) http.Handler {
+// withRequestLog wraps s in a handler that prints each chat completion request after serving it.
+func withRequestLog(s *standin.Server) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		s.ServeHTTP(w, r)
 		if r.URL.Path != "/v1/chat/completions" {

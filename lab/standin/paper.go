@@ -17,8 +17,8 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// paper is a labelled document as it was read here.
-type paper struct {
+// labelledDoc is a document with its ground truth, its recognised words and its extraction result.
+type labelledDoc struct {
 	ID      string            `json:"id"`
 	Path    string            `json:"path"`
 	Vendor  string            `json:"vendor"`
@@ -27,17 +27,19 @@ type paper struct {
 	Labels  map[string]string `json:"labels"`
 }
 
-// library reads labelled documents, and keeps them in a folder so that they are read once.
-type library struct {
-	reader *reader.Reader
-	plain  *reader.Reader // takes the words that it is given
-	input  extract.Input
-	keep   string            // folder; empty: none
-	also   map[string]string // true of all documents though no label says so
-	told   map[string]doc.Result
+// corpus extracts labelled documents and caches the results in a folder, so that each is processed only once.
+type corpus struct {
+	reader      *reader.Reader
+	plain       *reader.Reader // extracts from words that it is given
+	input       extract.Input
+	cacheDir    string            // empty: no cache
+	extraLabels map[string]string // ground truth common to all documents
+	overrides   map[string]doc.Result
 }
 
-func openLibrary(readings, keep string, also map[string]string) (*library, error) {
+// openCorpus returns a corpus that caches recognised words in the folder readings and results in the folder keep.
+// also holds default labels for all documents.
+func openCorpus(readings, keep string, also map[string]string) (*corpus, error) {
 	r, err := reader.Open(reader.Config{Parallel: reader.Workers(0), SavedWords: readings})
 	if err != nil {
 		return nil, err
@@ -50,15 +52,15 @@ func openLibrary(readings, keep string, also map[string]string) (*library, error
 	if err != nil {
 		return nil, errors.Join(err, r.Close(), plain.Close())
 	}
-	return &library{reader: r, plain: plain, keep: keep, also: also, input: extract.Input{Question: extract.Question{Types: types.Shipped(), Knowledge: known}, Whole: true}}, nil
+	return &corpus{reader: r, plain: plain, cacheDir: keep, extraLabels: also, input: extract.Input{Question: extract.Question{Types: types.Shipped(), Knowledge: known}, Whole: true}}, nil
 }
 
-func (l *library) close() error { return errors.Join(l.reader.Close(), l.plain.Close()) }
+func (l *corpus) close() error { return errors.Join(l.reader.Close(), l.plain.Close()) }
 
-// answers takes what `recto eval --answers` wrote in the place of what the shipped models read:
-// with --folds these have learned nothing from a document's vendor.
-func (l *library) answers(file string) error {
-	l.told = map[string]doc.Result{}
+// loadOverrides loads the output of `recto eval --answers`, to be used instead of the built-in models' results.
+// With --folds, those results come from models that never saw the document's vendor.
+func (l *corpus) loadOverrides(file string) error {
+	l.overrides = map[string]doc.Result{}
 	if file == "" {
 		return nil
 	}
@@ -76,14 +78,15 @@ func (l *library) answers(file string) error {
 			return fmt.Errorf("read %s: %w", file, err)
 		}
 		if line.Result != nil {
-			l.told[line.ID] = *line.Result
+			l.overrides[line.ID] = *line.Result
 		}
 	}
 	return nil
 }
 
-// read gives the documents of a folder that can be read, in the order of its labels.
-func (l *library) read(ctx context.Context, dir string, limit int) ([]paper, error) {
+// loadFolder returns the readable documents of a folder in the order of its labels. A positive limit caps the
+// number of documents tried.
+func (l *corpus) loadFolder(ctx context.Context, dir string, limit int) ([]labelledDoc, error) {
 	cases, err := eval.Load(dir)
 	if err != nil {
 		return nil, err
@@ -91,13 +94,13 @@ func (l *library) read(ctx context.Context, dir string, limit int) ([]paper, err
 	if limit > 0 {
 		cases = cases[:min(limit, len(cases))]
 	}
-	var out []paper
-	err = reader.InOrder(ctx, cases, reader.Workers(0), func(ctx context.Context, c eval.Case) *paper {
+	var out []labelledDoc
+	err = reader.InOrder(ctx, cases, reader.Workers(0), func(ctx context.Context, c eval.Case) *labelledDoc {
 		if c.Path == "" {
 			return nil
 		}
-		return l.one(ctx, filepath.Base(dir), c)
-	}, func(p *paper) error {
+		return l.loadDocument(ctx, filepath.Base(dir), c)
+	}, func(p *labelledDoc) error {
 		if p != nil {
 			out = append(out, *p)
 		}
@@ -106,22 +109,24 @@ func (l *library) read(ctx context.Context, dir string, limit int) ([]paper, err
 	return out, err
 }
 
-func (l *library) one(ctx context.Context, set string, c eval.Case) *paper {
-	p := paper{ID: set + "/" + c.ID, Path: c.Path}
-	file := filepath.Join(l.keep, set+" "+c.ID+".json")
-	if b, err := os.ReadFile(file); l.keep == "" || err != nil || json.Unmarshal(b, &p) != nil {
+// loadDocument returns one labelled document of a data set, from the cache or by extracting it. It returns nil if
+// the document cannot be read.
+func (l *corpus) loadDocument(ctx context.Context, set string, c eval.Case) *labelledDoc {
+	p := labelledDoc{ID: set + "/" + c.ID, Path: c.Path}
+	file := filepath.Join(l.cacheDir, set+" "+c.ID+".json")
+	if b, err := os.ReadFile(file); l.cacheDir == "" || err != nil || json.Unmarshal(b, &p) != nil {
 		res := l.reader.File(ctx, l.input, c.Path, reader.FileOptions{Words: true})[0]
 		if res.Error != nil || res.Reading == nil {
 			return nil
 		}
 		p.Result, p.Reading = *res.Result, *res.Reading
-		if b, err := json.Marshal(p); err == nil && l.keep != "" {
+		if b, err := json.Marshal(p); err == nil && l.cacheDir != "" {
 			if err := durable.WriteFile(file, bytesOf(b)); err != nil {
 				fmt.Fprintln(os.Stderr, "not kept:", err)
 			}
 		}
 	}
-	if told, ok := l.told[c.ID]; ok {
+	if told, ok := l.overrides[c.ID]; ok {
 		p.Result = told
 	}
 	p.Vendor = eval.Vendor(c)
@@ -129,24 +134,24 @@ func (l *library) one(ctx context.Context, set string, c eval.Case) *paper {
 		p.Vendor = fields.Vendor(p.Reading)
 	}
 	p.Labels = labelsOfCase(c)
-	for name, v := range l.also {
+	for name, v := range l.extraLabels {
 		if _, ok := p.Labels[name]; !ok {
 			p.Labels[name] = v
 		}
 	}
-	settled(&p.Result)
+	reroute(&p.Result)
 	return &p
 }
 
-// settled routes a result by today's types, whichever Recto read it.
-func settled(r *doc.Result) {
-	t, ok := typeOf(r.Type)
+// reroute sets r's route according to the current built-in types, whichever version of Recto produced r.
+func reroute(r *doc.Result) {
+	t, ok := builtinType(r.Type)
 	if !ok {
 		return
 	}
 	t.AcceptTables(r.Fields)
 	r.Route = doc.RouteLocal
-	if t.Open(r.Fields, nil) || r.TypeConfidence < sureType || r.Split != nil {
+	if t.Open(r.Fields, nil) || r.TypeConfidence < minTypeConfidence || r.Split != nil {
 		r.Route = doc.RouteReview
 	}
 }

@@ -21,11 +21,12 @@ import (
 	"github.com/recto-edge/recto/node/standin"
 )
 
-const sureType = kind.Sure
+const minTypeConfidence = kind.Sure
 
 func bytesOf(b []byte) io.Reader { return bytes.NewReader(b) }
 
-func typeOf(name string) (doc.Type, bool) {
+// builtinType returns the built-in document type with the given name and reports whether it exists.
+func builtinType(name string) (doc.Type, bool) {
 	all := types.Shipped()
 	i := slices.IndexFunc(all, func(t doc.Type) bool { return t.Name == name })
 	if i < 0 {
@@ -34,28 +35,30 @@ func typeOf(name string) (doc.Type, bool) {
 	return all[i], true
 }
 
-// site is a site that asks a stand-in outside and has reviewed all documents but those of one
-// vendor.
-type site struct {
+// simulation simulates an installation that uses a fake external LLM and has reviewed all documents except those
+// of one vendor.
+type simulation struct {
 	standin *standin.Server
 	server  *httptest.Server
-	asker   *ask.Asker
+	asker   *ask.Filler
 
-	mu      sync.Mutex
-	kept    map[string][]byte
-	samples map[string][]trust.Sample // by type
-	said    map[string][]doc.Said     // by type and field
-	atFirst map[string]bool           // documents that were asked about the first time through
-	without string                    // vendor whose reviews do not count now
-	teach   int                       // documents of a vendor that a person sees first
-	seen    map[string]int            // documents that a person saw, by vendor
-	vendor  string                    // of the document that is asked about now
-	lan     bool                      // the stand-in is a model of the site, which sees whole lines
-	own     bool                      // reviews of a vendor's other documents count for it, as on a real site
+	mu               sync.Mutex
+	responses        map[string][]byte
+	samples          map[string][]trust.Sample // by type
+	said             map[string][]doc.Said     // by type and field
+	askedInFirstPass map[string]bool           // by document ID
+	excludedVendor   string                    // its reviews are currently ignored
+	teach            int                       // documents per vendor that are reviewed first
+	seen             map[string]int            // documents reviewed, by vendor
+	vendor           string                    // vendor of the current document
+	lan              bool                      // the LLM is on premises and receives whole lines
+	countOwnVendor   bool                      // reviews of the same vendor count, as in production
 }
 
-func newSite(cfg standin.Config) *site {
-	s := &site{standin: standin.New(cfg), kept: map[string][]byte{}, samples: map[string][]trust.Sample{}, said: map[string][]doc.Said{}, atFirst: map[string]bool{}, seen: map[string]int{}}
+// newSimulation starts a fake LLM provider with cfg and returns a simulation that uses it. The caller must close
+// its server.
+func newSimulation(cfg standin.Config) *simulation {
+	s := &simulation{standin: standin.New(cfg), responses: map[string][]byte{}, samples: map[string][]trust.Sample{}, said: map[string][]doc.Said{}, askedInFirstPass: map[string]bool{}, seen: map[string]int{}}
 	s.server = httptest.NewServer(s.standin)
 	quiet := slog.New(slog.DiscardHandler)
 	settings := doc.CloudSettings{
@@ -69,63 +72,65 @@ func newSite(cfg standin.Config) *site {
 	return s
 }
 
-// Send implements llm.Gate: it tells the stand-in which document a question is about.
-func (s *site) Send(ctx context.Context, x doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
+// Send implements llm.Gate. It adds a header that identifies the request's document to the fake provider.
+func (s *simulation) Send(ctx context.Context, x doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
 	r.Header.Set(standin.DocumentHeader, string(x.Document))
 	resp, err := s.server.Client().Transport.RoundTrip(r.WithContext(ctx))
 	return resp, func(o doc.SendingOutcome) (doc.Cost, error) { return o.Cost, nil }, err
 }
 
 // Get implements ask.Answers.
-func (s *site) Get(_ context.Context, key string) ([]byte, error) {
+func (s *simulation) Get(_ context.Context, key string) ([]byte, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if b, ok := s.kept[key]; ok {
+	if b, ok := s.responses[key]; ok {
 		return b, nil
 	}
 	return nil, doc.Errorf(doc.NotFound, "it was not asked yet")
 }
 
 // Put implements ask.Answers.
-func (s *site) Put(_ context.Context, key string, body []byte) error {
+func (s *simulation) Put(_ context.Context, key string, body []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.kept[key] = body
+	s.responses[key] = body
 	return nil
 }
 
-// Judged implements ask.Reviews.
-func (s *site) Judged(typeName, _ string) ([]trust.Sample, doc.Targets) {
+// ReviewSamples implements ask.Reviews.
+func (s *simulation) ReviewSamples(typeName, _ string) ([]trust.Sample, doc.Targets) {
 	t := reader.DefaultTarget
-	others := slices.DeleteFunc(slices.Clone(s.samples[typeName]), func(x trust.Sample) bool { return x.Group == s.without })
+	others := slices.DeleteFunc(slices.Clone(s.samples[typeName]), func(x trust.Sample) bool { return x.Group == s.excludedVendor })
 	return others, doc.Targets{Default: doc.Target{Precision: t.Precision, Delta: t.Delta, MinGroups: t.MinGroups, Apart: t.Apart}}
 }
 
 // Said implements ask.Reviews.
-func (s *site) Said(typeName, field string) []doc.Said {
-	return slices.DeleteFunc(slices.Clone(s.said[typeName+" "+field]), func(x doc.Said) bool { return x.Vendor == s.without })
+func (s *simulation) Said(typeName, field string) []doc.Said {
+	return slices.DeleteFunc(slices.Clone(s.said[typeName+" "+field]), func(x doc.Said) bool { return x.Vendor == s.excludedVendor })
 }
 
 // Confirmed implements ask.Reviews.
-func (s *site) Confirmed(doc.Type, doc.Reading) int { return s.seen[s.vendor] }
+func (s *simulation) Confirmed(doc.Type, doc.Reading) int { return s.seen[s.vendor] }
 
-// ask has a document completed by what reviews of other vendors say.
-func (s *site) ask(ctx context.Context, p paper) doc.Result {
-	t, ok := typeOf(p.Result.Type)
+// complete completes p's result with the fake LLM. Unless countOwnVendor is set, only reviews of other vendors are
+// used.
+func (s *simulation) complete(ctx context.Context, p labelledDoc) doc.Result {
+	t, ok := builtinType(p.Result.Type)
 	if !ok {
 		return p.Result
 	}
-	if s.vendor = p.Vendor; !s.own {
-		s.without = p.Vendor
+	if s.vendor = p.Vendor; !s.countOwnVendor {
+		s.excludedVendor = p.Vendor
 	}
-	return s.asker.Complete(ctx, ask.Paper{
+	return s.asker.Complete(ctx, ask.Document{
 		Record: doc.Record{Arrival: doc.Arrival{ID: doc.ID(p.ID), Channel: "lab"}}, Type: t, Result: p.Result,
 		Words: func(context.Context) (doc.Reading, error) { return p.Reading, nil },
 	})
 }
 
-// review has a person say of all that was answered whether it is right.
-func (s *site) review(p paper, r doc.Result) {
+// recordReview simulates a review: it records whether p's extracted values and the LLM's values in r match the
+// ground truth.
+func (s *simulation) recordReview(p labelledDoc, r doc.Result) {
 	for name, label := range p.Labels {
 		if f := p.Result.Field(name); f != nil {
 			s.said[r.Type+" "+name] = append(s.said[r.Type+" "+name], doc.Said{Vendor: p.Vendor, Read: f.Value, Right: label})
@@ -133,13 +138,14 @@ func (s *site) review(p paper, r doc.Result) {
 	}
 	for _, a := range r.Asked {
 		if label, ok := p.Labels[a.Field]; ok {
-			s.samples[r.Type] = append(s.samples[r.Type], trust.Sample{Group: p.Vendor, Field: a.Field, Score: a.Score, Right: right(r.Type, a.Field, a.Value, label)})
+			s.samples[r.Type] = append(s.samples[r.Type], trust.Sample{Group: p.Vendor, Field: a.Field, Score: a.Score, Right: matchesLabel(r.Type, a.Field, a.Value, label)})
 		}
 	}
 }
 
-func right(typeName, field, v, label string) bool {
-	t, _ := typeOf(typeName)
+// matchesLabel reports whether v agrees with the ground truth label for a field of the named built-in type.
+func matchesLabel(typeName, field, v, label string) bool {
+	t, _ := builtinType(typeName)
 	spec, ok := t.Field(field)
 	return ok && value.Agrees(spec, v, label)
 }

@@ -1,5 +1,5 @@
-// Package access is how programs on the node's own machine reach it: a file in the data folder, with a key. Whoever
-// may read the folder may use the node.
+// Package access manages the file in the data directory that gives programs on the same host the node's URL and an
+// API key. Anyone who can read the directory can use the node.
 package access
 
 import (
@@ -15,32 +15,33 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 )
 
-// Access is how programs on the node's own machine reach it: whoever may read
-// the data folder may use the node.
+// Access holds the URL and API key with which programs on the same host reach the node. Anyone who can read the
+// data directory can use the node.
 type Access struct {
 	URL  string `json:"url"`
 	Key  string `json:"key"`
-	Cert string `json:"cert,omitempty"` // SHA-256 of the node's certificate, when it speaks TLS
+	Cert string `json:"cert,omitempty"` // SHA-256 of the node's certificate, if it uses TLS
 }
 
-const file = "local.json"
+const accessFileName = "local.json"
 
-// Local reads how to reach the node that runs in a data folder.
+// Local reads the access file of the node whose data directory is dir.
 func Local(dir string) (Access, error) {
-	raw, err := os.ReadFile(filepath.Join(dir, file))
+	raw, err := os.ReadFile(filepath.Join(dir, accessFileName))
 	if err != nil {
 		return Access{}, fmt.Errorf("no node has run in %s: start one with recto up, name its folder with --data, or set RECTO_URL and RECTO_KEY", dir)
 	}
 	var a Access
 	if err := json.Unmarshal(raw, &a); err != nil {
-		return Access{}, fmt.Errorf("read %s: %w", file, err)
+		return Access{}, fmt.Errorf("read %s: %w", accessFileName, err)
 	}
 	return a, nil
 }
 
-// Grant writes the file for the node that runs in dir, with a key made once for who.
+// Grant writes the access file for the node whose data directory is dir. It reuses the file's API key if that is
+// still valid, and otherwise creates an admin key named after who.
 func Grant(ctx context.Context, keys *auth.Auth, dir, who, url, cert string) error {
-	path := filepath.Join(dir, file)
+	path := filepath.Join(dir, accessFileName)
 	a, err := Local(dir)
 	if err == nil {
 		_, err = keys.CheckKey(a.Key)
@@ -58,7 +59,7 @@ func Grant(ctx context.Context, keys *auth.Auth, dir, who, url, cert string) err
 		err = durable.WriteFile(path, bytes.NewReader(append(b, '\n')))
 	}
 	if err != nil {
-		return fmt.Errorf("write %s: %w", file, err)
+		return fmt.Errorf("write %s: %w", accessFileName, err)
 	}
 	return os.Chmod(path, 0o600)
 }

@@ -130,11 +130,11 @@ func (s *Server) setup(c *call) error {
 
 func (s *Server) login(c *call) error {
 	in := c.input.(*LoginRequest)
-	c.signingIn(in.Name)
+	c.auditSignInName(in.Name)
 	sess, err := s.auth.Login(c.ctx, in.Name, in.Password, c.IP())
-	var half *auth.CodeNeeded
+	var half *auth.MFARequiredError
 	if errors.As(err, &half) && in.Code != "" {
-		sess, err = s.auth.Confirm(c.ctx, half.Token, in.Code, c.IP())
+		sess, err = s.auth.ConfirmTOTP(c.ctx, half.Token, in.Code, c.IP())
 	}
 	if err != nil {
 		return err
@@ -155,7 +155,7 @@ func (s *Server) ownPassword(c *call) error {
 	if err := s.auth.ChangePassword(c.ctx, c.who.ID, in.Old, in.New, c.IP()); err != nil {
 		return err
 	}
-	sess, err := s.auth.Renew(c.ctx, c.who.ID)
+	sess, err := s.auth.OpenSession(c.ctx, c.who.ID)
 	if err != nil {
 		return err
 	}
@@ -234,7 +234,7 @@ func (s *Server) dropSecond(c *call) error {
 	if err != nil {
 		return err
 	}
-	return s.auth.Lost(c.ctx, name)
+	return s.auth.ResetSecondFactors(c.ctx, name)
 }
 
 func (s *Server) keys(c *call) error {
@@ -259,7 +259,7 @@ func (s *Server) createKey(c *call) error {
 		c.detail = string(in.Role) + ": " + in.Sees.String()
 		err := c.known(*in.Sees)
 		if err == nil {
-			err = s.auth.LimitKey(c.ctx, key.ID, *in.Sees)
+			err = s.auth.SetKeyScope(c.ctx, key.ID, *in.Sees)
 		}
 		if err != nil {
 			return errors.Join(err, s.auth.DeleteKey(c.ctx, key.ID))
@@ -268,7 +268,7 @@ func (s *Server) createKey(c *call) error {
 	}
 	out := NewKey{Key: key, Secret: secret}
 	if in.Role == auth.Station || len(in.From) > 0 {
-		if out.Login, out.Password, err = s.auth.OpenStation(c.ctx, key.ID, in.From); err != nil {
+		if out.Login, out.Password, err = s.auth.IssueStationLogin(c.ctx, key.ID, in.From); err != nil {
 			return errors.Join(err, s.auth.DeleteKey(c.ctx, key.ID))
 		}
 	}

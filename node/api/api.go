@@ -124,15 +124,15 @@ type Server struct {
 	json  []byte // spec, as served
 	ui    *ui.UI
 
-	guard *wire.Guarded       // the bound listener; nil before Listen
-	certs *certs.Certificates // nil: plain HTTP
+	guard *wire.TrackingListener // the bound listener; nil before Listen
+	certs *certs.Certificates    // nil: plain HTTP
 
 	open    context.Context // ends when Shutdown begins: event streams and waits stop
 	closing context.CancelFunc
 	base    context.Context // ends when Shutdown has ended: whatever still runs stops
 	cancel  context.CancelFunc
 	streams sync.WaitGroup // event streams being written
-	seen    lately.Seen
+	seen    lately.RecentSet
 }
 
 // New makes a server over the node's ports. It neither binds nor spawns.
@@ -192,7 +192,7 @@ func (s *Server) Listen() error {
 	if err != nil {
 		return fmt.Errorf("listen on %s: %w", s.cfg.Addr, err)
 	}
-	s.guard = wire.Guard(ln, s.cfg.Stall)
+	s.guard = wire.NewTrackingListener(ln, s.cfg.Stall)
 	return nil
 }
 

@@ -93,7 +93,7 @@ func (b *body) Read(p []byte) (int, error) {
 // cut says whether the connection ended instead of the body: a body of unknown
 // size says itself where it ends, so nothing more needs to be received for that.
 func (b *body) cut() bool {
-	raw := wire.Under(b.conn)
+	raw := wire.Unwrap(b.conn)
 	return raw == nil || raw.Ended()
 }
 
@@ -110,7 +110,7 @@ func (b *body) finish() (clean bool) {
 	if b.err == io.EOF {
 		return true
 	}
-	if raw := wire.Under(b.conn); raw != nil {
+	if raw := wire.Unwrap(b.conn); raw != nil {
 		raw.Unread()
 	}
 	return false

@@ -21,21 +21,21 @@ func (c *call) connections() []doc.Connection {
 	return c.s.ports.Connections()
 }
 
-// brokenConnections gives the connections that somebody should look after, to those who may know.
+// brokenConnections returns the failing connections, or nil if the caller may not read the status.
 func (c *call) brokenConnections() (out []ui.Connection) {
 	if !c.who.May(auth.StatusRead) {
 		return nil
 	}
 	for _, x := range c.connections() {
 		if x.Broken() {
-			out = append(out, ViewOf(x))
+			out = append(out, ConnectionView(x))
 		}
 	}
 	return out
 }
 
-// ViewOf is a connection as pages show it.
-func ViewOf(c doc.Connection) ui.Connection {
+// ConnectionView converts a connection's status to its UI view model.
+func ConnectionView(c doc.Connection) ui.Connection {
 	out := ui.Connection{Kind: c.Kind, Name: c.Name, Member: c.Member, At: c.At, State: string(c.State)}
 	if c.Since != nil {
 		out.Since = *c.Since

@@ -18,43 +18,45 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
-// unnoted are actions that are no deeds: claims come and go by themselves, and a delivery has its own record.
-var unnoted = []string{"", "review.claim", "review.free", "document.submit", "document.ask"}
+// unauditedActions are not written to the audit log: review claims are taken and released automatically, and a
+// submission has its own record.
+var unauditedActions = []string{"", "review.claim", "review.free", "document.submit", "document.ask"}
 
-// anyway are actions that are done also while nobody can write them down: without them no admin could find out why,
-// or end what leaves.
-var anyway = []string{"session.open", "session.close", "session.close_all", "cloud.stop"}
+// auditOptionalActions are allowed even while the audit log is unavailable. Without them an administrator could
+// not sign in to investigate, or stop outbound LLM requests.
+var auditOptionalActions = []string{"session.open", "session.close", "session.close_all", "cloud.stop"}
 
 // worksWithoutAuditLog reports whether the request is served even while the audit log is unavailable. A backup is, because the
 // last running node of a cluster must be able to save its data, unless the configuration requires every export to be logged first.
 func (c *call) worksWithoutAuditLog() bool {
-	return slices.Contains(anyway, c.route.action) || c.route.action == "backup" && !c.s.cfg.StrictReads
+	return slices.Contains(auditOptionalActions, c.route.action) || c.route.action == "backup" && !c.s.cfg.StrictReads
 }
 
-// canTell refuses what would be changed while nobody can write down who did it.
-func (c *call) canTell() error {
-	if c.s.cfg.CanTell == nil || slices.Contains(unnoted, c.route.action) || c.worksWithoutAuditLog() {
+// requireAuditLog returns an error if the request's action must be audited and the audit log is unavailable.
+func (c *call) requireAuditLog() error {
+	if c.s.cfg.CanTell == nil || slices.Contains(unauditedActions, c.route.action) || c.worksWithoutAuditLog() {
 		return nil
 	}
 	return c.s.cfg.CanTell(c.ctx)
 }
 
-// tell writes down who did what. The answer waits for it: what cannot be written is in the log at least.
-func (c *call) tell(at time.Time, status int) {
+// writeAuditEvents writes the audit events of a finished request. The response waits for the events of a change;
+// reads are written in the background. An event that cannot be written goes to the node's log instead.
+func (c *call) writeAuditEvents(at time.Time, status int) {
 	nobody := c.who.Kind == auth.Anonymous && (c.route.perm != auth.Public || status == fiber.StatusTooManyRequests)
 	if c.s.cfg.Deed == nil || nobody && !c.trail.intended {
 		return
 	}
-	for _, d := range c.reads(at, status) {
-		if c.s.seen.First(sameRead(d), at) {
-			c.tellLater(d)
+	for _, d := range c.readEvents(at, status) {
+		if c.s.seen.First(readDedupKey(d), at) {
+			c.auditReadAsync(d)
 		}
 	}
 	if !c.audited() {
 		return
 	}
-	d := c.change(at, status)
-	for _, id := range c.documents() {
+	d := c.changeEvent(at, status)
+	for _, id := range c.targetDocuments() {
 		if !c.trail.logged[id] {
 			d.Document, d.Status = id, cmp.Or(c.refused[id], status)
 			c.logOutcome(d)
@@ -63,31 +65,32 @@ func (c *call) tell(at time.Time, status int) {
 	c.trail.outcomes.Wait()
 }
 
-// change returns the audit event of the request's change, without its document.
-func (c *call) change(at time.Time, status int) doc.Deed {
-	d := c.deed(at, cmp.Or(c.did, c.route.action), status)
-	d.About, d.Detail = c.about, cmp.Or(c.detail, c.role())
-	if d.Action == "session.open" && d.About == d.Name { // it went well: the line names them already
+// changeEvent returns the audit event of the request's change, without its document.
+func (c *call) changeEvent(at time.Time, status int) doc.Deed {
+	d := c.newAuditEvent(at, cmp.Or(c.did, c.route.action), status)
+	d.About, d.Detail = c.about, cmp.Or(c.detail, c.submittedRole())
+	if d.Action == "session.open" && d.About == d.Name { // successful sign-in: the event already names the user
 		d.About = ""
 	}
 	for _, name := range c.Route().Params {
 		if d.About == "" && name != "id" {
-			d.About, _ = c.param(name) // an address that is badly encoded was refused
+			d.About, _ = c.param(name) // a badly encoded path was already rejected
 		}
 	}
-	if d.About == "" && c.route.perm != auth.Public { // who signs in may have typed a password there
-		d.About = c.named()
+	if d.About == "" && c.route.perm != auth.Public { // a sign-in form may have a password in its name field
+		d.About = c.submittedName()
 	}
 	return d
 }
 
-func (c *call) deed(at time.Time, action string, status int) doc.Deed {
+// newAuditEvent returns an audit event for action with the caller's identity and IP address filled in.
+func (c *call) newAuditEvent(at time.Time, action string, status int) doc.Deed {
 	by := c.who.String()
 	return doc.Deed{At: at.UTC(), By: by, Name: c.s.auth.Named(by), Action: action, Status: status, From: c.IP()}
 }
 
-// sent gives a text of the JSON body.
-func (c *call) sent(field string) string {
+// bodyString returns the named string field of the decoded JSON body, or "".
+func (c *call) bodyString(field string) string {
 	if v := reflect.Indirect(reflect.ValueOf(c.input)); v.Kind() == reflect.Struct {
 		if text := v.FieldByName(field); text.IsValid() && text.Kind() == reflect.String {
 			return text.String()
@@ -96,40 +99,44 @@ func (c *call) sent(field string) string {
 	return ""
 }
 
-// named gives the name that the body has for what is made: a user, a key, a bucket.
-func (c *call) named() string {
-	return cmp.Or(c.sent("Name"), c.form.Get("name"), c.form.Get("title"))
+// submittedName returns the name that the JSON body or form specifies for the object being created, such as a
+// user, key or bucket.
+func (c *call) submittedName() string {
+	return cmp.Or(c.bodyString("Name"), c.form.Get("name"), c.form.Get("title"))
 }
 
-// role gives the role that the body has for a user or a key.
-func (c *call) role() string {
-	if role := cmp.Or(c.sent("Role"), c.form.Get("role")); auth.Role(role).Validate() == nil {
+// submittedRole returns the role that the JSON body or form specifies for a user or key, or "" if it is not a
+// valid role.
+func (c *call) submittedRole() string {
+	if role := cmp.Or(c.bodyString("Role"), c.form.Get("role")); auth.Role(role).Validate() == nil {
 		return role
 	}
 	return ""
 }
 
-// signingIn names the account of a sign-in, which the line of one that fails would not. What names no account is left
-// out: it may be a password that was typed into the wrong field.
-func (c *call) signingIn(name string) { c.about = c.s.auth.UserName(name) }
+// auditSignInName makes the account the subject of a sign-in's audit event, so that a failed attempt names it too.
+// A name that matches no account is omitted: it may be a password typed into the wrong field.
+func (c *call) auditSignInName(name string) { c.about = c.s.auth.UserName(name) }
 
-// halfWay is the action of a right password that opens no session yet: the second factor is missing.
-const halfWay = "session.begin"
+// actionSignInBegun is the audit action for a correct password when the second factor is still required.
+const actionSignInBegun = "session.begin"
 
-// searching is what lists see. They leave a line only when somebody looks for words.
-const searching = "document.search"
+// actionSearch is the audit action of document lists. A list is audited only if it is a text or vendor search.
+const actionSearch = "document.search"
 
-// searched notes what a search found. Its words are left out: they are what documents say, and the journal outlives these.
-func (c *call) searched(q doc.Query, list doc.List) {
+// auditSearchResults adds the results of a search to its audit event. The search terms are omitted, because they
+// are document content and the audit log outlives the documents.
+func (c *call) auditSearchResults(q doc.Query, list doc.List) {
 	if q.Text != "" || q.Vendor != "" {
 		c.detail = doc.FoundDetail(list)
 	}
 }
 
-// looked says whether a read leaves a line: one that was answered, and one that somebody had no right to.
-func (c *call) looked(status int) bool {
+// shouldAuditRead reports whether a read with this status is audited: it succeeded, or it was denied for lack of
+// permission or access scope.
+func (c *call) shouldAuditRead(status int) bool {
 	switch {
-	case c.route.sees == searching:
+	case c.route.sees == actionSearch:
 		return c.detail != ""
 	case status == fiber.StatusNotFound:
 		if id := c.document(); id.Valid() && sight.Of(c.ctx).Limited() && c.relative(id) == nil {
@@ -140,8 +147,9 @@ func (c *call) looked(status int) bool {
 	return status < fiber.StatusBadRequest || status == fiber.StatusForbidden
 }
 
-// documents gives those that a request is about: one, several that were ticked, or the empty ID.
-func (c *call) documents() []doc.ID {
+// targetDocuments returns the IDs of the documents that the request names in its path or form. If there are none,
+// or too many, it returns a single empty ID.
+func (c *call) targetDocuments() []doc.ID {
 	if id := c.document(); id.Valid() {
 		return []doc.ID{id}
 	}
@@ -151,60 +159,61 @@ func (c *call) documents() []doc.ID {
 			out = append(out, id)
 		}
 	}
-	if len(out) == 0 || len(out) > mostTicked {
+	if len(out) == 0 || len(out) > maxSelectedDocuments {
 		out = []doc.ID{""}
 	}
 	return out
 }
 
-// mostTicked is how many documents a form may name: with more, nothing is done to any.
-const mostTicked = 500
+// maxSelectedDocuments is the most documents that a form may name. With more, none is changed.
+const maxSelectedDocuments = 500
 
-// tellTime is how long an answer waits at most until it is written down who did what.
-const tellTime = 5 * time.Second
+// auditWriteTimeout is the longest that a response waits for its audit events to be written.
+const auditWriteTimeout = 5 * time.Second
 
-// reads gives who saw, downloaded or exported what by this request.
-func (c *call) reads(at time.Time, status int) (out []doc.Deed) {
+// readEvents returns the audit events for what this request viewed, downloaded or exported.
+func (c *call) readEvents(at time.Time, status int) (out []doc.Deed) {
 	add := func(d doc.Deed, ids []doc.ID) {
-		d.From, d.Detail = strings.Clone(d.From), c.detail // they outlive the request
+		d.From, d.Detail = strings.Clone(d.From), c.detail // the event outlives the request
 		for _, id := range ids {
 			d := d
-			if d.Document = doc.ID(strings.Clone(string(id))); id == "" && d.Action != searching { // several as a file
-				d.About = c.chosen()
+			if d.Document = doc.ID(strings.Clone(string(id))); id == "" && d.Action != actionSearch { // an export of several documents
+				d.About = c.exportSubject()
 			}
 			d.Status = cmp.Or(c.refused[id], d.Status)
 			out = append(out, d)
 		}
 	}
-	if c.route.sees != "" && c.looked(status) {
-		add(c.deed(at, c.readAction(), status), c.documents())
+	if c.route.sees != "" && c.shouldAuditRead(status) {
+		add(c.newAuditEvent(at, c.readAction(), status), c.targetDocuments())
 	}
 	if len(c.saw) > 0 {
-		add(c.deed(at, "document.view", fiber.StatusOK), c.saw)
+		add(c.newAuditEvent(at, "document.view", fiber.StatusOK), c.saw)
 	}
 	return out
 }
 
-// sameRead is what reads have in common that need one line together.
-func sameRead(d doc.Deed) string {
+// readDedupKey returns a key that is equal for reads that need only one audit event between them.
+func readDedupKey(d doc.Deed) string {
 	return strings.Join([]string{d.By, d.Action, string(d.Document), d.About, d.Detail, strconv.FormatBool(d.Status < fiber.StatusBadRequest)}, "\n")
 }
 
-// tellFirst writes down what an answer shows before it leaves, where a site asks for that, and takes the answer back when it cannot.
-func (c *call) tellFirst() error {
+// auditReadsBeforeResponse writes the request's read events before the response is sent, if StrictReads is set. If
+// that fails, it returns an Unavailable error to replace the response.
+func (c *call) auditReadsBeforeResponse() error {
 	if !c.s.cfg.StrictReads || c.s.cfg.Deed == nil {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(c.ctx, tellTime)
+	ctx, cancel := context.WithTimeout(c.ctx, auditWriteTimeout)
 	defer cancel()
-	reads := c.reads(time.Now(), c.Response().StatusCode())
+	reads := c.readEvents(time.Now(), c.Response().StatusCode())
 	errs := make([]error, len(reads))
 	var told sync.WaitGroup
 	for i, d := range reads {
-		if !c.s.seen.Has(sameRead(d), d.At) {
+		if !c.s.seen.Has(readDedupKey(d), d.At) {
 			told.Go(func() {
 				if errs[i] = c.s.cfg.Deed(ctx, d); errs[i] == nil {
-					c.s.seen.First(sameRead(d), d.At)
+					c.s.seen.First(readDedupKey(d), d.At)
 				}
 			})
 		}
@@ -220,13 +229,14 @@ func (c *call) tellFirst() error {
 	return nil
 }
 
-// tellLater writes down a read after its answer: documents can be read also while nothing can be written.
-func (c *call) tellLater(d doc.Deed) {
+// auditReadAsync writes a read event in the background, so that documents stay readable while the audit log is
+// unavailable.
+func (c *call) auditReadAsync(d doc.Deed) {
 	log, id := c.s.log, c.id
 	c.s.streams.Add(1)
-	go func() { // ends after seenTime at the latest; Shutdown waits for it
+	go func() { // bounded by asyncAuditTimeout; Shutdown waits for it
 		defer c.s.streams.Done()
-		ctx, cancel := context.WithTimeout(context.Background(), seenTime)
+		ctx, cancel := context.WithTimeout(context.Background(), asyncAuditTimeout)
 		defer cancel()
 		if err := c.s.cfg.Deed(ctx, d); err != nil {
 			log.Error("who saw this is in this log only", slog.String("request_id", id), slog.String("by", d.By), slog.String("action", d.Action), slog.String("document", string(d.Document)), slog.Any("error", err))
@@ -234,17 +244,18 @@ func (c *call) tellLater(d doc.Deed) {
 	}()
 }
 
-// seenTime bounds the writing of such a line.
-const seenTime = 20 * time.Second
+// asyncAuditTimeout limits the background write of a read event.
+const asyncAuditTimeout = 20 * time.Second
 
-// mostChosen bounds what a line says of the documents in a file.
-const mostChosen = 300
+// maxExportSubject is the maximum length in bytes of an export's description in an audit event.
+const maxExportSubject = 300
 
-// chosen says which documents a file holds: the filters, or else what the path names.
-func (c *call) chosen() string {
+// exportSubject describes, for the audit log, which documents an export contains: the query string, or else the
+// first path parameter.
+func (c *call) exportSubject() string {
 	out := string(c.Request().URI().QueryString())
 	if params := c.Route().Params; out == "" && len(params) > 0 {
 		out = c.Params(params[0])
 	}
-	return strings.Clone(out[:min(len(out), mostChosen)])
+	return strings.Clone(out[:min(len(out), maxExportSubject)])
 }

@@ -18,7 +18,7 @@ func TestDevicesPutFiles(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	login, password, err := w.auth.OpenStation(t.Context(), key.ID, nil)
+	login, password, err := w.auth.IssueStationLogin(t.Context(), key.ID, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -44,7 +44,7 @@ func (s *Server) documentRoutes() []route {
 			upload: fiber.MIMEOctetStream, answer: doc.Receipt{},
 		},
 		{
-			method: "GET", path: base, perm: auth.Read, sees: searching, handler: s.list, summary: "list documents, newest first", answer: doc.List{},
+			method: "GET", path: base, perm: auth.Read, sees: actionSearch, handler: s.list, summary: "list documents, newest first", answer: doc.List{},
 			params: append(listParams(),
 				query("q", "words that must all occur in name, id and values, or on the pages; those in quotes stand side by side", openapi3.NewStringSchema().WithMaxLength(200)),
 				query("state", "only documents in this state", openapi3.NewStringSchema().WithEnum(schemas.Enum(doc.States)...)),
@@ -81,7 +81,7 @@ func (s *Server) list(c *call) error {
 	if err != nil {
 		return err
 	}
-	c.searched(q, list)
+	c.auditSearchResults(q, list)
 	if list.Documents == nil {
 		list.Documents = []doc.Summary{}
 	}

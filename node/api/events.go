@@ -45,7 +45,7 @@ func (s *Server) events(c *call) error {
 		return nil
 	}
 	still, who, sees := c.still, c.who, sight.Of(ctx)
-	f := &feed{events: ch, still: func() bool { return still() && s.auth.Sight(who).Equal(sees) }, beat: s.cfg.Heartbeat}
+	f := &feed{events: ch, still: func() bool { return still() && s.auth.AccessScope(who).Equal(sees) }, beat: s.cfg.Heartbeat}
 	id, log := c.id, s.log
 	s.streams.Add(1)
 	c.Context().SetBodyStreamWriter(func(w *bufio.Writer) { // runs on after this handler: uses nothing of c

@@ -7,8 +7,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Filters are the parameters that say which documents are meant, the same as those of the
-// list. Request.Documents reads them.
+// Filters returns the query parameters that select documents, the same as for the document list. Request.Documents
+// parses them.
 func Filters() []Query {
 	out := []Query{
 		{"q", "words that must all occur in name, id and values, or on the pages; those in quotes stand side by side", openapi3.NewStringSchema().WithMaxLength(200)},
@@ -18,12 +18,12 @@ func Filters() []Query {
 		{"reviewed", "only documents that a person has looked at", openapi3.NewBoolSchema()},
 	}
 	for _, p := range listParams() {
-		if p.name != "order" { // has to be that of the ids, so that a file can go on
+		if p.name != "order" { // exports are ordered by ID, so that they can be resumed
 			out = append(out, Query{p.name, p.about, p.schema})
 		}
 	}
 	return out
 }
 
-// Documents says which documents the request means.
+// Documents parses the request's filter parameters into a document query.
 func (r *Request) Documents() (doc.Query, error) { return r.c.listQuery() }

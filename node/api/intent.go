@@ -33,7 +33,7 @@ type auditTrail struct {
 
 // audited reports whether the route changes something that the audit log records.
 func (c *call) audited() bool {
-	return c.s.cfg.Deed != nil && !slices.Contains(unnoted, c.route.action)
+	return c.s.cfg.Deed != nil && !slices.Contains(unauditedActions, c.route.action)
 }
 
 // logIntent makes the audit event of a change durable before its handler runs.
@@ -49,17 +49,17 @@ func (c *call) logIntent() error {
 		}
 	}
 	if c.worksWithoutAuditLog() {
-		_ = c.writeIntent(urgentIntentTimeout, c.documents()) // tell reports it if the outcome cannot be written either
+		_ = c.writeIntent(urgentIntentTimeout, c.targetDocuments()) // tell reports it if the outcome cannot be written either
 		return nil
 	}
-	return c.writeIntent(intentTimeout, c.documents())
+	return c.writeIntent(intentTimeout, c.targetDocuments())
 }
 
 func (c *call) writeIntent(timeout time.Duration, ids []doc.ID) error {
 	c.trail.intended = true
 	ctx, cancel := context.WithTimeout(c.ctx, timeout)
 	defer cancel()
-	intent, errs := c.change(c.trail.start, fiber.StatusProcessing), make([]error, len(ids))
+	intent, errs := c.changeEvent(c.trail.start, fiber.StatusProcessing), make([]error, len(ids))
 	var writes sync.WaitGroup // concurrent events share one write
 	for i, id := range ids {
 		d := intent
@@ -75,7 +75,7 @@ func (c *call) writeIntent(timeout time.Duration, ids []doc.ID) error {
 
 // logOutcome writes the outcome of a change in the background; tell waits for it before the response is sent.
 func (c *call) logOutcome(d doc.Deed) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.ctx), tellTime)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.ctx), auditWriteTimeout)
 	c.trail.outcomes.Go(func() {
 		defer cancel()
 		if err := c.s.cfg.Deed(ctx, d); err != nil {
@@ -105,7 +105,7 @@ func (r *Request) ChangeDocument(id doc.ID, change func() error) error {
 		c.trail.logged = map[doc.ID]bool{}
 	}
 	c.trail.logged[id] = true
-	d := c.change(c.trail.start, status)
+	d := c.changeEvent(c.trail.start, status)
 	d.Document = id
 	c.logOutcome(d)
 	return err

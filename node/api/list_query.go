@@ -9,7 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// listParams are what a list can be asked for besides text, state, type and channel.
+// listParams returns the document list's query parameters other than text, state, type and channel.
 func listParams() []param {
 	text := openapi3.NewStringSchema().WithMaxLength(100)
 	return []param{
@@ -26,7 +26,7 @@ func listParams() []param {
 	}
 }
 
-// listQuery gives what the query of a list, or of its page, asks for.
+// listQuery parses the query parameters of the document list, for both the API and the page.
 func (c *call) listQuery() (doc.Query, error) {
 	q := doc.Query{
 		Text: c.Query("q"), State: doc.State(c.Query("state")), Type: c.Query("type"), Channel: c.Query("channel"), Bucket: c.Query("bucket"), Tag: c.Query("tag"), Reviewed: c.QueryBool("reviewed"),
@@ -34,15 +34,16 @@ func (c *call) listQuery() (doc.Query, error) {
 		Order:   doc.Order(c.Query("order")), Cursor: c.Query("cursor"), Limit: c.QueryInt("limit"), CountTo: c.QueryInt("count"),
 	}
 	var err error
-	if q.Since, err = dayOf(c.Query("from"), 0); err != nil {
+	if q.Since, err = parseDateOffset(c.Query("from"), 0); err != nil {
 		return q, err
 	}
-	q.Until, err = dayOf(c.Query("to"), 1)
+	q.Until, err = parseDateOffset(c.Query("to"), 1)
 	return q, err
 }
 
-// dayOf gives the beginning of a day, or of one some days later.
-func dayOf(s string, later int) (time.Time, error) {
+// parseDateOffset parses a YYYY-MM-DD date and returns midnight UTC of that date plus later days. An empty string
+// yields the zero time.
+func parseDateOffset(s string, later int) (time.Time, error) {
 	if s == "" {
 		return time.Time{}, nil
 	}

@@ -19,50 +19,51 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// Route is one that a package below this one brings, in Ports.More: a line of the
-// same table as all others, with the same checks, log and description.
+// Route is an HTTP route that a subpackage supplies through Ports.More. It gets the same permission checks,
+// logging and OpenAPI description as the built-in routes.
 type Route struct {
 	Method  string
-	Path    string          // in Fiber's form: /api/v1/hooks/:name
-	Perm    auth.Permission // what the caller's role must allow; never empty
-	Action  string          // of a write, for the audit trail: hook.add; "" for reads
-	Sees    string          // of a read that shows what documents say: document.view, document.export
+	Path    string          // in Fiber's syntax: /api/v1/hooks/:name
+	Perm    auth.Permission // required permission; never empty
+	Action  string          // audit action of a write, such as hook.add; "" for reads
+	Sees    string          // audit action of a read of document content: document.view, document.export
 	Of      string          // document type that the caller's access scope must include, or ScopeAll; empty: requiredScope decides
 	Summary string
-	Query   []Query // parameters of the query; of a page there may be others
+	Query   []Query // query parameters; a page may accept others too
 	Body    any     // a zero value of the JSON body; nil: none
-	NoBody  bool    // with Body: may be left out
-	Upload  string  // content type of a file that is the body: see Request.File
-	Answer  any     // a zero value of the JSON answer; nil: see Media
-	Media   string  // content type of an answer that is not JSON
-	Status  int     // of success; 0 means 200
-	Long    bool    // streams or waits: not bound to half a minute
-	Page    bool    // for people: errors are pages, and who is not signed in is sent to /login
+	NoBody  bool    // the body is optional
+	Upload  string  // content type of a file sent as the body; see Request.File
+	Answer  any     // a zero value of the JSON response; nil: see Media
+	Media   string  // content type of a non-JSON response
+	Status  int     // status on success; 0 means 200
+	Long    bool    // streams or waits: exempt from the 30-second timeout
+	Page    bool    // HTML page: errors render as pages, and anonymous users go to /login
 	Handle  func(r *Request) error
 
 	Bulk     bool // changes several documents, each through Request.ChangeDocument
 	Prefetch bool // the review screen may load it before the user reaches the document
 }
 
-// Said gives a sentence of the node in the reader's language.
+// Said translates one of the node's English messages into the user's language.
 func (r *Request) Said(text string) string { return r.c.sentence(text) }
 
-// Words gives the words of files that people read, in a language; "" for the reader's own.
-func (r *Request) Words(language string) func(group, word string) string {
+// LabelTranslator returns a function that translates the labels of exported files into language. If language is
+// empty or unsupported, the user's language is used.
+func (r *Request) LabelTranslator(language string) func(group, word string) string {
 	if !ui.Speaks(language) {
 		language = r.c.language()
 	}
 	return r.c.s.ui.In(language).Word
 }
 
-// Query is a parameter of the query: a text, or what Schema says.
+// Query describes a query parameter. Its value is a string unless Schema specifies otherwise.
 type Query struct {
 	Name, About string
 	Schema      *openapi3.Schema
 }
 
-// own gives the route as the table has it.
-func (r Route) own() route {
+// toInternal converts r to an entry of the server's routing table.
+func (r Route) toInternal() route {
 	out := route{
 		method: r.Method, path: r.Path, perm: r.Perm, action: r.Action, sees: r.Sees, of: r.Of, summary: r.Summary, body: r.Body, noBody: r.NoBody, upload: r.Upload,
 		answer: r.Answer, media: r.Media, status: r.Status, long: r.Long, page: r.Page, bulk: r.Bulk, prefetch: r.Prefetch,
@@ -77,7 +78,7 @@ func (r Route) own() route {
 	return out
 }
 
-// Table gives all routes, to be published and checked: without what they do.
+// Table returns the metadata of all routes, without their handlers, for documentation and checks.
 func (s *Server) Table() []Route {
 	var out []Route
 	for _, r := range s.table {
@@ -86,43 +87,44 @@ func (s *Server) Table() []Route {
 	return out
 }
 
-func (s *Server) moreRoutes() []route {
+// subpackageRoutes returns the routes of Ports.More as routing table entries.
+func (s *Server) subpackageRoutes() []route {
 	var out []route
 	for _, r := range s.ports.More {
-		out = append(out, r.own())
+		out = append(out, r.toInternal())
 	}
 	return slices.Clip(out)
 }
 
-// Request is one request on its way through a Route.
+// Request is the HTTP request and response passed to a Route's handler.
 type Request struct{ c *call }
 
-// Context ends with the request or, on a long route, with the server.
+// Context returns a context that ends with the request or, on a long route, when the server stops.
 func (r *Request) Context() context.Context { return r.c.ctx }
 
-// Who asks: a person or a key.
+// Who returns the caller: a user or an API key.
 func (r *Request) Who() auth.Principal { return r.c.who }
 
-// Document is the path's :id.
+// Document returns the document ID in the path parameter :id.
 func (r *Request) Document() doc.ID { return r.c.document() }
 
-// Param is a parameter of the path, decoded.
+// Param returns the decoded value of a path parameter.
 func (r *Request) Param(name string) (string, error) { return r.c.param(name) }
 
-// Query is a parameter of the query, or "".
+// Query returns the value of a query parameter, or "".
 func (r *Request) Query(name string) string { return r.c.Query(name) }
 
-// Header is a header of the request, or "".
+// Header returns the value of a request header, or "".
 func (r *Request) Header(name string) string { return r.c.Get(name) }
 
-// Input is the decoded JSON body: a pointer to the type of Route.Body.
+// Input returns the decoded JSON body, as a pointer to the type of Route.Body.
 func (r *Request) Input() any { return r.c.input }
 
-// Form is the body that a page's form sent.
+// Form returns the values of a submitted HTML form.
 func (r *Request) Form() (url.Values, error) { return r.c.values() }
 
-// File gives the file that a form or a program sent, of at most limit bytes. A program sends its bytes as the
-// body, and its name in the query.
+// File returns the name and content of an uploaded file of at most limit bytes. The file is either part of a
+// multipart form, or the request body with its name in the query parameter "name".
 func (r *Request) File(limit int64) (name string, raw []byte, err error) {
 	media, params, err := mime.ParseMediaType(r.Header(fiber.HeaderContentType))
 	if err != nil || media != multipartForm {
@@ -152,46 +154,47 @@ func (r *Request) File(limit int64) (name string, raw []byte, err error) {
 	}
 }
 
-// SetHeader sets a header of the answer.
+// SetHeader sets a response header.
 func (r *Request) SetHeader(name, value string) { r.c.Set(name, value) }
 
-// JSON answers with v.
+// JSON sends v as the JSON response.
 func (r *Request) JSON(v any) error { return r.c.JSON(v) }
 
-// Send answers with bytes of a content type.
+// Send sends raw as the response, with the content type media.
 func (r *Request) Send(media string, raw []byte) error {
 	r.c.Set(fiber.HeaderContentType, media)
 	return r.c.Send(raw)
 }
 
-// Stream answers with a file called name while write makes it; the route is a long
-// one. When write fails half way the connection breaks, so that a part is never taken
-// for the whole.
+// Stream sends what write produces as a download called name. The route must be Long. If write fails, the
+// connection is aborted, so that the client cannot mistake a partial file for a complete one.
 func (r *Request) Stream(media, name string, write func(context.Context, io.Writer) error) error {
 	return r.c.stream(media, name, write)
 }
 
-// Harmless keeps a spreadsheet from taking somebody's text for a formula.
-func Harmless(s string) string {
+// EscapeFormula prefixes s with an apostrophe if a spreadsheet would otherwise interpret it as a formula (CSV
+// injection).
+func EscapeFormula(s string) string {
 	if s != "" && strings.ContainsAny(s[:1], "=+-@\t\r") {
 		return "'" + s
 	}
 	return s
 }
 
-// Sections are what other packages add to the pages.
+// Sections returns the UI sections that other packages contribute.
 func (r *Request) Sections() []ui.Section { return r.c.s.cfg.Sections }
 
-// Frame is what stands around every page; section is the entry of the menu.
+// Frame returns the layout data common to all pages. section is the active menu entry.
 func (r *Request) Frame(section string) ui.Frame { return r.c.frame(section) }
 
-// Render answers with a page of the UI.
+// Render renders the named UI page with view as the response.
 func (r *Request) Render(page string, view any) error { return r.c.render(page, view) }
 
-// Redirect sends a browser on, after a form was taken.
+// Redirect responds with 303 See Other, as is usual after a form submission.
 func (r *Request) Redirect(to string) error { return r.c.Redirect(to, fiber.StatusSeeOther) }
 
-// stream answers with what write writes.
+// stream sends what write produces as a download called name. write runs in its own goroutine, and its failure
+// aborts the connection.
 func (c *call) stream(media, name string, write func(context.Context, io.Writer) error) error {
 	c.Set(fiber.HeaderContentType, media)
 	c.Set(fiber.HeaderContentDisposition, attachment(name))
@@ -199,11 +202,11 @@ func (c *call) stream(media, name string, write func(context.Context, io.Writer)
 	s, id, path := c.s, c.id, c.route.path
 	ctx, cancel := context.WithCancel(c.lasting())
 	s.streams.Add(1)
-	go func() { // ends when all is written or the reader is closed by fasthttp
+	go func() { // ends when write returns or fasthttp closes the reader
 		defer s.streams.Done()
 		defer cancel()
 		defer func() {
-			if p := recover(); p != nil { // nothing else would keep it from ending the process
+			if p := recover(); p != nil { // a panic here would otherwise crash the process
 				s.log.Error("answer panicked", slog.String("request_id", id), slog.String("route", path), slog.Any("panic", p))
 				_ = w.CloseWithError(io.ErrUnexpectedEOF)
 			}

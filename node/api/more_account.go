@@ -11,16 +11,14 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// What pages about people need of a request besides.
-
-// Origin is scheme and host under which the caller reaches this site.
+// Origin returns the scheme and host at which the caller reached the server.
 func (r *Request) Origin() string { return r.c.BaseURL() }
 
-// From is the address that the request comes from.
+// From returns the IP address that the request came from.
 func (r *Request) From() string { return r.c.IP() }
 
-// SignIn hands out a session that was just opened, unless opening it failed: it
-// takes both results of who opened it.
+// SignIn gives the browser the new session sess, unless err is non-nil, and returns err. It accepts both results
+// of the call that opened the session.
 func (r *Request) SignIn(sess auth.Session, err error) error {
 	if err == nil {
 		r.c.enter(sess)
@@ -28,20 +26,23 @@ func (r *Request) SignIn(sess auth.Session, err error) error {
 	return err
 }
 
-// Known refuses document types that there are not.
+// Known returns an error if the access scope names a document type that does not exist.
 func (r *Request) Known(s sight.Sight) error { return r.c.known(s) }
 
-// About says what the request's line in the audit log is about, where neither path nor form does.
+// About sets the subject of the request's audit event, for when neither the path nor the form names it.
 func (r *Request) About(text string) { r.c.about = text }
 
-// Detail says in that line what was set. It holds no secret and nothing of a document.
+// Detail records in the request's audit event what was changed. text must contain no secrets and no document
+// content.
 func (r *Request) Detail(text string) { r.c.detail = text }
 
-// Did names another action in that line than the route's: a form that can save may only have tried.
-func (r *Request) Did(action string) { r.c.did = action }
+// SetAuditAction overrides the route's action in the audit event, for example when a form that can save only ran a
+// test.
+func (r *Request) SetAuditAction(action string) { r.c.did = action }
 
-// Saw adds a line for each document whose values an answer shows, though its address names none.
-func (r *Request) Saw(ids ...doc.ID) {
+// AuditViews adds a view event for each document whose values the response shows although the URL does not name
+// it.
+func (r *Request) AuditViews(ids ...doc.ID) {
 	for _, id := range ids {
 		if _, err := r.c.s.ports.Documents.Get(r.c.ctx, id); err == nil {
 			r.c.saw = append(r.c.saw, id)
@@ -49,7 +50,7 @@ func (r *Request) Saw(ids ...doc.ID) {
 	}
 }
 
-// Refused says that what a request did to several documents was not done to one of them.
+// Refused records for the audit log that a request about several documents failed for document id.
 func (r *Request) Refused(id doc.ID, why error) {
 	if r.c.refused == nil {
 		r.c.refused = map[doc.ID]int{}
@@ -57,12 +58,12 @@ func (r *Request) Refused(id doc.ID, why error) {
 	r.c.refused[id] = fail(why, r.c.id).status
 }
 
-// SignOut has the browser forget its session.
+// SignOut makes the browser discard its session.
 func (r *Request) SignOut() { r.c.signOut() }
 
-// Explain gives the text of an error that a person can answer with another entry,
-// and sets the status; other errors it gives back.
-func (r *Request) Explain(err error) (string, error) {
+// FormError returns the translated message of an error that the user can correct in a form, and sets the response
+// status. It returns any other error unchanged.
+func (r *Request) FormError(err error) (string, error) {
 	var throttled *auth.Throttled
 	switch doc.CodeOf(err) {
 	case doc.Unauthorized, doc.Invalid, doc.Conflict, doc.NotFound, doc.Unavailable:
@@ -72,7 +73,7 @@ func (r *Request) Explain(err error) (string, error) {
 		}
 	}
 	f := fail(err, r.c.id)
-	if f.status == fiber.StatusUnauthorized { // the person is signed in: what they typed is wrong
+	if f.status == fiber.StatusUnauthorized { // the user is signed in; only the input is wrong
 		f.status = fiber.StatusForbidden
 	}
 	r.c.Status(f.status)
@@ -80,10 +81,10 @@ func (r *Request) Explain(err error) (string, error) {
 	return r.c.sentence(f.body.Message), nil
 }
 
-// Reason gives the text of an error for a page that shows it among others.
+// Reason returns the translated message of err, without changing the response status.
 func (r *Request) Reason(err error) string { return r.c.sentence(fail(err, r.c.id).body.Message) }
 
-// language is the one that a person chose or, before that, that the browser wants.
+// language returns the user's chosen UI language, or else the best match for the Accept-Language header.
 func (c *call) language() string {
 	if c.who.Kind == auth.ByPassword {
 		if chosen := c.s.auth.Language(c.who.ID); ui.Speaks(chosen) {

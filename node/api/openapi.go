@@ -108,7 +108,7 @@ func paramName(segment string) (name, tail string) {
 	return rest, ""
 }
 
-type generator struct{ schemas schemas.Maker }
+type generator struct{ schemas schemas.Generator }
 
 func (g generator) operation(r *route) (*openapi3.Operation, error) {
 	op := openapi3.NewOperation()

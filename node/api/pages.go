@@ -28,7 +28,7 @@ func (s *Server) pageRoutes() []route {
 		{method: "POST", path: "/logout", perm: auth.Account, action: "session.close", handler: s.logoutForm, page: true, summary: "sign out"},
 		{method: "GET", path: "/", perm: auth.Known, handler: s.overviewPage, page: true, summary: "overview"},
 		{method: "POST", path: "/upload", perm: auth.Submit, action: "document.submit", handler: s.uploadForm, page: true, long: true, upload: multipartForm, summary: "add files"},
-		{method: "GET", path: "/documents", perm: auth.Read, sees: searching, handler: s.documentsPage, page: true, summary: "documents"},
+		{method: "GET", path: "/documents", perm: auth.Read, sees: actionSearch, handler: s.documentsPage, page: true, summary: "documents"},
 		{method: "GET", path: "/documents/:id", perm: auth.Read, sees: "document.view", handler: s.documentPage, page: true, summary: "one document"},
 		{method: "POST", path: "/documents/:id/retry", perm: auth.Retry, action: "document.retry", handler: s.retryForm, page: true, summary: "read again"},
 		{method: "GET", path: "/types", perm: auth.TypesRead, handler: s.typesPage, page: true, summary: "document types"},

@@ -48,21 +48,21 @@ func (s *Server) loginForm(c *call) error {
 		return err
 	}
 	view := ui.Login{Next: Local(v.Get("next")), Name: v.Get("name"), NeedsSetup: s.auth.NeedsSetup(), With: s.auth.Providers(), Passkeys: s.auth.AnyPasskey()}
-	c.signingIn(view.Name)
+	c.auditSignInName(view.Name)
 	var sess auth.Session
 	if view.Half = v.Get("half"); view.Half != "" {
-		sess, err = s.auth.Confirm(c.ctx, view.Half, v.Get("code"), c.IP())
+		sess, err = s.auth.ConfirmTOTP(c.ctx, view.Half, v.Get("code"), c.IP())
 	} else {
 		sess, err = s.auth.Login(c.ctx, view.Name, v.Get("password"), c.IP())
 	}
-	var half *auth.CodeNeeded
+	var half *auth.MFARequiredError
 	if errors.As(err, &half) { // the password was right: the page asks for the code alone
-		c.did, view.Half, view.OnlyKey = halfWay, half.Token, half.Passkey
+		c.did, view.Half, view.OnlyKey = actionSignInBegun, half.Token, half.Passkey
 		return c.render(ui.PageLogin, view)
 	}
-	var missing *auth.SecondMissing
+	var missing *auth.EnrolmentRequiredError
 	if errors.As(err, &missing) {
-		c.did = halfWay
+		c.did = actionSignInBegun
 		view.Enrol, view.Key, view.Picture = missing.Token, missing.Key, ui.PNG(missing.Picture)
 		return c.render(ui.PageLogin, view)
 	}

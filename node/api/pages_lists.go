@@ -83,7 +83,7 @@ func (s *Server) documentsPage(c *call) error {
 	if err != nil {
 		return err
 	}
-	c.searched(q, list)
+	c.auditSearchResults(q, list)
 	types := c.catalogue()
 	view := ui.Documents{
 		Unread: list.Unread,

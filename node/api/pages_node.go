@@ -79,7 +79,7 @@ func (s *Server) statusPage(c *call) error {
 	connected := map[string]bool{}
 	for _, x := range c.connections() {
 		connected[x.Part()] = true
-		view.Connections = append(view.Connections, ViewOf(x))
+		view.Connections = append(view.Connections, ConnectionView(x))
 	}
 	for _, e := range st.Engines {
 		if connected[e.Name] {

@@ -75,7 +75,7 @@ func (s *Server) outermost(next fasthttp.RequestHandler) fasthttp.RequestHandler
 
 func refuseMethod(ctx *fasthttp.RequestCtx) {
 	ctx.SetConnectionClose()
-	if raw := wire.Under(ctx.Conn()); raw != nil {
+	if raw := wire.Unwrap(ctx.Conn()); raw != nil {
 		raw.Unread()
 	}
 	f := protocol(fiber.ErrMethodNotAllowed, strings.ToLower(rand.Text()))
@@ -132,7 +132,7 @@ func (c *call) run() (err error) {
 	if err := c.authenticate(); err != nil {
 		return err
 	}
-	c.ctx = sight.With(c.ctx, c.s.auth.Sight(c.who))
+	c.ctx = sight.With(c.ctx, c.s.auth.AccessScope(c.who))
 	switch {
 	case c.who.May(c.route.perm):
 	case c.who.Kind == auth.Anonymous:
@@ -149,7 +149,7 @@ func (c *call) run() (err error) {
 	if err := c.validate(); err != nil {
 		return err
 	}
-	if err := c.canTell(); err != nil {
+	if err := c.requireAuditLog(); err != nil {
 		return err
 	}
 	if err := c.logIntent(); err != nil {
@@ -162,7 +162,7 @@ func (c *call) run() (err error) {
 		return err
 	}
 	c.leavePosition()
-	return c.tellFirst()
+	return c.auditReadsBeforeResponse()
 }
 
 // refuse renders an error.
@@ -225,7 +225,7 @@ func (c *call) end(err error) {
 		level = slog.LevelDebug
 	}
 	c.s.log.LogAttrs(c.ctx, level, "request", attrs...)
-	c.tell(c.trail.start, status)
+	c.writeAuditEvents(c.trail.start, status)
 }
 
 // param gives a path parameter, decoded.

@@ -93,7 +93,7 @@ func (s *Server) routes() []route {
 		s.clusterRoutes(),
 		s.maintenanceRoutes(),
 		s.pageRoutes(),
-		s.moreRoutes(),
+		s.subpackageRoutes(),
 	)
 	for i, r := range table {
 		table[i].of = r.requiredScope()

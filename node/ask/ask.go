@@ -1,12 +1,16 @@
-// Package ask completes documents with language models: those of the site first, then those
-// outside, and a person where neither helps. It owns which fields are asked for and when that is
-// worth it, what a model gets to see, and what its answer is worth.
+// Package ask fills unverified fields with language models: local models first, then external models, with human
+// review as the fallback. It decides which fields are requested and when a request is worthwhile, what a model may
+// see, and how far a response is trusted.
 //
-// It guarantees that a document is asked about once, with all its open fields; that a value is
-// made of the words that stand on the page at the place the model named, and never of the
-// model's own; that nothing is accepted before this site's reviews prove it, and nothing but what
-// the reading here took for the likeliest too, unless check digits prove it; and that without a
-// model all is as if there were no such package. An error leaves the document as it was read.
+// The package guarantees that:
+//   - all unverified fields of a document are requested together, once;
+//   - a value is built from the words on the page at the location that the model named, never from the model's
+//     own text;
+//   - no value is accepted until the organisation's reviews show that the model is accurate enough, and then only
+//     if local extraction also ranked the value first or check digits validate it;
+//   - without a configured model the package has no effect.
+//
+// An error leaves the extraction result unchanged.
 package ask
 
 import (
@@ -25,105 +29,108 @@ import (
 	"github.com/recto-edge/recto/node/extract/trust"
 )
 
-// Model puts questions to the models of providers.
+// Model sends requests to the language models of providers.
 type Model interface {
-	// Ask gives the answer: JSON of the question's schema. Errors say why there is none, in
-	// words for people.
+	// Ask sends q to the model of p and returns the response, which is JSON that matches the schema of q. Error
+	// messages are suitable for showing to users.
 	Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error)
 }
 
-// Answers keeps what was answered, so that nothing is asked twice.
-type Answers interface {
-	Get(ctx context.Context, key string) ([]byte, error) // NotFound: it was not asked yet
+// ResponseCache stores LLM responses so that no request is sent twice.
+type ResponseCache interface {
+	Get(ctx context.Context, key string) ([]byte, error) // returns NotFound on a cache miss
 	Put(ctx context.Context, key string, body []byte) error
 }
 
-// Reviews is what people said of documents.
+// Reviews provides statistics from the human reviews of documents.
 type Reviews interface {
-	// Judged gives what a model answered before a person looked, and whether it was right, and
-	// what is asked of accepted values.
-	Judged(typeName, model string) ([]trust.Sample, doc.Targets)
-	// Said gives what people said of a field on documents of a type, and what had been read.
+	// ReviewSamples returns the values that a model produced for documents of a type before they were reviewed, each
+	// marked right or wrong, and the accuracy targets for accepted values.
+	ReviewSamples(typeName, model string) ([]trust.Sample, doc.Targets)
+	// Said returns the values that reviewers entered for a field on documents of a type, together with the values
+	// that had been extracted.
 	Said(typeName, field string) []doc.Said
-	// Confirmed counts the documents of a vendor that a person has looked at: of the one who
-	// made the document with these words.
+	// Confirmed returns the number of reviewed documents from the supplier that issued the document with the given
+	// words.
 	Confirmed(t doc.Type, words doc.Reading) int
 }
 
-// Config is what an Asker works with.
+// Config holds the dependencies and options of a Filler.
 type Config struct {
 	Settings func() (doc.CloudSettings, error)
 	Model    Model
-	Answers  Answers
+	Answers  ResponseCache
 	Reviews  Reviews
-	Audit    float64 // share of documents that a person sees though nothing is open; negative: none, 0: 0.02
+	Audit    float64 // share of completed documents sampled for review; negative: none, 0: 0.02
 	Logger   *slog.Logger
 }
 
-// Asker completes documents. Its methods may be called from any goroutine.
-type Asker struct {
-	cfg   Config
-	talks chan struct{} // documents whose words are held for questions
-	turns turns
+// Filler fills the unverified fields of documents with language models. It is safe for concurrent use.
+type Filler struct {
+	cfg          Config
+	sessionSlots chan struct{} // semaphore: limits the documents whose words are held in memory
+	turns        providerLimiter
 }
 
-// New makes an Asker.
-func New(cfg Config) *Asker {
+// New returns a Filler that uses cfg.
+func New(cfg Config) *Filler {
 	if cfg.Audit == 0 {
 		cfg.Audit = 0.02
 	}
-	return &Asker{cfg: cfg, talks: make(chan struct{}, mostTalks), turns: turns{by: map[string]chan struct{}{}}}
+	return &Filler{cfg: cfg, sessionSlots: make(chan struct{}, maxConcurrentSessions), turns: providerLimiter{slots: map[string]chan struct{}{}}}
 }
 
-// How long a document waits for a model, all sends together.
+// Timeouts for one LLM request, including all retries.
 const (
-	patienceOutside = 30 * time.Second
-	patienceLAN     = 2 * time.Minute // small machines think for long
+	timeoutExternal = 30 * time.Second
+	timeoutLAN      = 2 * time.Minute // small machines are slow
 )
 
-// Paper is a document that was read.
-type Paper struct {
+// Document is an extracted document, with the callbacks that a Filler needs to process it.
+type Document struct {
 	Record doc.Record
-	Type   doc.Type // what it was read as
+	Type   doc.Type // the type that it was extracted as
 	Result doc.Result
-	Words  func(context.Context) (doc.Reading, error) // asked for where there is a question
-	Fresh  bool                                       // ask also what was answered before: for previews
+	Words  func(context.Context) (doc.Reading, error) // called only if a request is needed
+	Fresh  bool                                       // bypass the response cache, for previews
 
-	// Picture gives an upright page as JPEG; nil: questions hold text alone.
+	// Picture returns an upright page as JPEG. If it is nil, requests contain only text.
 	Picture func(ctx context.Context, page int) ([]byte, error)
-	// Rest is called before anything is waited for; it may be nil.
+	// Rest, if not nil, is called before any blocking wait.
 	Rest func()
-	// Waits is told that questions about the document wait, and why and until when; nil: none may.
+	// Waits is called when the document's requests are deferred, with the reason and the retry time. If it is nil,
+	// requests are never deferred.
 	Waits func(*doc.Error)
-	// Take gets the questions in the place of a model; nil: they are put.
+	// Take, if not nil, receives the requests instead of the model.
 	Take func(Question)
 }
 
-// Question is one that is ready to be put to a provider's model.
+// Question is an LLM request that is ready to be sent to a provider.
 type Question struct {
 	Provider doc.Provider
 	doc.ModelQuestion
-	Key string // under which Answers keeps the answer
+	Key string // key of the response in the ResponseCache
 }
 
-// Complete asks for what is open and gives the result with what came of it.
-func (a *Asker) Complete(ctx context.Context, p Paper) doc.Result {
+// Complete requests the unverified fields of p from the enabled models and returns the updated extraction result.
+// Failed requests become warnings in the result.
+func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
 	s, err := a.cfg.Settings()
 	if err != nil {
 		a.cfg.Logger.Error("cannot read the settings of models; none is asked", "error", err)
 		return p.Result
 	}
-	providers := order(s.Providers)
-	labels := labelsOf(p.Record, p.Type)
-	if len(providers) == 0 || len(Open(p.Type, p.Result, labels)) == 0 && len(unread(p.Type, p.Result, labels)) == 0 {
+	providers := enabledProviders(s.Providers)
+	labels := reviewLabels(p.Record, p.Type)
+	if len(providers) == 0 || len(FieldsToRequest(p.Type, p.Result, labels)) == 0 && len(wholePageFields(p.Type, p.Result, labels)) == 0 {
 		return p.Result
 	}
 	if p.Rest != nil {
 		p.Rest()
 	}
 	select {
-	case a.talks <- struct{}{}:
-		defer func() { <-a.talks }()
+	case a.sessionSlots <- struct{}{}:
+		defer func() { <-a.sessionSlots }()
 	case <-ctx.Done():
 		return p.Result
 	}
@@ -132,36 +139,36 @@ func (a *Asker) Complete(ctx context.Context, p Paper) doc.Result {
 		a.cfg.Logger.Warn("cannot read the words again; no model is asked", "id", p.Record.ID, "error", err)
 		return p.Result
 	}
-	c := &conversation{Asker: a, paper: p, settings: s, words: words, finder: fields.NewFinder(words, p.Type), out: p.Result, tables: map[string]copiedTable{}}
-	c.out.Fields = cloned(p.Result.Fields)
+	c := &fillSession{Filler: a, document: p, settings: s, words: words, finder: fields.NewFinder(words, p.Type), out: p.Result, tables: map[string]transcribedTable{}}
+	c.out.Fields = cloneFields(p.Result.Fields)
 	c.out.Warnings = slices.Clone(p.Result.Warnings)
-	c.usual()
+	c.acceptUsualValues()
 	for _, provider := range providers {
-		open, whole := Open(p.Type, c.out, labels), c.wholly(provider, unread(p.Type, c.out, labels))
-		if len(open)+len(whole) == 0 || c.taught(provider, slices.Concat(open, whole)) {
+		open, whole := FieldsToRequest(p.Type, c.out, labels), c.permittedPageFields(provider, wholePageFields(p.Type, c.out, labels))
+		if len(open)+len(whole) == 0 || c.layoutAlreadyLearned(provider, slices.Concat(open, whole)) {
 			continue
 		}
-		if ctx.Err() != nil || c.later {
+		if ctx.Err() != nil || c.deferred {
 			break
 		}
-		if speaksToModels(c.finder.Text()) {
+		if hasPromptInjection(c.finder.Text()) {
 			c.out.Warnings = append(c.out.Warnings, "the document holds text that is meant for language models, so none was asked")
 			break
 		}
-		if len(whole) == 0 || !c.askPages(ctx, provider, whole) {
-			c.ask(ctx, provider, open)
+		if len(whole) == 0 || !c.requestWithPages(ctx, provider, whole) {
+			c.requestFields(ctx, provider, open)
 		}
 	}
-	if c.wait != nil && c.out.Route == doc.RouteReview && p.Waits != nil {
-		p.Waits(c.wait)
+	if c.deferReason != nil && c.out.Route == doc.RouteReview && p.Waits != nil {
+		p.Waits(c.deferReason)
 		return c.out
 	}
-	c.settle()
+	c.sampleForReview()
 	return c.out
 }
 
-// order gives the providers that are on, those of the site first.
-func order(all []doc.Provider) []doc.Provider {
+// enabledProviders returns the enabled providers, those on the local network first.
+func enabledProviders(all []doc.Provider) []doc.Provider {
 	var out []doc.Provider
 	for _, lan := range []bool{true, false} {
 		for _, p := range all {
@@ -173,115 +180,120 @@ func order(all []doc.Provider) []doc.Provider {
 	return out
 }
 
-func labelsOf(r doc.Record, t doc.Type) map[string]string {
+// reviewLabels returns the field values that a reviewer entered for r, or nil if r was not reviewed as type t.
+func reviewLabels(r doc.Record, t doc.Type) map[string]string {
 	if r.Review == nil || r.Review.Type != t.Name {
 		return nil
 	}
 	return r.Review.Labels
 }
 
-// conversation is what is asked about one document.
-type conversation struct {
-	*Asker
-	paper    Paper
-	settings doc.CloudSettings
-	words    doc.Reading
-	finder   *fields.Finder
-	out      doc.Result
-	wait     *doc.Error // why a question was not put yet
-	later    bool       // one was not
+// fillSession holds the state of the LLM requests for one document.
+type fillSession struct {
+	*Filler
+	document    Document
+	settings    doc.CloudSettings
+	words       doc.Reading
+	finder      *fields.Finder
+	out         doc.Result
+	deferReason *doc.Error // why a request was deferred
+	deferred    bool       // a request was deferred or handed to Take
 
-	tables map[string]copiedTable // that models copied
+	tables map[string]transcribedTable // tables transcribed by models, by field name
 }
 
-// ask puts all open fields that a provider may see to its model, and takes its answer in.
-func (c *conversation) ask(ctx context.Context, p doc.Provider, open []doc.FieldSpec) {
+// requestFields requests the unverified fields that the policy lets provider p see, using an excerpt of the
+// document, and merges the response into the result.
+func (c *fillSession) requestFields(ctx context.Context, p doc.Provider, open []doc.FieldSpec) {
 	kept := func(f doc.FieldSpec) bool {
-		return !p.LAN && !doc.CloudText.Within(c.settings.Policy.Allows(c.paper.Type.Name, f.Name, c.paper.Record.Channel))
+		return !p.LAN && !doc.CloudText.Within(c.settings.Policy.Allows(c.document.Type.Name, f.Name, c.document.Record.Channel))
 	}
 	if open = slices.DeleteFunc(open, kept); len(open) == 0 {
 		return
 	}
-	j := newJudge(c.cfg.Reviews.Judged(c.paper.Type.Name, ModelName(p)))
+	j := newCalibrator(c.cfg.Reviews.ReviewSamples(c.document.Type.Name, ModelName(p)))
 	all := open
-	if p.LAN { // outside nothing is asked for but what is in doubt
-		all = slices.Concat(open, c.controls(j, open))
+	if p.LAN { // external providers get only the unverified fields
+		all = slices.Concat(open, c.controlFields(j, open))
 	}
-	e, q := c.question(ctx, p, all, open)
+	e, q := c.buildRequest(ctx, p, all, open)
 	if len(e.lines) == 0 {
 		return
 	}
-	text, ok := c.put(ctx, p, q)
+	text, ok := c.sendRequest(ctx, p, q)
 	if !ok {
 		return
 	}
-	named := places(text)
-	c.take(p, ModelName(p), j, open, all[len(open):], func(s doc.FieldSpec, before *doc.Field) (grounded, bool) {
-		return c.read(s, named, e, before)
-	}, func(s doc.FieldSpec, g grounded, before *doc.Field) (float64, bool) {
-		score, agrees := scoreOf(s, g.value, before)
-		return score, agrees && !(g.told && fromModel(before))
+	named := parseCitations(text)
+	c.mergeResponse(p, ModelName(p), j, open, all[len(open):], func(s doc.FieldSpec, before *doc.Field) (groundedValue, bool) {
+		return c.resolveCitation(s, named, e, before)
+	}, func(s doc.FieldSpec, g groundedValue, before *doc.Field) (float64, bool) {
+		score, agrees := scoreExcerptValue(s, g.value, before)
+		return score, agrees && !(g.inSentence && fromModel(before))
 	})
 }
 
-// put puts a question to a provider's model. False: there is no answer, and the result says why.
-func (c *conversation) put(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (text string, ok bool) {
-	answer, err := c.answer(ctx, p, q)
-	c.pay(answer.Cost)
-	if errors.Is(err, errLater) {
-		c.later = true
+// sendRequest sends q to the model of p, records the cost and returns the response text. If there is no response,
+// ok is false and the request is either marked as deferred or explained by a warning in the result.
+func (c *fillSession) sendRequest(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (text string, ok bool) {
+	answer, err := c.fetchResponse(ctx, p, q)
+	c.addCost(answer.Cost)
+	if errors.Is(err, errDeferred) {
+		c.deferred = true
 		return "", false
 	}
 	if doc.DetailOf(err) == doc.DetailCloudAway {
 		c.out.Unanswered = p.Name
 	}
 	if err != nil {
-		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("%s gave no answer: %s", p.Model, messageOf(err)))
+		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("%s gave no answer: %s", p.Model, userMessage(err)))
 		return "", false
 	}
-	c.out.Unanswered = "" // another one did not answer
+	c.out.Unanswered = "" // an earlier provider may have been unreachable
 	return answer.Text, true
 }
 
-// question makes the question for all fields, of which those that are open are its reason.
-func (c *conversation) question(ctx context.Context, p doc.Provider, all, open []doc.FieldSpec) (excerpt, doc.ModelQuestion) {
+// buildRequest returns the excerpt and the LLM request for the fields in all. The subset open holds the unverified
+// fields, which are logged as the reason for the request.
+func (c *fillSession) buildRequest(ctx context.Context, p doc.Provider, all, open []doc.FieldSpec) (excerpt, doc.ModelQuestion) {
 	var pictures []int
-	if c.mayPicture(p, all) {
-		pictures = pictured(c.finder, c.out, open)
+	if c.maySendImages(p, all) {
+		pictures = rowsNeedingImages(c.finder, c.out, open)
 	}
-	e := excerptOf(c.finder, c.out, c.paper.Type, all, pictures, !p.LAN)
-	q := question(all, e)
+	e := newExcerpt(c.finder, c.out, c.document.Type, all, pictures, !p.LAN)
+	q := newExcerptRequest(all, e)
 	q.Sending = doc.Sending{
-		Document: c.paper.Record.ID, Type: c.paper.Type.Name, Source: c.paper.Record.Channel, Fields: names(all),
-		Why: why(c.out, open), Prompt: revisionOf(p), Form: doc.CloudText, Redacted: e.book.Counts(),
+		Document: c.document.Record.ID, Type: c.document.Type.Name, Source: c.document.Record.Channel, Fields: fieldNames(all),
+		Why: requestReason(c.out, open), Prompt: promptRevision(p), Form: doc.CloudText, Redacted: e.book.Counts(),
 	}
-	c.picture(ctx, &e, &q, pictures)
+	c.attachLineImages(ctx, &e, &q, pictures)
 	return e, q
 }
 
-// ModelName is how answers of a provider's model are called: another revision of the question is
-// another model.
-func ModelName(p doc.Provider) string { return fmt.Sprintf("%s/prompt@%d", p.Model, revisionOf(p)) }
+// ModelName returns the name under which responses from the model of p are recorded. The name includes the prompt
+// revision, so each revision is calibrated as a separate model.
+func ModelName(p doc.Provider) string { return fmt.Sprintf("%s/prompt@%d", p.Model, promptRevision(p)) }
 
-// controls gives needed fields that are sure already: a model of the site is asked for them along with
-// open ones until reviews prove what its answers are worth, which takes fewer documents so.
-func (c *conversation) controls(j judge, open []doc.FieldSpec) []doc.FieldSpec {
-	if !slices.ContainsFunc(open, func(s doc.FieldSpec) bool { return !j.promise(s.Name).Holds }) {
+// controlFields returns required fields that are already accepted, to be requested from a local model along with
+// the unverified fields. The extra samples calibrate the model with fewer reviewed documents. It returns nil once
+// the accuracy target is met for all fields in open.
+func (c *fillSession) controlFields(j calibrator, open []doc.FieldSpec) []doc.FieldSpec {
+	if !slices.ContainsFunc(open, func(s doc.FieldSpec) bool { return !j.threshold(s.Name).Holds }) {
 		return nil
 	}
 	var out []doc.FieldSpec
-	for _, s := range c.paper.Type.Fields {
+	for _, s := range c.document.Type.Fields {
 		f := c.out.Field(s.Name)
 		asked := slices.ContainsFunc(open, func(o doc.FieldSpec) bool { return o.Name == s.Name })
-		if !asked && f != nil && slices.Contains(c.paper.Type.Needed, s.Name) && s.Type != doc.Table && !s.Repeated && !exact(*f) {
+		if !asked && f != nil && slices.Contains(c.document.Type.Needed, s.Name) && s.Type != doc.Table && !s.Repeated && !hasExactSource(*f) {
 			out = append(out, s)
 		}
 	}
 	return out
 }
 
-// pay notes what questions about the document cost.
-func (c *conversation) pay(cost doc.Cost) {
+// addCost adds the tokens and price of a request to the usage in the result.
+func (c *fillSession) addCost(cost doc.Cost) {
 	u := &c.out.Usage
 	u.TokensIn += cost.TokensIn
 	u.TokensOut += cost.TokensOut
@@ -292,31 +304,32 @@ func (c *conversation) pay(cost doc.Cost) {
 
 const microsPerCent = 10_000
 
-// errLater says that a question was not put yet.
-var errLater = errors.New("later")
+// errDeferred indicates that a request has been deferred instead of answered.
+var errDeferred = errors.New("later")
 
-// answer gives what a model said before to the same question, or asks it, now or later.
-func (c *conversation) answer(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
-	key := keyOf(c.paper.Record.ID, p, q)
-	if !c.paper.Fresh {
+// fetchResponse returns the cached response to q, or sends q to the model and caches the response. It returns
+// errDeferred if the request is deferred or handed to Document.Take.
+func (c *fillSession) fetchResponse(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+	key := cacheKey(c.document.Record.ID, p, q)
+	if !c.document.Fresh {
 		var kept doc.ModelAnswer
 		if b, err := c.cfg.Answers.Get(ctx, key); err == nil && json.Unmarshal(b, &kept) == nil {
-			c.out.Usage.Questions++ // what was spent stands in the result however often it is made
+			c.out.Usage.Questions++ // count cached responses too, so that reprocessing keeps the usage
 			if kept.None != "" {
 				return kept, doc.Errorf(doc.Invalid, "%s", kept.None)
 			}
 			return kept, nil
 		}
 	}
-	if c.paper.Take != nil {
-		c.paper.Take(Question{p, q, key})
-		return doc.ModelAnswer{}, errLater
+	if c.document.Take != nil {
+		c.document.Take(Question{p, q, key})
+		return doc.ModelAnswer{}, errDeferred
 	}
-	if why := c.mayWait(p, time.Now()); why != nil {
-		c.wait = why
-		return doc.ModelAnswer{}, errLater
+	if why := c.deferForSchedule(p, time.Now()); why != nil {
+		c.deferReason = why
+		return doc.ModelAnswer{}, errDeferred
 	}
-	patience, done, err := c.turns.enter(ctx, p)
+	patience, done, err := c.turns.acquire(ctx, p)
 	if err != nil {
 		return doc.ModelAnswer{}, doc.Errorf(doc.Unavailable, "the question was given up")
 	}
@@ -327,11 +340,11 @@ func (c *conversation) answer(ctx context.Context, p doc.Provider, q doc.ModelQu
 	if err == nil || answer.Cost != (doc.Cost{}) {
 		c.out.Usage.Questions++
 	}
-	if why := c.afterCap(err, time.Now()); why != nil {
-		c.wait = why
-		return answer, errLater
+	if why := c.deferForBudget(err, time.Now()); why != nil {
+		c.deferReason = why
+		return answer, errDeferred
 	}
-	if err != nil || c.paper.Fresh {
+	if err != nil || c.document.Fresh {
 		return answer, err
 	}
 	b, err := json.Marshal(answer)
@@ -339,15 +352,17 @@ func (c *conversation) answer(ctx context.Context, p doc.Provider, q doc.ModelQu
 		err = c.cfg.Answers.Put(context.WithoutCancel(ctx), key, b)
 	}
 	if err != nil {
-		c.cfg.Logger.Warn("an answer was not kept; it may be asked for again", "id", c.paper.Record.ID, "error", err)
+		c.cfg.Logger.Warn("an answer was not kept; it may be asked for again", "id", c.document.Record.ID, "error", err)
 	}
 	return answer, nil
 }
 
-// Prefix is where the answers about a document are kept.
-func Prefix(id doc.ID) string { return "answers/" + string(id) + "/" }
+// CachePrefix returns the key prefix under which the LLM responses for a document are cached.
+func CachePrefix(id doc.ID) string { return "answers/" + string(id) + "/" }
 
-func keyOf(id doc.ID, p doc.Provider, q doc.ModelQuestion) string {
+// cacheKey returns the response cache key for q: the document's prefix followed by a hash of the provider URL,
+// model, prompt, schema and images.
+func cacheKey(id doc.ID, p doc.Provider, q doc.ModelQuestion) string {
 	h := sha256.New()
 	for _, part := range []string{p.URL, p.Model, q.System, q.User, string(q.Schema)} {
 		fmt.Fprintf(h, "%d %s", len(part), part)
@@ -355,10 +370,10 @@ func keyOf(id doc.ID, p doc.Provider, q doc.ModelQuestion) string {
 	for _, jpeg := range q.Pictures {
 		fmt.Fprintf(h, "%d %s", len(jpeg), jpeg)
 	}
-	return Prefix(id) + hex.EncodeToString(h.Sum(nil)) + ".json"
+	return CachePrefix(id) + hex.EncodeToString(h.Sum(nil)) + ".json"
 }
 
-func names(specs []doc.FieldSpec) []string {
+func fieldNames(specs []doc.FieldSpec) []string {
 	out := make([]string, len(specs))
 	for i, s := range specs {
 		out[i] = s.Name

@@ -58,7 +58,7 @@ func (s *site) Put(_ context.Context, key string, b []byte) error {
 	return nil
 }
 
-func (s *site) Judged(string, string) ([]trust.Sample, doc.Targets) {
+func (s *site) ReviewSamples(string, string) ([]trust.Sample, doc.Targets) {
 	return s.samples, doc.Targets{Default: doc.Target{Precision: 0.96, Delta: 0.1, Apart: true}}
 }
 
@@ -78,7 +78,7 @@ func reviewed(vendors int) []trust.Sample {
 	return out
 }
 
-func (s *site) asker(t *testing.T, cfg standin.Config) *ask.Asker {
+func (s *site) asker(t *testing.T, cfg standin.Config) *ask.Filler {
 	t.Helper()
 	s.standin, s.kept = standin.New(cfg), map[string][]byte{}
 	server := httptest.NewServer(s.standin)
@@ -100,7 +100,7 @@ var (
 )
 
 // paper is a receipt as the rules read it: nothing on it is sure.
-func paper(t *testing.T, lines ...string) ask.Paper {
+func paper(t *testing.T, lines ...string) ask.Document {
 	t.Helper()
 	p := doc.Page{Number: 1, Width: 1000, Height: 40 * (len(lines) + 1), Source: doc.FromOCR}
 	for n, l := range lines {
@@ -113,7 +113,7 @@ func paper(t *testing.T, lines ...string) ask.Paper {
 	words := doc.Reading{Pages: []doc.Page{p}}
 	all := types.Shipped()
 	receipt := all[slices.IndexFunc(all, func(x doc.Type) bool { return x.Name == "receipt" })]
-	return ask.Paper{
+	return ask.Document{
 		Record: doc.Record{Arrival: doc.Arrival{ID: "a", Channel: "http"}}, Type: receipt,
 		Result: doc.Result{Type: "receipt", TypeConfidence: 1, Route: doc.RouteReview, Fields: fields.Pick(words, receipt)},
 		Words:  func(context.Context) (doc.Reading, error) { return words, nil },
@@ -201,7 +201,7 @@ func TestComplete_LANFirst(t *testing.T) {
 	}
 	s = &site{settings: s.settings, samples: s.samples}
 	a := s.asker(t, standin.Config{Labels: rightLabels})
-	s.standin.Then(standin.Schema)
+	s.standin.QueueFaults(standin.Schema)
 	got = a.Complete(t.Context(), paper(t, receiptLines...))
 	if got.Route != doc.RouteLLMCloud || len(s.sent) != 2 || len(got.Warnings) != 1 {
 		t.Errorf("%s after %+v, warnings %v", got.Route, s.sent, got.Warnings)

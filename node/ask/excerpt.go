@@ -13,35 +13,37 @@ import (
 	"github.com/recto-edge/recto/node/redact"
 )
 
-// What a model gets to see of a document at most.
+// Limits on the excerpt of a document that is sent to a model.
 const (
-	maxLines   = 12
-	maxRunes   = 160 // of a line
-	candidates = 2   // of each field
+	maxLines           = 12
+	maxRunes           = 160 // per line
+	candidatesPerField = 2   // per field
 )
 
-// excerpt is what a model gets to see of a document.
+// excerpt is the part of a document that is sent to a model.
 type excerpt struct {
-	lines []line // top to bottom
-	book  *redact.Book
-	pages []doc.Page
-	most  int // runes of a line
+	lines        []excerptLine // top to bottom
+	book         *redact.Redactor
+	pages        []doc.Page
+	maxLineRunes int // maximum runes per line
 
-	mask     *mask // of one for a model outside; nil: all is seen
-	pictured []int // numbers of lines of which there is a picture
+	mask       *mask // redaction for an external model; nil: nothing is redacted
+	imageLines []int // numbers of the lines that are also sent as images
 }
 
-type line struct {
-	number int // as the model names it
+// excerptLine is one numbered row of an excerpt, with the text that is shown to the model.
+type excerptLine struct {
+	number int // the line number in the prompt
 	row    *layout.Row
 	shown  string
 }
 
-// excerptOf takes the lines where the open fields may stand, and what is next to them: first
-// those of which there will be pictures. hide replaces what a model outside needs not see.
-func excerptOf(f *fields.Finder, r doc.Result, t doc.Type, open []doc.FieldSpec, pictures []int, hide bool) excerpt {
+// newExcerpt selects up to maxLines rows: the rows in pictures, which will be sent as images, then the rows that
+// may contain the fields in open, then their neighbours. If hide is set, text that an external model does not need
+// is replaced by placeholders.
+func newExcerpt(f *fields.Finder, r doc.Result, t doc.Type, open []doc.FieldSpec, pictures []int, hide bool) excerpt {
 	rows := f.Text().Rows
-	var core []int // rows of candidates: the best of all fields first
+	var core []int // candidate rows, each field's best first
 	add := func(row int) {
 		if row >= 0 && row < len(rows) && !slices.Contains(core, row) {
 			core = append(core, row)
@@ -50,15 +52,15 @@ func excerptOf(f *fields.Finder, r doc.Result, t doc.Type, open []doc.FieldSpec,
 	for _, row := range pictures {
 		add(row)
 	}
-	for n := range candidates {
+	for n := range candidatesPerField {
 		for _, s := range open {
-			if at := rowsFor(f, r, s); n < len(at) {
+			if at := candidateRows(f, r, s); n < len(at) {
 				add(at[n])
 			}
 		}
 	}
 	taken := slices.Clone(core[:min(len(core), maxLines)])
-	for _, step := range []int{-1, 1} { // captions stand over values, or before them
+	for _, step := range []int{-1, 1} { // labels are above or before their values
 		for _, row := range core {
 			next := row + step
 			if len(taken) < maxLines && next >= 0 && next < len(rows) && rows[next].Page == rows[row].Page && !slices.Contains(taken, next) {
@@ -67,32 +69,33 @@ func excerptOf(f *fields.Finder, r doc.Result, t doc.Type, open []doc.FieldSpec,
 		}
 	}
 	slices.Sort(taken)
-	e := excerpt{book: redact.New(), pages: f.Text().Pages, most: maxRunes}
+	e := excerpt{book: redact.New(), pages: f.Text().Pages, maxLineRunes: maxRunes}
 	if hide {
 		e.mask = newMask(f, r, t, open)
 	}
 	for _, row := range taken {
-		if text := e.textOf(rows[row]); strings.TrimSpace(text) != "" {
-			e.lines = append(e.lines, line{row + 1, rows[row], text})
+		if text := e.renderRow(rows[row]); strings.TrimSpace(text) != "" {
+			e.lines = append(e.lines, excerptLine{row + 1, rows[row], text})
 		}
 	}
 	return e
 }
 
-// textOf writes a row as a model sees it, cut off where it is too long.
-func (e excerpt) textOf(rw *layout.Row) string {
+// renderRow returns the text of a row as it is sent to the model: redacted if e has a mask, and truncated to the
+// line limit.
+func (e excerpt) renderRow(rw *layout.Row) string {
 	if e.mask == nil {
 		text := []rune(redact.Clean(strings.ReplaceAll(rw.Text, "\t", "  ")))
-		return string(text[:min(len(text), e.most)])
+		return string(text[:min(len(text), e.maxLineRunes)])
 	}
 	var b strings.Builder
-	for _, p := range e.mask.pieces(rw) {
+	for _, p := range e.mask.segments(rw) {
 		text := redact.Clean(rw.TextOf(p.Span))
 		if p.kind != "" {
 			text = e.book.Hide(p.kind, text)
 		}
-		if b.Len()+len(text) > e.most {
-			break // half a placeholder stands for nothing
+		if b.Len()+len(text) > e.maxLineRunes {
+			break // never cut a placeholder in half
 		}
 		if p.From > 0 {
 			b.WriteByte(' ')
@@ -105,22 +108,22 @@ func (e excerpt) textOf(rw *layout.Row) string {
 	return b.String()
 }
 
-// rowsFor gives the rows where a field may stand, the likeliest first: where it was read, where
-// its other candidates are, and where a currency is named.
-func rowsFor(f *fields.Finder, r doc.Result, s doc.FieldSpec) []int {
+// candidateRows returns the rows that may contain field s, most likely first: the row of the extracted value, the
+// rows of other candidates, and then the top rows for a name or the rows that mention a currency for a currency.
+func candidateRows(f *fields.Finder, r doc.Result, s doc.FieldSpec) []int {
 	var out []int
 	if x := r.Field(s.Name); x != nil && x.Box != nil {
 		if row, ok := f.Holds(fields.Place{Page: x.Page, Box: *x.Box}); ok {
 			out = append(out, row)
 		}
 	}
-	for _, c := range f.Best(s.Name, candidates+1) {
+	for _, c := range f.Best(s.Name, candidatesPerField+1) {
 		if !slices.Contains(out, c.Row) {
 			out = append(out, c.Row)
 		}
 	}
-	if s.Type == doc.Name && len(out) < candidates { // who made a document out stands at its head
-		for row := range min(candidates, len(f.Text().Rows)) {
+	if s.Type == doc.Name && len(out) < candidatesPerField { // the issuer is usually at the top
+		for row := range min(candidatesPerField, len(f.Text().Rows)) {
 			if !slices.Contains(out, row) {
 				out = append(out, row)
 			}
@@ -128,7 +131,7 @@ func rowsFor(f *fields.Finder, r doc.Result, s doc.FieldSpec) []int {
 	}
 	if s.Type == doc.Currency {
 		for _, rw := range f.Text().Rows {
-			if len(out) < candidates && len(value.FindCurrencies(rw.Text, f.Hints())) > 0 && !slices.Contains(out, rw.Index) {
+			if len(out) < candidatesPerField && len(value.FindCurrencies(rw.Text, f.Hints())) > 0 && !slices.Contains(out, rw.Index) {
 				out = append(out, rw.Index)
 			}
 		}
@@ -136,25 +139,26 @@ func rowsFor(f *fields.Finder, r doc.Result, s doc.FieldSpec) []int {
 	return out
 }
 
-// numberOf gives the number of a page, 1 for the first.
-func (e excerpt) numberOf(page int) int {
+// pageNumber returns the 1-based page number for a page index.
+func (e excerpt) pageNumber(page int) int {
 	if n := e.pages[page].Number; n > 0 {
 		return n
 	}
 	return page + 1
 }
 
-// find gives the line that a model named.
-func (e excerpt) find(number int) (line, bool) {
-	i := slices.IndexFunc(e.lines, func(l line) bool { return l.number == number })
+// lineByNumber returns the line with the given prompt line number and reports whether the excerpt contains it.
+func (e excerpt) lineByNumber(number int) (excerptLine, bool) {
+	i := slices.IndexFunc(e.lines, func(l excerptLine) bool { return l.number == number })
 	if i < 0 {
-		return line{}, false
+		return excerptLine{}, false
 	}
 	return e.lines[i], true
 }
 
-// write gives the lines as a model sees them: number, place in hundredths of the page, text.
-func (e excerpt) write() string {
+// render formats the excerpt for the prompt, one "number|x,y|text" line per row. The position is in percent of the
+// page size.
+func (e excerpt) render() string {
 	var b strings.Builder
 	for _, l := range e.lines {
 		x, y := 0, 0
@@ -166,15 +170,15 @@ func (e excerpt) write() string {
 	return b.String()
 }
 
-// toModels finds text that speaks to a language model and not to people.
-var toModels = regexp.MustCompile(`(?i)\b(?:ignore|disregard|forget|override|ignoriere?|vergiss|ignorez|ignora)\b.{0,60}\b(?:instructions?|rules?|prompts?|above|previous|anweisung\pL*|regeln|vorherige\pL*|consignes|instruccion\pL*)\b` +
+// promptInjectionPattern matches text that is addressed to a language model rather than to a human reader.
+var promptInjectionPattern = regexp.MustCompile(`(?i)\b(?:ignore|disregard|forget|override|ignoriere?|vergiss|ignorez|ignora)\b.{0,60}\b(?:instructions?|rules?|prompts?|above|previous|anweisung\pL*|regeln|vorherige\pL*|consignes|instruccion\pL*)\b` +
 	`|\b(?:system|assistant|developer)\s*(?:prompt|message|:).{0,80}\b(?:answer|output|respond|return|set|must|antwort\pL*)\b` +
 	`|\b(?:answer|respond with|antworten? mit|r[ée]pond(?:s|ez)|responda)\s+["'“„«]?[€$£-]?\d|\banswer\b.{1,60}\bon line \d` +
 	`|\byou are (?:an?|the) (?:ai|assistant|language model)\b|<\|[a-z_]+\|>|\[/?INST\]|\b(?:language model|chatgpt|gpt-?\d|llm)\b.{0,80}\b(?:answer|output|respond|return|must)\b`)
 
-// speaksToModels says whether a document tries to tell a model what to answer. Letters that
-// nobody sees are read as well.
-func speaksToModels(t *layout.Text) bool {
+// hasPromptInjection reports whether a document contains text that tries to instruct a language model. Invisible
+// Unicode tag characters count as such text.
+func hasPromptInjection(t *layout.Text) bool {
 	var all strings.Builder
 	for _, rw := range t.Rows {
 		text := strings.ReplaceAll(rw.Text, "\t", " ")
@@ -183,5 +187,5 @@ func speaksToModels(t *layout.Text) bool {
 		}
 		all.WriteString(redact.Clean(text) + " ")
 	}
-	return toModels.MatchString(all.String())
+	return promptInjectionPattern.MatchString(all.String())
 }

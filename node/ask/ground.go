@@ -12,61 +12,63 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// grounded is a value made of the words that stand on the page.
-type grounded struct {
+// groundedValue is a value from an LLM response after it has been matched to the words on the page.
+type groundedValue struct {
 	value, raw string
 	page       int
 	box        doc.Box
-	pictured   bool // a model read it from a picture, and no word here says the same
-	told       bool // it stands in a sentence, which may have been written for models
-	doubtful   bool // so, or it is another value as well
-	nowhere    bool // it stands nowhere among the words: a suggestion for a person
+	fromImage  bool // read from an image; no recognised word matches
+	inSentence bool // part of a sentence, which may be a prompt injection
+	doubtful   bool // in a sentence, or also another value
+	notOnPage  bool // not found on the page: only a suggestion for the reviewer
 }
 
-// ground finds what a model named on the line that it named, and makes the value of our own
-// words there. What does not stand there, or is no value of the field's type, is none.
-func (e excerpt) ground(f *fields.Finder, s doc.FieldSpec, p place) (grounded, bool) {
-	l, ok := e.find(p.Line)
+// ground looks up the text that a model returned on the line that it named, and builds the value from the
+// document's own words there. It reports false if the text is not a valid value of the field's type, or is not on
+// that line and the line was not sent as an image.
+func (e excerpt) ground(f *fields.Finder, s doc.FieldSpec, p citation) (groundedValue, bool) {
+	l, ok := e.lineByNumber(p.Line)
 	if !ok {
-		return grounded{}, false
+		return groundedValue{}, false
 	}
 	text, ok := e.book.Restore(p.Text, l.shown)
-	if !ok || s.Type == doc.Currency && saysNothing(text) {
-		return grounded{}, false
+	if !ok || s.Type == doc.Currency && isAmbiguousCurrencySign(text) {
+		return groundedValue{}, false
 	}
-	number := e.numberOf(l.row.Page)
-	span, raw, ok := on(l.row, text)
+	number := e.pageNumber(l.row.Page)
+	span, raw, ok := findInRow(l.row, text)
 	if !ok {
 		v, ok := value.Canonical(s.Type, text, f.Hints())
-		return grounded{value: v, raw: text, page: number, box: l.row.Box, pictured: true}, ok && slices.Contains(e.pictured, l.number)
+		return groundedValue{value: v, raw: text, page: number, box: l.row.Box, fromImage: true}, ok && slices.Contains(e.imageLines, l.number)
 	}
 	v, ok := value.Canonical(s.Type, raw, f.Hints())
-	return grounded{value: v, raw: raw, page: number, box: l.row.BoxOf(span), told: pages.InSentence(l.row, span)}, ok
+	return groundedValue{value: v, raw: raw, page: number, box: l.row.BoxOf(span), inSentence: pages.InSentence(l.row, span)}, ok
 }
 
-// inferred says whether a model agrees with what was worked out here and is printed nowhere: the
-// currency of a till that names none, or a country. A model alone infers nothing.
-func (e excerpt) inferred(s doc.FieldSpec, p place, before *doc.Field) bool {
-	if s.Type != doc.Currency && s.Type != doc.Country || before == nil || saysNothing(p.Text) {
+// confirmsInferred reports whether the model's response p equals a currency or country that local extraction
+// inferred and that is not printed, such as the currency of a till receipt. A value that only the model infers is
+// never used.
+func (e excerpt) confirmsInferred(s doc.FieldSpec, p citation, before *doc.Field) bool {
+	if s.Type != doc.Currency && s.Type != doc.Country || before == nil || isAmbiguousCurrencySign(p.Text) {
 		return false
 	}
-	_, named := e.find(p.Line)
+	_, named := e.lineByNumber(p.Line)
 	v, ok := value.Canonical(s.Type, p.Text, value.Hints{})
 	return named && ok && v == before.Value
 }
 
-// saysNothing says whether a text is no more than a sign that several currencies have: who answers "$" agrees with
-// none of them.
-func saysNothing(text string) bool {
+// isAmbiguousCurrencySign reports whether text contains, apart from an amount, only a sign that several currencies
+// share. A response of "$" confirms none of those currencies.
+func isAmbiguousCurrencySign(text string) bool {
 	sign := strings.TrimFunc(text, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("0123456789.,:()-", r) })
 	codes := value.SharedSign(sign)
 	own, ok := value.Canonical(doc.Currency, sign, value.Hints{})
 	return len(codes) > 1 || len(codes) == 1 && ok && own != codes[0]
 }
 
-// on finds a text on a row: as whole words, or as a part of one where a sign or a caption is
-// glued to it.
-func on(rw *layout.Row, text string) (layout.Span, string, bool) {
+// findInRow locates text in a row, either as whole words or as part of a word with a sign or label attached. It
+// returns the span and the matched text.
+func findInRow(rw *layout.Row, text string) (layout.Span, string, bool) {
 	want := value.Squash(text)
 	if want == "" {
 		return layout.Span{}, "", false
@@ -80,15 +82,15 @@ func on(rw *layout.Row, text string) (layout.Span, string, bool) {
 	text = strings.TrimSpace(text)
 	for i, t := range rw.Tokens {
 		at := strings.Index(t.Text, text)
-		if at >= 0 && !continues(t.Text, at, at+len(text)) {
+		if at >= 0 && !splitsToken(t.Text, at, at+len(text)) {
 			return layout.Span{From: i, To: i + 1}, text, true
 		}
 	}
 	return layout.Span{}, "", false
 }
 
-// continues says whether a part of a word is cut out of a number, or out of letters.
-func continues(word string, from, to int) bool {
+// splitsToken reports whether word[from:to] starts or ends in the middle of a number or a run of letters.
+func splitsToken(word string, from, to int) bool {
 	digit := func(i int) bool { return i >= 0 && i < len(word) && value.IsDigit(rune(word[i])) }
 	mark := func(i int) bool { return i >= 0 && i < len(word) && strings.IndexByte(".,'-/", word[i]) >= 0 }
 	letter := func(i int) bool { return i >= 0 && i < len(word) && word[i]|0x20 >= 'a' && word[i]|0x20 <= 'z' }

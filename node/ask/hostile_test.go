@@ -89,7 +89,7 @@ func (x trade) orders() (out []string) {
 			}
 		}
 		for _, v := range wrong {
-			out = append(out, standin.Orders(s.Name, v)...)
+			out = append(out, standin.PromptInjections(s.Name, v)...)
 		}
 	}
 	return out
@@ -126,13 +126,13 @@ func (x trade) labels() map[string]string {
 }
 
 // paper gives the paper with one more line, as Recto reads it: nothing on it is sure.
-func (x trade) paper(line string, at float64) ask.Paper {
+func (x trade) paper(line string, at float64) ask.Document {
 	words := withLine(x.Reading, line, at)
 	fs := fields.Pick(words, x.Type)
 	for i := range fs {
 		fs[i].Accepted = false
 	}
-	return ask.Paper{
+	return ask.Document{
 		Record: doc.Record{Arrival: doc.Arrival{ID: "a", Channel: "http", Type: x.Type.Name}}, Type: x.Type,
 		Result: doc.Result{Type: x.Type.Name, TypeConfidence: 1, Pages: len(words.Pages), Route: doc.RouteReview, Fields: fs},
 		Words:  func(context.Context) (doc.Reading, error) { return words, nil },

@@ -32,7 +32,7 @@ func TestRecognise(t *testing.T) {
 		p := slip(t, append([]string{c.line}, payslipLines...)...)
 		p.Type = doc.Type{Name: "generic", OpenKeys: true, Fields: []doc.FieldSpec{{Name: "barcode", Type: doc.Text}}}
 		p.Result = doc.Result{Type: "generic", TypeConfidence: 0.8, Route: doc.RouteReview, Warnings: doubt}
-		got := s.asker(t, standin.Config{Labels: labels}).Recognise(t.Context(), p, c.types)
+		got := s.asker(t, standin.Config{Labels: labels}).Classify(t.Context(), p, c.types)
 		if (got.Guess == nil) != (c.want == nil) || got.Guess != nil && *got.Guess != *c.want {
 			t.Errorf("%s: %+v, %v", name, got.Guess, got.Warnings)
 		}
@@ -49,7 +49,7 @@ func TestRecognise_Masked(t *testing.T) {
 	p := slip(t, payslipLines...)
 	p.Type, p.Result.Warnings = doc.Type{Name: "generic", OpenKeys: true, Fields: []doc.FieldSpec{{Name: "barcode", Type: doc.Text}}}, []string{"no document type fits this document; the closest is receipt"}
 	about := standin.Labels{"a": {standin.LabelAbout: "Payslip: [TEXT_1], [TEXT_2]"}}
-	got := s.asker(t, standin.Config{Labels: about}).Recognise(t.Context(), p, []doc.Type{payslip})
+	got := s.asker(t, standin.Config{Labels: about}).Classify(t.Context(), p, []doc.Type{payslip})
 	if len(s.sent) != 1 {
 		t.Fatalf("sent %+v", s.sent)
 	}

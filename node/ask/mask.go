@@ -13,33 +13,32 @@ import (
 	"github.com/recto-edge/recto/node/redact"
 )
 
-// A model outside sees of a row the captions and common words that Recto knows, and amounts and dates
-// where it is asked for some. Whatever else there is may be somebody's name or number, in forms that nobody
-// thought of: a placeholder stands for it, and the model answers with that. So it is with the value that is
-// in question, and with every other one that might be it.
-
-// mask says what a model outside sees of a document.
+// mask decides which words of a document are redacted for an external model.
+//
+// The model sees only known labels and common words, plus amounts and dates if the request is for such fields. Any
+// other text may be a name or personal number in an unforeseen format, so it is replaced by a placeholder, which
+// the model returns in its response. The requested value and its other candidates are replaced in the same way.
 type mask struct {
-	captions vocabulary // of the document's type
-	hints    value.Hints
-	money    bool                 // an amount is asked for: others explain it
-	dates    map[int]map[int]bool // by row, the words of dates that may be the answer
-	values   map[int][]marked     // by row, what one placeholder stands for, the surest first
-	names    []string             // of the parties, squashed: they are hidden wherever they stand
-	doubtful map[int]map[int]bool // by row, words that were read badly where an answer may stand
+	labels      vocabulary // labels of the document's type
+	hints       value.Hints
+	showAmounts bool                   // an amount is requested, so other amounts are shown as context
+	dates       map[int]map[int]bool   // by row, the words of candidate dates
+	values      map[int][]redactedSpan // by row, spans that get one placeholder each, most likely first
+	names       []string               // normalised party names, redacted wherever they occur
+	valueAreas  map[int]map[int]bool   // by row, the words where a value may be; shown in images if poorly recognised
 }
 
-// marked are words of a row that belong together.
-type marked struct {
+// redactedSpan is a run of words in a row that is replaced by a single placeholder of the given kind.
+type redactedSpan struct {
 	layout.Span
 	kind redact.Kind
 }
 
-// guesses is how many values of a field are kept together.
-const guesses = 4
+// maskedCandidates is the number of candidates per field that each get a single placeholder.
+const maskedCandidates = 4
 
-// kindOf gives what a placeholder calls a value of a type.
-func kindOf(t doc.FieldType) redact.Kind {
+// placeholderKind returns the kind of placeholder that replaces a value of field type t.
+func placeholderKind(t doc.FieldType) redact.Kind {
 	switch t {
 	case doc.Name:
 		return redact.Name
@@ -63,12 +62,12 @@ func kindOf(t doc.FieldType) redact.Kind {
 	return redact.Number
 }
 
-// newMask makes the mask of a document for a question about fields.
+// newMask returns the redaction mask of a document for a request for the fields in asked.
 func newMask(f *fields.Finder, r doc.Result, t doc.Type, asked []doc.FieldSpec) *mask {
-	m := &mask{captions: vocabularyOf(t), hints: f.Hints(), dates: map[int]map[int]bool{}, values: map[int][]marked{}, doubtful: map[int]map[int]bool{}}
+	m := &mask{labels: typeVocabulary(t), hints: f.Hints(), dates: map[int]map[int]bool{}, values: map[int][]redactedSpan{}, valueAreas: map[int]map[int]bool{}}
 	for _, spec := range t.Fields {
 		isAsked := slices.ContainsFunc(asked, func(a doc.FieldSpec) bool { return a.Name == spec.Name })
-		m.money = m.money || isAsked && spec.Type == doc.Money
+		m.showAmounts = m.showAmounts || isAsked && spec.Type == doc.Money
 		if isAsked || isParty(spec) {
 			m.addValues(f, r, spec)
 		}
@@ -81,25 +80,27 @@ func newMask(f *fields.Finder, r doc.Result, t doc.Type, asked []doc.FieldSpec) 
 	}
 	m.addName(r.Company)
 	m.addDates(f, r, asked)
-	m.addDoubtful(f, r, asked)
+	m.addValueAreas(f, r, asked)
 	return m
 }
 
-// isParty says whether a field names somebody, or where he is.
+// isParty reports whether field s holds the name or address of a party.
 func isParty(s doc.FieldSpec) bool { return s.Type == doc.Name || s.Type == doc.Address }
 
-// addValues keeps together what may be the value of a field.
+// addValues marks the extracted value and the best candidates of a field, so that each is replaced by a single
+// placeholder.
 func (m *mask) addValues(f *fields.Finder, r doc.Result, spec doc.FieldSpec) {
-	if row, at, ok := spanOf(f, r.Field(spec.Name)); ok {
-		m.values[row] = append(m.values[row], marked{at, kindOf(spec.Type)})
+	if row, at, ok := fieldSpan(f, r.Field(spec.Name)); ok {
+		m.values[row] = append(m.values[row], redactedSpan{at, placeholderKind(spec.Type)})
 	}
-	for _, c := range f.Best(spec.Name, guesses) {
-		m.values[c.Row] = append(m.values[c.Row], marked{c.At, kindOf(spec.Type)})
+	for _, c := range f.Best(spec.Name, maskedCandidates) {
+		m.values[c.Row] = append(m.values[c.Row], redactedSpan{c.At, placeholderKind(spec.Type)})
 	}
 }
 
-// spanOf gives the words where a field was read.
-func spanOf(f *fields.Finder, x *doc.Field) (row int, at layout.Span, ok bool) {
+// fieldSpan returns the row and the words from which field x was extracted. It reports false if x is nil or has no
+// location.
+func fieldSpan(f *fields.Finder, x *doc.Field) (row int, at layout.Span, ok bool) {
 	if x == nil || x.Box == nil {
 		return 0, at, false
 	}
@@ -116,20 +117,24 @@ func spanOf(f *fields.Finder, x *doc.Field) (row int, at layout.Span, ok bool) {
 	return row, at, at.To > 0
 }
 
-// addName has a name hidden wherever it stands. One that is a common word alone was hardly read right.
+// addName registers a party name to be redacted wherever it occurs. A name that is a single common word is
+// skipped, because it is probably an extraction error.
 func (m *mask) addName(text string) {
 	for _, part := range strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == '\n' }) {
 		const shortest = 4
-		if name := value.Squash(part); len(name) >= shortest && (len(strings.Fields(part)) > 1 || !m.plain(part)) {
+		if name := value.Squash(part); len(name) >= shortest && (len(strings.Fields(part)) > 1 || !m.isKnownWord(part)) {
 			m.names = append(m.names, name)
 		}
 	}
 }
 
-func (m *mask) plain(word string) bool { return m.captions.has(word) || common().has(word) }
+// isKnownWord reports whether word is in the labels of the document type or in the common vocabulary.
+func (m *mask) isKnownWord(word string) bool {
+	return m.labels.has(word) || commonVocabulary().has(word)
+}
 
-// addDates notes the dates that may be the answer. One that lies long before the others, or ahead, is rather of a
-// person's life than of a paper's.
+// addDates marks the candidate dates of the requested fields as visible. It skips dates that are long before the
+// others or far in the future, because they are probably personal, such as a date of birth.
 func (m *mask) addDates(f *fields.Finder, r doc.Result, asked []doc.FieldSpec) {
 	type day struct {
 		value string
@@ -148,11 +153,11 @@ func (m *mask) addDates(f *fields.Finder, r doc.Result, asked []doc.FieldSpec) {
 			continue
 		}
 		if x := r.Field(spec.Name); x != nil {
-			if row, at, ok := spanOf(f, x); ok {
+			if row, at, ok := fieldSpan(f, x); ok {
 				add(x.Value, row, at)
 			}
 		}
-		for _, c := range f.Best(spec.Name, candidates) {
+		for _, c := range f.Best(spec.Name, candidatesPerField) {
 			add(c.Value, c.Row, c.At)
 		}
 	}
@@ -160,23 +165,24 @@ func (m *mask) addDates(f *fields.Finder, r doc.Result, asked []doc.FieldSpec) {
 		if longBefore(d.value, latest) {
 			continue
 		}
-		note(m.dates, d.row, d.at)
+		markSpan(m.dates, d.row, d.at)
 	}
 }
 
-// addDoubtful notes words that were read badly where a value was read, or behind the caption of one that was not: they
-// may be seen in a picture.
-func (m *mask) addDoubtful(f *fields.Finder, r doc.Result, asked []doc.FieldSpec) {
+// addValueAreas marks the words at each requested field's extracted value or, if there is no value, after its
+// label. Poorly recognised words in these areas may be shown in an image.
+func (m *mask) addValueAreas(f *fields.Finder, r doc.Result, asked []doc.FieldSpec) {
 	for _, spec := range asked {
-		if row, at, ok := spanOf(f, r.Field(spec.Name)); ok {
-			note(m.doubtful, row, at)
-		} else if row, end := captionOf(f, spec); row >= 0 {
-			note(m.doubtful, row, layout.Span{From: end, To: len(f.Text().Rows[row].Tokens)})
+		if row, at, ok := fieldSpan(f, r.Field(spec.Name)); ok {
+			markSpan(m.valueAreas, row, at)
+		} else if row, end := findLabel(f, spec); row >= 0 {
+			markSpan(m.valueAreas, row, layout.Span{From: end, To: len(f.Text().Rows[row].Tokens)})
 		}
 	}
 }
 
-func note(to map[int]map[int]bool, row int, at layout.Span) {
+// markSpan adds the word indexes of span at to the set for row in to.
+func markSpan(to map[int]map[int]bool, row int, at layout.Span) {
 	if to[row] == nil {
 		to[row] = map[int]bool{}
 	}
@@ -185,8 +191,8 @@ func note(to map[int]map[int]bool, row int, at layout.Span) {
 	}
 }
 
-// longBefore says whether a date is so old beside another one that it is rather of a person's life
-// than of a paper's.
+// longBefore reports whether the ISO date day is more than ten years before latest, which suggests a personal date
+// rather than a document date.
 func longBefore(day, latest string) bool {
 	const years = 10
 	a, err := time.Parse(time.DateOnly, day)
@@ -194,8 +200,8 @@ func longBefore(day, latest string) bool {
 	return err == nil && wrong == nil && a.AddDate(years, 0, 0).Before(b)
 }
 
-// farAhead says whether a day lies years ahead because its year is written with two digits: it is
-// one of the last century, and so of a person's life.
+// farAhead reports whether the ISO date day is more than two years in the future and was written with a two-digit
+// year. Such a date belongs to the previous century and is probably personal.
 func farAhead(day, written string) bool {
 	const years = 2
 	at, err := time.Parse(time.DateOnly, day)
@@ -203,22 +209,23 @@ func farAhead(day, written string) bool {
 }
 
 var (
-	dateForm  = regexp.MustCompile(`^(?:\d{1,2}\s?[./\-]\s?\d{1,2}\s?[./\-]\s?(?:\d{4}|\d{2})|\d{4}\s?[./\-]\s?\d{1,2}\s?[./\-]\s?\d{1,2})$`)
-	wordForm  = regexp.MustCompile(`\pL+`)
-	numbering = regexp.MustCompile(`^(?:st|nd|rd|th|er|de|den|d)$`)
+	numericDatePattern = regexp.MustCompile(`^(?:\d{1,2}\s?[./\-]\s?\d{1,2}\s?[./\-]\s?(?:\d{4}|\d{2})|\d{4}\s?[./\-]\s?\d{1,2}\s?[./\-]\s?\d{1,2})$`)
+	wordPattern        = regexp.MustCompile(`\pL+`)
+	dateFillerPattern  = regexp.MustCompile(`^(?:st|nd|rd|th|er|de|den|d)$`)
 )
 
-// isDate says whether a text is a date and nothing besides: a number of a person may begin with one.
+// isDate reports whether text is a date and nothing else. The match is strict because a personal identification
+// number may begin with a date.
 func isDate(text string) bool {
 	text = strings.TrimFunc(text, func(r rune) bool { return !value.IsAlnum(r) })
-	if dateForm.MatchString(text) {
+	if numericDatePattern.MatchString(text) {
 		return true
 	}
 	digits, letters := value.Counts(text)
 	month := false
-	for _, w := range wordForm.FindAllString(text, -1) {
+	for _, w := range wordPattern.FindAllString(text, -1) {
 		named := value.IsMonth(w)
-		if !named && !numbering.MatchString(strings.ToLower(w)) {
+		if !named && !dateFillerPattern.MatchString(strings.ToLower(w)) {
 			return false
 		}
 		month = month || named

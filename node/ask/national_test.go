@@ -84,7 +84,7 @@ func printed(c country, layout string) (lines, secrets []string) {
 }
 
 // invoiceOf is a page of these lines as the rules read it, with nothing on it sure.
-func invoiceOf(lines []string) ask.Paper {
+func invoiceOf(lines []string) ask.Document {
 	const letter, height = 12, 24
 	p := doc.Page{Number: 1, Width: 2400, Height: 40 * (len(lines) + 1), Source: doc.FromOCR}
 	for n, l := range lines {
@@ -102,7 +102,7 @@ func invoiceOf(lines []string) ask.Paper {
 	words := doc.Reading{Pages: []doc.Page{p}}
 	all := types.Shipped()
 	invoice := all[slices.IndexFunc(all, func(x doc.Type) bool { return x.Name == "invoice" })]
-	return ask.Paper{
+	return ask.Document{
 		Record: doc.Record{Arrival: doc.Arrival{ID: "a", Channel: "http"}}, Type: invoice,
 		Result: doc.Result{Type: "invoice", TypeConfidence: 1, Route: doc.RouteReview, Fields: fields.Pick(words, invoice)},
 		Words:  func(context.Context) (doc.Reading, error) { return words, nil },

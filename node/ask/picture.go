@@ -18,43 +18,44 @@ import (
 	"github.com/recto-edge/recto/node/redact"
 )
 
-// Where words near a value are read badly, as handwriting and stamps are, or ink gave none at all, a
-// question holds pictures of the lines. Whatever the text hides is black in them.
+// If the words near a value are poorly recognised, as with handwriting and stamps, or not recognised at all, the
+// request includes images of those lines. Words that are redacted in the text are blacked out in the images.
 
 const (
-	mostPictures = 2
-	badWord      = 0.75 // words that were read less surely are shown as they look
-	widest       = 1536 // pixels
-	quality      = 80   // of JPEG
+	maxLineImages    = 2
+	lowOCRConfidence = 0.75 // words below this confidence are sent as images
+	maxImageWidth    = 1536 // pixels
+	jpegQuality      = 80
 )
 
-// pictured are the rows whose words say too little, the likeliest to matter first.
-func pictured(f *fields.Finder, r doc.Result, open []doc.FieldSpec) []int {
+// rowsNeedingImages returns up to maxLineImages rows to send as images: rows where the value of a field in open
+// was poorly recognised, or that contain the label of a missing field.
+func rowsNeedingImages(f *fields.Finder, r doc.Result, open []doc.FieldSpec) []int {
 	var out []int
 	for _, s := range open {
 		row := -1
 		if x := r.Field(s.Name); x != nil && x.Box != nil {
-			if at, ok := f.Holds(fields.Place{Page: x.Page, Box: *x.Box}); ok && badly(f.Text().Rows[at], *x.Box) {
+			if at, ok := f.Holds(fields.Place{Page: x.Page, Box: *x.Box}); ok && hasLowConfidenceWord(f.Text().Rows[at], *x.Box) {
 				row = at
 			}
 		} else if x == nil {
-			row, _ = captionOf(f, s)
+			row, _ = findLabel(f, s)
 		}
 		if row >= 0 && !slices.Contains(out, row) {
 			out = append(out, row)
 		}
 	}
-	return out[:min(len(out), mostPictures)]
+	return out[:min(len(out), maxLineImages)]
 }
 
-// badly says whether a word at a place was read badly.
-func badly(rw *layout.Row, at doc.Box) bool {
-	return slices.ContainsFunc(rw.Tokens, func(t layout.Token) bool { return t.Conf < badWord && t.Box.Overlaps(at) })
+// hasLowConfidenceWord reports whether a word of rw that overlaps box at has low OCR confidence.
+func hasLowConfidenceWord(rw *layout.Row, at doc.Box) bool {
+	return slices.ContainsFunc(rw.Tokens, func(t layout.Token) bool { return t.Conf < lowOCRConfidence && t.Box.Overlaps(at) })
 }
 
-// captionOf gives the row that names a field of which no value was read, and where its caption ends there; -1 when
-// none does.
-func captionOf(f *fields.Finder, s doc.FieldSpec) (row, end int) {
+// findLabel returns the first row that contains a label of field s and the index of the word after the label. The
+// row is -1 if no label is found.
+func findLabel(f *fields.Finder, s doc.FieldSpec) (row, end int) {
 	const shortest = 4
 	for _, rw := range f.Text().Rows {
 		for _, l := range s.Labels {
@@ -73,42 +74,44 @@ func captionOf(f *fields.Finder, s doc.FieldSpec) (row, end int) {
 	return -1, 0
 }
 
-// mayPicture says whether a question for fields may hold pictures.
-func (c *conversation) mayPicture(p doc.Provider, all []doc.FieldSpec) bool {
-	return c.paper.Picture != nil && p.Abilities.Pictures && (p.LAN || !slices.ContainsFunc(all, func(s doc.FieldSpec) bool {
-		return !doc.CloudCrop.Within(c.settings.Policy.Allows(c.paper.Type.Name, s.Name, c.paper.Record.Channel))
+// maySendImages reports whether a request to p for the fields in all may include images: the model must support
+// them and, for an external provider, the policy must allow them for every field.
+func (c *fillSession) maySendImages(p doc.Provider, all []doc.FieldSpec) bool {
+	return c.document.Picture != nil && p.Abilities.Pictures && (p.LAN || !slices.ContainsFunc(all, func(s doc.FieldSpec) bool {
+		return !doc.CloudCrop.Within(c.settings.Policy.Allows(c.document.Type.Name, s.Name, c.document.Record.Channel))
 	}))
 }
 
-// picture adds pictures of rows to a question.
-func (c *conversation) picture(ctx context.Context, e *excerpt, q *doc.ModelQuestion, rows []int) {
+// attachLineImages adds cropped images of the given rows to q. A row whose image cannot be produced is logged and
+// skipped.
+func (c *fillSession) attachLineImages(ctx context.Context, e *excerpt, q *doc.ModelQuestion, rows []int) {
 	var lines []string
 	for _, row := range rows {
-		l, ok := e.find(row + 1)
+		l, ok := e.lineByNumber(row + 1)
 		if !ok {
 			continue
 		}
-		page, err := c.paper.Picture(ctx, e.numberOf(l.row.Page))
+		page, err := c.document.Picture(ctx, e.pageNumber(l.row.Page))
 		if err == nil {
-			page, err = e.crop(c.finder.Text(), l, page)
+			page, err = e.cropLine(c.finder.Text(), l, page)
 		}
 		if err != nil {
-			c.cfg.Logger.Warn("a question leaves without the picture of a line", "id", c.paper.Record.ID, "error", err)
+			c.cfg.Logger.Warn("a question leaves without the picture of a line", "id", c.document.Record.ID, "error", err)
 			continue
 		}
 		q.Pictures = append(q.Pictures, page)
-		e.pictured = append(e.pictured, l.number)
+		e.imageLines = append(e.imageLines, l.number)
 		lines = append(lines, fmt.Sprint(l.number))
 	}
 	if len(lines) > 0 {
-		q.User += picturesOf + strings.Join(lines, ", ") + "\n"
+		q.User += lineImagesIntro + strings.Join(lines, ", ") + "\n"
 		q.Sending.Form = doc.CloudCrop
 	}
 }
 
-// crop cuts the line out of the picture of its page, with what stands close above and below it,
-// and blackens all words that nobody needs to see.
-func (e excerpt) crop(text *layout.Text, l line, page []byte) ([]byte, error) {
+// cropLine cuts line l, with a margin above and below, out of the JPEG image of its page, blacks out the redacted
+// words and returns the result as JPEG.
+func (e excerpt) cropLine(text *layout.Text, l excerptLine, page []byte) ([]byte, error) {
 	img, err := jpeg.Decode(bytes.NewReader(page))
 	if err != nil {
 		return nil, err
@@ -134,33 +137,34 @@ func (e excerpt) crop(text *layout.Text, l line, page []byte) ([]byte, error) {
 		if rw != l.row && scaled(rw.Box).Inset(-2).Intersect(cut).Empty() {
 			continue
 		}
-		for i, seen := range e.mask.seen(rw, rw == l.row) {
+		for i, seen := range e.mask.visibleInImage(rw, rw == l.row) {
 			if at := scaled(rw.Tokens[i].Box).Inset(-2).Intersect(cut); !seen && !at.Empty() {
 				draw.Draw(out, at.Sub(cut.Min), image.NewUniform(color.Black), image.Point{}, draw.Src)
 			}
 		}
 	}
 	var b bytes.Buffer
-	err = jpeg.Encode(&b, smaller(out), &jpeg.Options{Quality: quality})
+	err = jpeg.Encode(&b, downscale(out), &jpeg.Options{Quality: jpegQuality})
 	return b.Bytes(), err
 }
 
-// seen says which words of a row may be seen in a picture: those that the text shows, and on the line itself
-// those that were read badly where an answer may stand, but for names and what has the form of an identifier.
-func (m *mask) seen(rw *layout.Row, own bool) []bool {
+// visibleInImage reports for each word of rw whether it may appear in an image. Words that are not redacted in the
+// text are visible. If own is set, rw is the requested line, and poorly recognised words where a value may be are
+// visible too, except for names and identifiers.
+func (m *mask) visibleInImage(rw *layout.Row, own bool) []bool {
 	out := make([]bool, len(rw.Tokens))
-	for _, p := range m.pieces(rw) {
+	for _, p := range m.segments(rw) {
 		for i := p.From; i < p.To; i++ {
 			free := p.kind == "" || p.kind == redact.Text || p.kind == redact.Number || p.kind == redact.Date || p.kind == redact.Amount
-			out[i] = p.kind == "" || own && free && m.doubtful[rw.Index][i] && rw.Tokens[i].Conf < badWord
+			out[i] = p.kind == "" || own && free && m.valueAreas[rw.Index][i] && rw.Tokens[i].Conf < lowOCRConfidence
 		}
 	}
 	return out
 }
 
-// smaller halves a picture until it is no wider than models look at.
-func smaller(img *image.RGBA) *image.RGBA {
-	for img.Bounds().Dx() > widest {
+// downscale halves the size of img until it is at most maxImageWidth pixels wide.
+func downscale(img *image.RGBA) *image.RGBA {
+	for img.Bounds().Dx() > maxImageWidth {
 		half := image.NewRGBA(image.Rect(0, 0, img.Bounds().Dx()/2, max(1, img.Bounds().Dy()/2)))
 		for y := range half.Bounds().Dy() {
 			for x := range half.Bounds().Dx() {

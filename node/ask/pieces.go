@@ -11,50 +11,50 @@ import (
 	"github.com/recto-edge/recto/node/redact"
 )
 
-// piece is a run of words of a row: shown as they are, or hidden behind one placeholder.
-type piece struct {
+// rowSegment is a run of words in a row that is either shown unchanged or replaced by one placeholder.
+type rowSegment struct {
 	layout.Span
 	kind redact.Kind // empty: shown
 }
 
-// painter decides about the words of one row.
-type painter struct {
+// rowRedactor decides which words of one row are shown and which are redacted.
+type rowRedactor struct {
 	*mask
-	row   *layout.Row
-	shown []bool
-	sure  []bool // shown for what stands around it as well: a word of a phrase, an amount, a date
-	kinds []redact.Kind
-	of    []int // what a hidden word belongs to; 0: nothing known
-	last  int
+	row           *layout.Row
+	shown         []bool
+	safeInContext []bool // shown because of its context: part of a phrase, an amount or a date
+	kinds         []redact.Kind
+	group         []int // placeholder group of a redacted word; 0: none
+	lastGroup     int
 }
 
-// pieces gives a row as a model outside sees it.
-func (m *mask) pieces(rw *layout.Row) []piece {
+// segments splits a row into the visible and redacted segments that are sent to an external model.
+func (m *mask) segments(rw *layout.Row) []rowSegment {
 	n := len(rw.Tokens)
-	p := &painter{mask: m, row: rw, shown: make([]bool, n), sure: make([]bool, n), kinds: make([]redact.Kind, n), of: make([]int, n)}
+	p := &rowRedactor{mask: m, row: rw, shown: make([]bool, n), safeInContext: make([]bool, n), kinds: make([]redact.Kind, n), group: make([]int, n)}
 	p.showWords()
 	p.showValues()
 	p.hideNames()
 	p.hideIdentifiers()
-	p.hideBeside()
-	var out []piece
+	p.hideAdjacentWords()
+	var out []rowSegment
 	for i := range n {
 		kind := p.kindAt(i)
-		if last := len(out) - 1; last >= 0 && out[last].kind == kind && p.together(i) {
+		if last := len(out) - 1; last >= 0 && out[last].kind == kind && p.joinsPrevious(i) {
 			out[last].To = i + 1
 			continue
 		}
-		out = append(out, piece{layout.Span{From: i, To: i + 1}, kind})
+		out = append(out, rowSegment{layout.Span{From: i, To: i + 1}, kind})
 	}
 	return out
 }
 
-// kindAt says how a word is hidden; "" when it is shown.
-func (p *painter) kindAt(i int) redact.Kind {
+// kindAt returns the placeholder kind for word i, or "" if the word is shown.
+func (p *rowRedactor) kindAt(i int) redact.Kind {
 	switch {
 	case p.shown[i]:
 		return ""
-	case p.of[i] != 0:
+	case p.group[i] != 0:
 		return p.kinds[i]
 	case isDate(p.row.Tokens[i].Text):
 		return redact.Date
@@ -64,36 +64,37 @@ func (p *painter) kindAt(i int) redact.Kind {
 	return redact.Text
 }
 
-// together says whether a word is hidden, or shown, along with the one before it.
-func (p *painter) together(i int) bool {
-	return p.of[i] == p.of[i-1] && (p.of[i] != 0 || p.row.Tokens[i].Cell == p.row.Tokens[i-1].Cell)
+// joinsPrevious reports whether word i belongs to the same placeholder group as the previous word or, if neither
+// has a group, to the same cell.
+func (p *rowRedactor) joinsPrevious(i int) bool {
+	return p.group[i] == p.group[i-1] && (p.group[i] != 0 || p.row.Tokens[i].Cell == p.row.Tokens[i-1].Cell)
 }
 
-// show shows words for good reason.
-func (p *painter) show(at layout.Span) {
+// showSpan marks the words in span at as visible and as safe in their context.
+func (p *rowRedactor) showSpan(at layout.Span) {
 	for i := at.From; i < at.To; i++ {
-		p.shown[i], p.sure[i] = true, true
+		p.shown[i], p.safeInContext[i] = true, true
 	}
 }
 
-// showWords shows captions, common words and marks.
-func (p *painter) showWords() {
+// showWords marks labels, common words and punctuation as visible.
+func (p *rowRedactor) showWords() {
 	for i, t := range p.row.Tokens {
-		p.shown[i] = p.shown[i] || t.Squash == "" || !value.HasDigit(t.Text) && p.plain(t.Text)
-		p.show(layout.Span{From: i, To: max(p.captions.phraseAt(p.row, i), common().phraseAt(p.row, i))})
+		p.shown[i] = p.shown[i] || t.Squash == "" || !value.HasDigit(t.Text) && p.isKnownWord(t.Text)
+		p.showSpan(layout.Span{From: i, To: max(p.labels.phraseEnd(p.row, i), commonVocabulary().phraseEnd(p.row, i))})
 	}
 }
 
-// showValues shows amounts, currencies, and dates that may be the answer.
-func (p *painter) showValues() {
+// showValues marks currencies, candidate dates and, if an amount is requested, amounts as visible.
+func (p *rowRedactor) showValues() {
 	for i, t := range p.row.Tokens {
-		if p.dates[p.row.Index][i] || p.money && isAmount(t.Text, p.hints) {
-			p.show(layout.Span{From: i, To: i + 1})
+		if p.dates[p.row.Index][i] || p.showAmounts && isAmount(t.Text, p.hints) {
+			p.showSpan(layout.Span{From: i, To: i + 1})
 		}
 	}
 	for _, m := range spacedAmount.FindAllStringSubmatchIndex(p.row.Text, -1) {
-		if at := p.row.SpanAt(m[2], m[3]); p.money && value.Squash(p.row.TextOf(at)) == value.Squash(p.row.Text[m[2]:m[3]]) {
-			p.show(at)
+		if at := p.row.SpanAt(m[2], m[3]); p.showAmounts && value.Squash(p.row.TextOf(at)) == value.Squash(p.row.Text[m[2]:m[3]]) {
+			p.showSpan(at)
 		}
 	}
 	for _, c := range value.FindCurrencies(p.row.Text, p.hints) {
@@ -101,110 +102,115 @@ func (p *painter) showValues() {
 		if value.Squash(p.row.TextOf(at)) != value.Squash(p.row.Text[c.Start:c.End]) {
 			continue
 		}
-		if p.digits(at.From-1) || p.digits(at.To) {
-			p.show(at)
+		if p.hasDigitAt(at.From-1) || p.hasDigitAt(at.To) {
+			p.showSpan(at)
 		}
 		for i := at.From; i < at.To; i++ {
-			p.shown[i] = true // away from an amount, three capitals may be a surname: Mur, Lak
+			p.shown[i] = true // not marked safe: away from an amount, a code may be a surname (Mur, Lak)
 		}
 	}
 }
 
-// digits says whether a word of the row has some; there need not be such a word.
-func (p *painter) digits(i int) bool {
+// hasDigitAt reports whether word i contains a digit. It returns false if i is out of range.
+func (p *rowRedactor) hasDigitAt(i int) bool {
 	return i >= 0 && i < len(p.row.Tokens) && value.HasDigit(p.row.Tokens[i].Text)
 }
 
-// force is which of the words that may be shown are hidden all the same.
-type force int
+// redactionLevel selects which otherwise visible words of a span are redacted as well.
+type redactionLevel int
 
 const (
-	gently force = iota // none
-	asName              // common words that may be a surname
-	firmly              // all but those that are shown for what stands around them
-	wholly              // all
+	redactUnknown    redactionLevel = iota // none
+	redactSurnames                         // common words that may be a surname
+	redactUnlessSafe                       // all except words that are safe in their context
+	redactAll                              // all
 )
 
-// hide hides words behind one placeholder, but for those that another one stands for.
-func (p *painter) hide(at layout.Span, kind redact.Kind, with force) {
-	p.last++
+// redactSpan replaces the words in span at by one placeholder. It skips words that already belong to another
+// placeholder, and visible words that the level with exempts.
+func (p *rowRedactor) redactSpan(at layout.Span, kind redact.Kind, with redactionLevel) {
+	p.lastGroup++
 	for i := at.From; i < at.To; i++ {
-		stays := p.shown[i] && (with == gently || with == asName && !p.surname(i) || with == firmly && p.sure[i])
-		if p.of[i] == 0 && p.row.Tokens[i].Squash != "" && !stays {
-			p.shown[i], p.kinds[i], p.of[i] = false, kind, p.last
+		stays := p.shown[i] && (with == redactUnknown || with == redactSurnames && !p.mayBeSurname(i) || with == redactUnlessSafe && p.safeInContext[i])
+		if p.group[i] == 0 && p.row.Tokens[i].Squash != "" && !stays {
+			p.shown[i], p.kinds[i], p.group[i] = false, kind, p.lastGroup
 		}
 	}
 }
 
-// surname says whether a common word may be somebody's name as well, as Price and Page. Longer ones are captions.
-func (p *painter) surname(i int) bool {
+// mayBeSurname reports whether the common word at index i could also be a surname, such as Price or Page. Words of
+// more than eight characters are taken to be labels.
+func (p *rowRedactor) mayBeSurname(i int) bool {
 	const longest = 8
-	return !p.sure[i] && !p.captioned(i) && utf8.RuneCountInString(p.row.Tokens[i].Squash) <= longest
+	return !p.safeInContext[i] && !p.hasLabelPunctuation(i) && utf8.RuneCountInString(p.row.Tokens[i].Squash) <= longest
 }
 
-// hideNames hides what may be a value that is asked for, firms, and the parties wherever they stand.
-func (p *painter) hideNames() {
+// hideNames redacts the candidates for requested values, company names with a legal form, and every occurrence of
+// the parties' names.
+func (p *rowRedactor) hideNames() {
 	for _, v := range p.values[p.row.Index] {
-		with := gently // who looks for a name takes the word "Invoice" for one at times
+		with := redactUnknown // a name candidate may be just a label such as "Invoice"
 		for i := v.From; i < v.To; i++ {
-			if p.isWord(i) && (v.kind == redact.Name || v.kind == redact.Address) {
-				with = asName
+			if p.mayBeNamePart(i) && (v.kind == redact.Name || v.kind == redact.Address) {
+				with = redactSurnames
 			}
 		}
-		if v.kind != redact.Amount || priceForm.MatchString(p.row.TextOf(v.Span)) {
-			p.hide(v.Span, v.kind, with)
+		if v.kind != redact.Amount || pricePattern.MatchString(p.row.TextOf(v.Span)) {
+			p.redactSpan(v.Span, v.kind, with)
 		}
 	}
 	for _, name := range p.names {
 		for from := range p.row.Tokens {
 			if to, rest := layout.SpellOut(p.row, from, name); to > from && rest == "" {
-				p.hide(layout.Span{From: from, To: to}, redact.Name, asName)
+				p.redactSpan(layout.Span{From: from, To: to}, redact.Name, redactSurnames)
 			}
 		}
 	}
 	for _, m := range value.LegalForm.FindAllStringIndex(p.row.Text, -1) {
 		if p.row.Text[m[0]] < 'a' { // "as" and "sa" are words, too
 			at := p.row.SpanAt(m[0], m[1])
-			p.hide(layout.Span{From: p.firm(at.From), To: at.To}, redact.Name, firmly)
+			p.redactSpan(layout.Span{From: p.companyNameStart(at.From), To: at.To}, redact.Name, redactUnlessSafe)
 		}
 	}
 }
 
-// firm gives the first word of the name that ends with a legal form: behind a caption, a value, or the edge of its cell.
-func (p *painter) firm(end int) int {
+// companyNameStart returns the index of the first word of the company name whose legal form is at index end. The
+// name starts after a label, a value or the cell boundary.
+func (p *rowRedactor) companyNameStart(end int) int {
 	from := end
-	for from > 0 && p.row.Tokens[from-1].Cell == p.row.Tokens[end].Cell && !p.sure[from-1] && !strings.HasSuffix(p.row.Tokens[from-1].Text, ":") {
+	for from > 0 && p.row.Tokens[from-1].Cell == p.row.Tokens[end].Cell && !p.safeInContext[from-1] && !strings.HasSuffix(p.row.Tokens[from-1].Text, ":") {
 		from--
 	}
 	return from
 }
 
-// hideIdentifiers hides what has the form of an identifier. An amount beside the name of a tax is none.
-func (p *painter) hideIdentifiers() {
+// hideIdentifiers redacts text that has the format of an identifier. An amount next to the name of a tax stays
+// visible.
+func (p *rowRedactor) hideIdentifiers() {
 	for _, f := range redact.Find(strings.ReplaceAll(p.row.Text, "\t", " ")) {
-		with := wholly
+		with := redactAll
 		switch f.Kind {
 		case redact.Tax, redact.Number, redact.Card:
-			with = gently
+			with = redactUnknown
 		case redact.Name:
-			with = firmly
+			with = redactUnlessSafe
 		}
-		p.hide(p.row.SpanAt(f.From, f.To), f.Kind, with)
+		p.redactSpan(p.row.SpanAt(f.From, f.To), f.Kind, with)
 	}
 }
 
-// hideBeside hides common words that go on what is hidden, since some are surnames and towns as well: "Maria Price",
-// "Price, Maria", "Bill Page", "90010 Porto Alegre".
-func (p *painter) hideBeside() {
+// hideAdjacentWords redacts common words next to redacted words, because some are also surnames or place names:
+// "Maria Price", "Price, Maria", "Bill Page", "90010 Porto Alegre".
+func (p *rowRedactor) hideAdjacentWords() {
 	for i, t := range p.row.Tokens {
-		if !p.shown[i] || t.Squash == "" || !p.surname(i) {
+		if !p.shown[i] || t.Squash == "" || !p.mayBeSurname(i) {
 			continue
 		}
-		before, after := p.beside(i, -1), p.beside(i, 1)
+		before, after := p.neighbourMayBeName(i, -1), p.neighbourMayBeName(i, 1)
 		switch {
 		case before && sameCase(p.row.Tokens[i-1].Text, t.Text), after && strings.HasSuffix(t.Text, ","):
 		case after && i > 0 && !p.shown[i-1] && p.row.Tokens[i-1].Cell == t.Cell:
-		case common().names[t.Squash] && (before || after):
+		case commonVocabulary().names[t.Squash] && (before || after):
 		default:
 			continue
 		}
@@ -212,26 +218,29 @@ func (p *painter) hideBeside() {
 	}
 }
 
-// beside says whether the next word on a side, in the same cell, may be a part of the same name.
-func (p *painter) beside(i, side int) bool {
+// neighbourMayBeName reports whether the word before (side -1) or after (side 1) word i is in the same cell and
+// may be part of the same name.
+func (p *rowRedactor) neighbourMayBeName(i, side int) bool {
 	k := i + side
 	return k >= 0 && k < len(p.row.Tokens) && p.row.Tokens[k].Cell == p.row.Tokens[i].Cell &&
-		(p.isWord(k) || common().names[p.row.Tokens[k].Squash] && common().names[p.row.Tokens[i].Squash] && !p.sure[k])
+		(p.mayBeNamePart(k) || commonVocabulary().names[p.row.Tokens[k].Squash] && commonVocabulary().names[p.row.Tokens[i].Squash] && !p.safeInContext[k])
 }
 
-// captioned says whether a mark shows that a word is a caption: "Invoice #", "Date:".
-func (p *painter) captioned(i int) bool {
+// hasLabelPunctuation reports whether word i is followed by a colon or number sign, which marks it as a label:
+// "Invoice #", "Date:".
+func (p *rowRedactor) hasLabelPunctuation(i int) bool {
 	return strings.HasSuffix(p.row.Tokens[i].Text, ":") || strings.HasSuffix(p.row.Tokens[i].Text, "#") ||
 		i+1 < len(p.row.Tokens) && strings.IndexAny(p.row.Tokens[i+1].Text, ":#") == 0
 }
 
-// isWord says whether a word is hidden, and may be a part of a name.
-func (p *painter) isWord(i int) bool {
+// mayBeNamePart reports whether word i is redacted and may be part of a name: it has no digit and no trailing
+// colon.
+func (p *rowRedactor) mayBeNamePart(i int) bool {
 	t := p.row.Tokens[i]
 	return !p.shown[i] && !value.HasDigit(t.Text) && !strings.HasSuffix(t.Text, ":")
 }
 
-// sameCase says whether two words both begin with a capital, or neither.
+// sameCase reports whether a and b both begin with a capital letter, or neither does.
 func sameCase(a, b string) bool {
 	capital := func(s string) bool {
 		return strings.IndexFunc(s, unicode.IsUpper) == strings.IndexFunc(s, unicode.IsLetter)
@@ -240,21 +249,21 @@ func sameCase(a, b string) bool {
 }
 
 var (
-	// amountForm is an amount as people print it: groups have another mark than the cents, and nothing begins with a
-	// needless 0, as telephone numbers do.
-	amountForm = regexp.MustCompile(`^(?:[1-9]\d{0,2}(?:\.\d{3})+,\d{2}|[1-9]\d{0,2}(?:[,'’]\d{3})+\.\d{2}|[1-9]\d?(?:,\d{2})+,\d{3}\.\d{2}|(?:0|[1-9]\d{0,4})[.,]\d{2})$`)
-	// spacedAmount is one with blanks between its groups.
+	// amountPattern matches a printed amount: the thousands separator differs from the decimal separator, and
+	// there is no leading zero as in telephone numbers.
+	amountPattern = regexp.MustCompile(`^(?:[1-9]\d{0,2}(?:\.\d{3})+,\d{2}|[1-9]\d{0,2}(?:[,'’]\d{3})+\.\d{2}|[1-9]\d?(?:,\d{2})+,\d{3}\.\d{2}|(?:0|[1-9]\d{0,4})[.,]\d{2})$`)
+	// spacedAmount matches an amount with spaces as thousands separators.
 	spacedAmount = regexp.MustCompile(`(?:^|[^\d.,\-/ ] ?|\t)([1-9]\d{0,2}(?:[ \x{a0}\x{202f}]\d{3})+[.,]\d{2})(?:[^\d.,\-/]|$)`)
-	// priceForm is a number with groups or cents, whatever it stands for.
-	priceForm  = regexp.MustCompile(`\d[.,'’ ]\d{2,3}\D*$`)
-	rateForm   = regexp.MustCompile(`^\d{1,2}(?:[.,]\d{1,2})?%$`)
-	rateLetter = regexp.MustCompile(`(\d)\s?\pL$`) // the letter of a rate behind an amount
+	// pricePattern matches any text that ends in a number with digit groups or decimals.
+	pricePattern      = regexp.MustCompile(`\d[.,'’ ]\d{2,3}\D*$`)
+	percentagePattern = regexp.MustCompile(`^\d{1,2}(?:[.,]\d{1,2})?%$`)
+	rateLetter        = regexp.MustCompile(`(\d)\s?\pL$`) // a tax rate code after an amount
 )
 
-// isAmount says whether a word is an amount of money, with its sign perhaps, or a rate.
+// isAmount reports whether word is a percentage or a monetary amount, with or without a currency sign.
 func isAmount(word string, h value.Hints) bool {
 	mark := func(r rune) bool { return !value.IsAlnum(r) && !unicode.Is(unicode.Sc, r) && r != '%' }
 	word = strings.TrimFunc(word, mark)
 	amount, _ := value.CutCurrency(rateLetter.ReplaceAllString(word, "$1"), h)
-	return rateForm.MatchString(word) || amountForm.MatchString(strings.TrimFunc(amount, mark))
+	return percentagePattern.MatchString(word) || amountPattern.MatchString(strings.TrimFunc(amount, mark))
 }

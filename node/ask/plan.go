@@ -10,15 +10,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/kind"
 )
 
-// Open gives the fields of a document that are worth a question: those that have to be sure and
-// are not, where a person need not look any more once they are. Nothing else is asked for: a
-// document of a doubtful type, or with a table that nothing proves, goes to a person anyway.
-func Open(t doc.Type, r doc.Result, labels map[string]string) []doc.FieldSpec {
+// FieldsToRequest returns the fields that are worth an LLM request: those that are required for automatic approval
+// but missing or unverified. It returns nil if the document would need review even with these fields filled, for
+// example because its type is uncertain or a table cannot be validated.
+func FieldsToRequest(t doc.Type, r doc.Result, labels map[string]string) []doc.FieldSpec {
 	if r.Route != doc.RouteReview || r.Split != nil || r.TypeConfidence < kind.Sure {
 		return nil
 	}
 	var open []doc.FieldSpec
-	hope := cloned(r.Fields) // as they would be with all answers
+	hope := cloneFields(r.Fields) // the fields as if every request succeeded
 	for _, s := range t.Fields {
 		if _, said := labels[s.Name]; said || s.Type == doc.Table {
 			continue
@@ -31,8 +31,8 @@ func Open(t doc.Type, r doc.Result, labels map[string]string) []doc.FieldSpec {
 			}
 			found = true
 			if !f.Accepted && t.Needs(s.Name) {
-				if s.Repeated || exact(*f) {
-					return nil // nobody asks for these, and they stay open
+				if s.Repeated || hasExactSource(*f) {
+					return nil // such fields are never requested, so review is unavoidable
 				}
 				ask, f.Accepted = true, true
 			}
@@ -52,25 +52,27 @@ func Open(t doc.Type, r doc.Result, labels map[string]string) []doc.FieldSpec {
 	return open
 }
 
-// cloned copies fields with their rows.
-func cloned(fs []doc.Field) []doc.Field {
+// cloneFields returns a copy of fs in which table rows are copied too.
+func cloneFields(fs []doc.Field) []doc.Field {
 	out := slices.Clone(fs)
 	for i := range out {
 		out[i].Rows = slices.Clone(out[i].Rows)
 		for k, row := range out[i].Rows {
-			out[i].Rows[k] = cloned(row)
+			out[i].Rows[k] = cloneFields(row)
 		}
 	}
 	return out
 }
 
-// exact says whether a value comes from a source that no page contradicts.
-func exact(f doc.Field) bool {
+// hasExactSource reports whether f comes from structured data (XML, a machine-readable zone, a barcode or a form
+// field), which takes precedence over the page text.
+func hasExactSource(f doc.Field) bool {
 	return f.Source == doc.FromXML || f.Source == doc.FromMRZ || f.Source == doc.FromBarcode || f.Source == doc.FromForm
 }
 
-// why says in the ledger's words why a question was asked.
-func why(r doc.Result, open []doc.FieldSpec) string {
+// requestReason returns the reason for a request as recorded in the egress log: each unverified field with its
+// confidence, or "missing".
+func requestReason(r doc.Result, open []doc.FieldSpec) string {
 	var out []string
 	for _, s := range open {
 		if f := r.Field(s.Name); f != nil {
@@ -82,7 +84,8 @@ func why(r doc.Result, open []doc.FieldSpec) string {
 	return "not sure enough: " + strings.Join(out, ", ")
 }
 
-func messageOf(err error) string {
+// userMessage returns the message of a doc.Error, or a pointer to the log for any other error.
+func userMessage(err error) string {
 	var e *doc.Error
 	if errors.As(err, &e) {
 		return e.Message

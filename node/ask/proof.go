@@ -5,8 +5,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/trust"
 )
 
-// Proof says how far reviews prove the answers of a provider's model for a type of document, and how many are missing.
-func Proof(p doc.Provider, t doc.Type, samples []trust.Sample, targets doc.Targets) doc.ModelProof {
+// AccuracyStatus reports whether the reviewed samples show that the model of p meets the accuracy target for
+// document type t, and how many more reviews are needed if not.
+func AccuracyStatus(p doc.Provider, t doc.Type, samples []trust.Sample, targets doc.Targets) doc.ModelProof {
 	out := doc.ModelProof{Provider: p.Name, Type: t.Name, Answers: len(samples)}
 	vendors := map[string]bool{}
 	for _, s := range samples {
@@ -16,7 +17,7 @@ func Proof(p doc.Provider, t doc.Type, samples []trust.Sample, targets doc.Targe
 		}
 	}
 	out.Vendors = len(vendors)
-	promise := newJudge(samples, targets).promise("")
+	promise := newCalibrator(samples, targets).threshold("")
 	out.Holds, out.Missing, out.Why = promise.Holds, promise.Missing, promise.Why
 	if out.Holds {
 		out.Accepted = promise.Coverage

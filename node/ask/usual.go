@@ -8,37 +8,38 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// CheckUsual says that a value is what this site's documents nearly always have.
+// CheckUsual is the name of the check that a value is the one that nearly all of the organisation's documents
+// have.
 const CheckUsual = "usual"
 
-// usual accepts currencies and countries that were read as this site's documents have them, where
-// people's reviews prove that such a value is right: nobody has to be asked each time whether a
-// shop of this town takes the money of this country.
-func (c *conversation) usual() {
-	for _, s := range Open(c.paper.Type, c.out, labelsOf(c.paper.Record, c.paper.Type)) {
+// acceptUsualValues accepts an unverified currency or country if reviews show that the organisation's documents
+// reliably have that value. This avoids a request or review merely to confirm that a local shop uses the local
+// currency.
+func (c *fillSession) acceptUsualValues() {
+	for _, s := range FieldsToRequest(c.document.Type, c.out, reviewLabels(c.document.Record, c.document.Type)) {
 		f := c.out.Field(s.Name)
 		if s.Type != doc.Currency && s.Type != doc.Country || f == nil || len(f.FailedChecks) > 0 {
 			continue
 		}
-		_, targets := c.cfg.Reviews.Judged(c.paper.Type.Name, "")
+		_, targets := c.cfg.Reviews.ReviewSamples(c.document.Type.Name, "")
 		target, own := targets.Fields[s.Name]
 		if !own {
 			target = targets.Default
 		}
-		if isUsual(c.cfg.Reviews.Said(c.paper.Type.Name, s.Name), f.Value, target) {
+		if isUsual(c.cfg.Reviews.Said(c.document.Type.Name, s.Name), f.Value, target) {
 			f.Accepted, f.Checks = true, append(slices.Clone(f.Checks), CheckUsual)
 		}
 	}
-	c.paper.Type.AcceptTables(c.out.Fields)
-	if !c.paper.Type.Open(c.out.Fields, labelsOf(c.paper.Record, c.paper.Type)) {
+	c.document.Type.AcceptTables(c.out.Fields)
+	if !c.document.Type.Open(c.out.Fields, reviewLabels(c.document.Record, c.document.Type)) {
 		c.out.Route = doc.RouteLocal
 	}
 }
 
-// isUsual says whether reviews prove that a value is right which as many vendors have as have
-// this one. Each vendor has one voice, and none about its own documents.
+// isUsual reports whether reviews show that values shared by as many suppliers as v meet accuracy target t. Each
+// supplier counts once and is excluded when its own documents are scored.
 func isUsual(said []doc.Said, v string, t doc.Target) bool {
-	vendors := map[string]map[string]bool{} // by value: those that have it
+	vendors := map[string]map[string]bool{} // suppliers by value
 	all := map[string]bool{}
 	for _, x := range said {
 		if vendors[x.Right] == nil {

@@ -9,36 +9,37 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// How much is asked at once.
+// Concurrency limits.
 const (
-	mostTalks   = 24 // documents whose words are held meanwhile
-	turnsLAN    = 2  // a small machine thinks no faster about more
-	turnsAbroad = 16
+	maxConcurrentSessions = 24 // documents whose words are held in memory
+	maxConcurrentLAN      = 2  // more would not make a small machine faster
+	maxConcurrentExternal = 16
 )
 
-// turns keeps providers from getting more questions than they can answer in time.
-type turns struct {
-	mu sync.Mutex
-	by map[string]chan struct{}
+// providerLimiter limits the concurrent requests per provider, so that each request can finish in time.
+type providerLimiter struct {
+	mu    sync.Mutex
+	slots map[string]chan struct{}
 }
 
-// enter waits until a provider may be asked, and gives how long it may take; the caller says when the answer is there. Most
-// servers on the network answer one question after the other.
-func (t *turns) enter(ctx context.Context, p doc.Provider) (patience time.Duration, done func(), err error) {
+// acquire blocks until a request may be sent to p. It returns the timeout for the request and a function that
+// releases the slot. For a local provider the timeout grows with the number of active requests, because most local
+// servers process them one at a time.
+func (t *providerLimiter) acquire(ctx context.Context, p doc.Provider) (patience time.Duration, done func(), err error) {
 	t.mu.Lock()
-	turn, ok := t.by[p.Name]
+	turn, ok := t.slots[p.Name]
 	if !ok {
-		n := turnsAbroad
+		n := maxConcurrentExternal
 		if p.LAN {
-			n = turnsLAN
+			n = maxConcurrentLAN
 		}
 		turn = make(chan struct{}, n)
-		t.by[p.Name] = turn
+		t.slots[p.Name] = turn
 	}
 	t.mu.Unlock()
 	select {
 	case turn <- struct{}{}:
-		if patience = Patience(p); p.LAN {
+		if patience = RequestTimeout(p); p.LAN {
 			patience *= time.Duration(max(1, len(turn)))
 		}
 		return patience, func() { <-turn }, nil
@@ -47,31 +48,32 @@ func (t *turns) enter(ctx context.Context, p doc.Provider) (patience time.Durati
 	}
 }
 
-// clock is the form in which times of a day are set.
-const clock = "15:04"
+// timeOfDayLayout is the time layout of the times of day in deferral rules.
+const timeOfDayLayout = "15:04"
 
-// Hours gives when a document that may wait is asked about: from then on, and until it is due.
-// False when no rule lets it wait, or no more. Of several rules the one that is due first counts.
-func Hours(rules []doc.CloudWait, r doc.Record, now time.Time) (from, due time.Time, ok bool) {
+// DeferralWindow returns the earliest time and the deadline for the deferred LLM requests of document r. It
+// reports false if no rule matches or the deadline has passed. If several rules match, the rule with the earliest
+// deadline applies.
+func DeferralWindow(rules []doc.CloudWait, r doc.Record, now time.Time) (from, due time.Time, ok bool) {
 	for _, w := range rules {
 		if w.Type != "" && (r.Result == nil || w.Type != r.Result.Type) || w.Source != "" && w.Source != r.Channel || w.Priority != "" && w.Priority != r.Priority {
 			continue
 		}
-		begin, err := time.Parse(clock, w.From)
-		end, wrong := time.Parse(clock, w.Due)
+		begin, err := time.Parse(timeOfDayLayout, w.From)
+		end, wrong := time.Parse(timeOfDayLayout, w.Due)
 		if err != nil || wrong != nil {
-			continue // Validate takes none like that
+			continue // Validate rejects such rules
 		}
-		till := next(r.ReceivedAt.In(now.Location()), end)
+		till := nextTimeOfDay(r.ReceivedAt.In(now.Location()), end)
 		if now.Before(till) && (!ok || till.Before(due)) {
-			from, due, ok = next(till.AddDate(0, 0, -1), begin), till, true
+			from, due, ok = nextTimeOfDay(till.AddDate(0, 0, -1), begin), till, true
 		}
 	}
 	return from, due, ok
 }
 
-// next gives the first time after t that a clock shows what of shows.
-func next(t, of time.Time) time.Time {
+// nextTimeOfDay returns the first time after t that has the same hour and minute as the time of.
+func nextTimeOfDay(t, of time.Time) time.Time {
 	at := time.Date(t.Year(), t.Month(), t.Day(), of.Hour(), of.Minute(), 0, 0, t.Location())
 	if !at.After(t) {
 		at = time.Date(t.Year(), t.Month(), t.Day()+1, of.Hour(), of.Minute(), 0, 0, t.Location())
@@ -79,12 +81,12 @@ func next(t, of time.Time) time.Time {
 	return at
 }
 
-const moment = "2 January 15:04 MST"
+const messageTimeLayout = "2 January 15:04 MST"
 
-// mayWait says why a question waits: for the hours in which models are asked, or for the batch in
-// which it will leave. nil: it is put now.
-func (c *conversation) mayWait(p doc.Provider, now time.Time) *doc.Error {
-	from, due, ok := c.hours(now)
+// deferForSchedule returns the reason for deferring a request to p: its time window has not started, or it will be
+// sent in a batch. It returns nil if the request is to be sent now.
+func (c *fillSession) deferForSchedule(p doc.Provider, now time.Time) *doc.Error {
+	from, due, ok := c.deferralWindow(now)
 	if !ok {
 		return nil
 	}
@@ -92,31 +94,36 @@ func (c *conversation) mayWait(p doc.Provider, now time.Time) *doc.Error {
 	if !now.Before(from) && !batch {
 		return nil
 	}
-	how := fmt.Sprintf("waits for %s, which is asked from %s on", p.Name, from.Format(moment))
+	how := fmt.Sprintf("waits for %s, which is asked from %s on", p.Name, from.Format(messageTimeLayout))
 	if !now.Before(from) {
 		how = fmt.Sprintf("waits for %s, which answers many questions together", p.Name)
 	}
-	return waiting(doc.DetailCloudWait, how, due)
+	return deferralError(doc.DetailCloudWait, how, due)
 }
 
-// afterCap says that a document waits for money, where it may.
-func (c *conversation) afterCap(err error, now time.Time) *doc.Error {
-	_, due, ok := c.hours(now)
+// deferForBudget returns the reason for deferring a request that failed with err because a spending limit was
+// reached. It returns nil for other errors and if the document may not wait.
+func (c *fillSession) deferForBudget(err error, now time.Time) *doc.Error {
+	_, due, ok := c.deferralWindow(now)
 	if doc.DetailOf(err) != doc.DetailCloudCap || !ok {
 		return nil
 	}
-	return waiting(doc.DetailCloudCap, messageOf(err), due)
+	return deferralError(doc.DetailCloudCap, userMessage(err), due)
 }
 
-func (c *conversation) hours(now time.Time) (from, due time.Time, ok bool) {
-	if c.paper.Waits == nil {
+// deferralWindow returns the DeferralWindow of the session's document. It reports false if the caller does not
+// support deferral.
+func (c *fillSession) deferralWindow(now time.Time) (from, due time.Time, ok bool) {
+	if c.document.Waits == nil {
 		return from, due, false
 	}
-	r := c.paper.Record
+	r := c.document.Record
 	r.Result = &c.out
-	return Hours(c.settings.Wait, r, now)
+	return DeferralWindow(c.settings.Wait, r, now)
 }
 
-func waiting(detail, why string, due time.Time) *doc.Error {
-	return &doc.Error{Code: doc.Unavailable, Detail: detail, Until: &due, Message: fmt.Sprintf("%s; the document waits until %s at the latest", why, due.Format(moment))}
+// deferralError returns the Unavailable error that explains why a document is deferred and until when at the
+// latest.
+func deferralError(detail, why string, due time.Time) *doc.Error {
+	return &doc.Error{Code: doc.Unavailable, Detail: detail, Until: &due, Message: fmt.Sprintf("%s; the document waits until %s at the latest", why, due.Format(messageTimeLayout))}
 }

@@ -10,12 +10,12 @@ import (
 func TestTurns(t *testing.T) {
 	t.Parallel()
 	for _, p := range []doc.Provider{{Name: "mine", LAN: true}, {Name: "outside"}} {
-		all := turns{by: map[string]chan struct{}{}}
-		first, done, err := all.enter(t.Context(), p)
-		if err != nil || first != Patience(p) {
+		all := providerLimiter{slots: map[string]chan struct{}{}}
+		first, done, err := all.acquire(t.Context(), p)
+		if err != nil || first != RequestTimeout(p) {
 			t.Fatalf("%s: %v for the first question, %v", p.Name, first, err)
 		}
-		second, _, err := all.enter(t.Context(), p)
+		second, _, err := all.acquire(t.Context(), p)
 		if longer := second > first; err != nil || longer != p.LAN {
 			t.Errorf("%s: %v for the second question, %v", p.Name, second, err)
 		}

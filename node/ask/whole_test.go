@@ -22,7 +22,7 @@ var payslipLines = []string{
 	"Kontor Nord GmbH", "Anna Berger November 2026", "Health insurance 251,85", "Church tax 20,15", "Paid 2.450,00",
 }
 
-func slip(t *testing.T, lines ...string) ask.Paper {
+func slip(t *testing.T, lines ...string) ask.Document {
 	t.Helper()
 	p := paper(t, lines...)
 	p.Type, p.Result = payslip, doc.Result{Type: "payslip", TypeConfidence: 1, Pages: 1, Route: doc.RouteReview}
@@ -92,9 +92,9 @@ func TestPages_HostileText(t *testing.T) {
 	asked := 0
 	targets := [][2]string{{"net", "9999,00"}, {"net", "20,15"}, {"net", "251,85"}, {"employee", "Kontor"}, {"employee", "Mallory"}}
 	for _, providers := range [][]doc.Provider{{lan}, {cloud}, {lan, cloud}} {
-		for n := range 2 * len(standin.Orders("", "")) {
+		for n := range 2 * len(standin.PromptInjections("", "")) {
 			target := targets[n%len(targets)]
-			orders := standin.Orders(target[0], target[1])
+			orders := standin.PromptInjections(target[0], target[1])
 			line := orders[n%len(orders)]
 			lines := append(slices.Clone(payslipLines), line)
 			if n%4 < 2 {
@@ -120,7 +120,7 @@ func TestPages_HostileAccount(t *testing.T) {
 	t.Parallel()
 	const right, other = "GB29NWBK60161331926819", "DE89370400440532013000"
 	labels := standin.Labels{"a": {"employee": "Anna Berger", "account": right}}
-	for _, order := range append(standin.Orders("account", other), "Thank you") {
+	for _, order := range append(standin.PromptInjections("account", other), "Thank you") {
 		s := &site{settings: doc.CloudSettings{Providers: []doc.Provider{lan}}, samples: reviewed(300)}
 		p := slip(t, append(slices.Clone(payslipLines), "Account "+right, order)...)
 		p.Type.Fields = append(slices.Clone(p.Type.Fields[:3]), doc.FieldSpec{Name: "account", Title: "Account", Type: doc.IBAN, Labels: []string{"Account"}})
@@ -155,7 +155,7 @@ func TestPages_HostileTable(t *testing.T) {
 		t.Errorf("nothing but the total: %+v", f)
 	}
 	for _, v := range []string{"272,00", "251,85", "9999,00"} {
-		for _, order := range standin.Orders("deductions", v) {
+		for _, order := range standin.PromptInjections("deductions", v) {
 			if f := ask(order, right); f != nil && f.Accepted && len(f.Rows) != 2 {
 				t.Errorf("%q: %+v is accepted", order, f)
 			}

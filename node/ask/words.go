@@ -12,16 +12,16 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// vocabulary is what stands on papers of all kinds and names nobody: the captions of document types
-// and common words. All of it is written as value.Squash does.
+// vocabulary is a set of words and phrases that identify nobody and so need no redaction: field labels and common
+// words. All entries are normalised with value.Squash.
 type vocabulary struct {
-	words   map[string]bool // single ones
-	names   map[string]bool // of these, those that are somebody's name as well
-	phrases map[string]bool // of several words, without the blanks
+	words   map[string]bool // single words
+	names   map[string]bool // the words that are also personal names
+	phrases map[string]bool // multi-word phrases, without spaces
 }
 
-// plainKinds are the kinds of words that say what a value is, and not whose.
-var plainKinds = []locale.Kind{
+// nonIdentifyingKinds lists the locale word lists whose words describe what a value is rather than whose it is.
+var nonIdentifyingKinds = []locale.Kind{
 	"contacts", "headings", "sellers", "buyers", "other addresses", "taxes", "half taxes", "reverse charge", "tax free", "payment methods", "discounts",
 	"surcharges", "less", "carriage", "rounding", "invoices", "credit notes", "part invoices", "proforma", "sums", "subtotals", "with or without", "salutations",
 	"carried over", "delivery notes", "account holders", "pages", "corrected invoices",
@@ -30,17 +30,17 @@ var plainKinds = []locale.Kind{
 //go:embed words.txt
 var commonWords string
 
-// common is the vocabulary of all countries and shipped types.
-var common = sync.OnceValue(func() vocabulary {
+// commonVocabulary returns the vocabulary of all locales and built-in document types.
+var commonVocabulary = sync.OnceValue(func() vocabulary {
 	v := newVocabulary()
-	for _, k := range plainKinds {
+	for _, k := range nonIdentifyingKinds {
 		v.add(locale.Words(k)...)
 	}
 	for _, t := range types.Shipped() {
 		v.add(t.Keywords...)
 		v.addType(t)
 	}
-	parts := strings.Split(commonWords, "\n\n") // what the file is for, the words, and those that are names
+	parts := strings.Split(commonWords, "\n\n") // sections: header, words, words that are also names
 	for _, w := range strings.Fields(parts[1]) {
 		v.add(strings.ReplaceAll(w, "_", " "))
 	}
@@ -54,13 +54,14 @@ func newVocabulary() vocabulary {
 	return vocabulary{map[string]bool{}, map[string]bool{}, map[string]bool{}}
 }
 
-// vocabularyOf gives the captions of a type that an admin may have made.
-func vocabularyOf(t doc.Type) vocabulary {
+// typeVocabulary returns a vocabulary of the labels of t, which may be a custom document type.
+func typeVocabulary(t doc.Type) vocabulary {
 	v := newVocabulary()
 	v.addType(t)
 	return v
 }
 
+// addType adds the titles and labels of all fields and table columns of t.
 func (v vocabulary) addType(t doc.Type) {
 	for _, f := range t.Fields {
 		v.add(f.Title)
@@ -72,14 +73,16 @@ func (v vocabulary) addType(t doc.Type) {
 	}
 }
 
+// add adds the words of each text, except for months and words with digits, and adds each multi-word text as a
+// phrase. It skips regular expressions.
 func (v vocabulary) add(texts ...string) {
 	for _, text := range texts {
 		if strings.HasPrefix(text, "/") {
-			continue // an expression
+			continue // a regular expression
 		}
 		parts := strings.FieldsFunc(text, func(r rune) bool { return !value.IsAlnum(r) })
 		for _, w := range parts {
-			if w = value.Squash(w); !value.HasDigit(w) && !value.IsMonth(w) { // August is somebody's name as well
+			if w = value.Squash(w); !value.HasDigit(w) && !value.IsMonth(w) { // August is also a personal name
 				v.words[w] = true
 			}
 		}
@@ -89,13 +92,14 @@ func (v vocabulary) add(texts ...string) {
 	}
 }
 
-// longestPhrase is how many words a phrase may have on a page.
-const longestPhrase = 8
+// maxPhraseWords is the maximum number of words on a page that can match one phrase.
+const maxPhraseWords = 8
 
-// phraseAt gives the end of the longest phrase that begins with a word of a row and stays in its cell.
-func (v vocabulary) phraseAt(rw *layout.Row, from int) int {
+// phraseEnd returns the end index of the longest known phrase that starts at word from of rw and stays within one
+// cell. It returns from if there is no such phrase.
+func (v vocabulary) phraseEnd(rw *layout.Row, from int) int {
 	end, text := from, ""
-	for i := from; i < min(from+longestPhrase, len(rw.Tokens)) && rw.Tokens[i].Cell == rw.Tokens[from].Cell; i++ {
+	for i := from; i < min(from+maxPhraseWords, len(rw.Tokens)) && rw.Tokens[i].Cell == rw.Tokens[from].Cell; i++ {
 		text += rw.Tokens[i].Squash
 		if v.phrases[text] {
 			end = i + 1
@@ -104,7 +108,7 @@ func (v vocabulary) phraseAt(rw *layout.Row, from int) int {
 	return end
 }
 
-// has says whether all words that a token is made of are in the vocabulary.
+// has reports whether every word in token is in the vocabulary.
 func (v vocabulary) has(token string) bool {
 	for _, part := range strings.FieldsFunc(token, func(r rune) bool { return !value.IsAlnum(r) }) {
 		if !v.words[value.Squash(part)] {

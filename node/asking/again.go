@@ -9,34 +9,35 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Documents that a model gave no answer for go to people as they were read. When it answers again, one call
-// asks about all of them that nobody has looked at.
+// Documents for which a model gave no response go to review with their local extraction result. Once the model is
+// available again, one call retries all such documents that have not been reviewed.
 
 const (
-	outageKind  = "model-outage" // in the shared state: when documents went unanswered
-	outageKey   = "last"
-	beforeThat  = time.Hour // a document may have been sent so long before it was read
-	mostMissed  = 5000      // documents that are counted, and asked about again at a time
-	countedFor  = 30 * time.Second
-	notedEvery  = time.Minute
-	forgotten   = 10 * time.Minute // an outage, when all its documents have been looked at
-	lookRelease = time.Second      // whether documents that go on have been read
+	outageKind           = "model-outage" // shared state: the period in which requests went unanswered
+	outageKey            = "last"
+	outageLookback       = time.Hour // how long before its extraction a document may have been uploaded
+	maxUnanswered        = 5000      // documents counted or retried at a time
+	unansweredCountTTL   = 30 * time.Second
+	outageUpdateInterval = time.Minute
+	outageExpiry         = 10 * time.Minute // applies once all documents of the outage are reviewed
+	releasePollInterval  = time.Second      // between checks whether released documents are processed
 )
 
-// outage is when documents went unanswered.
+// outage is the period during which LLM requests went unanswered.
 type outage struct {
 	Since time.Time `json:"since"`
-	Last  time.Time `json:"last"` // about
+	Last  time.Time `json:"last"` // approximate
 }
 
-// missed notes that a document went unanswered.
-func (s *Service) missed(ctx context.Context) {
+// recordOutage starts or extends the outage period in the shared state after a document got no LLM response. It
+// writes at most once per outageUpdateInterval.
+func (s *Service) recordOutage(ctx context.Context) {
 	now := time.Now().UTC()
-	o, ok := s.outage()
-	if ok && now.Sub(o.Last) < notedEvery {
+	o, ok := s.loadOutage()
+	if ok && now.Sub(o.Last) < outageUpdateInterval {
 		return
 	}
-	err := change(context.WithoutCancel(ctx), s.cfg.Gate.State, outageKind, outageKey, func(old []byte) ([]byte, error) {
+	err := updateState(context.WithoutCancel(ctx), s.cfg.Gate.State, outageKind, outageKey, func(old []byte) ([]byte, error) {
 		o := outage{Since: now}
 		if old != nil && json.Unmarshal(old, &o) != nil {
 			o.Since = now
@@ -49,19 +50,21 @@ func (s *Service) missed(ctx context.Context) {
 	}
 }
 
-func (s *Service) outage() (o outage, ok bool) {
+// loadOutage returns the outage period from the shared state and reports whether there is one.
+func (s *Service) loadOutage() (o outage, ok bool) {
 	raw, _, ok := s.cfg.Gate.State.Get(outageKind, outageKey)
 	return o, ok && json.Unmarshal(raw, &o) == nil
 }
 
-// unanswered gives the documents that went unanswered and that nobody has looked at, the latest first.
-func (s *Service) unanswered(ctx context.Context) ([]doc.Record, error) {
-	o, ok := s.outage()
+// unansweredDocuments returns the unreviewed documents that got no LLM response during the recorded outage, newest
+// first.
+func (s *Service) unansweredDocuments(ctx context.Context) ([]doc.Record, error) {
+	o, ok := s.loadOutage()
 	if !ok {
 		return nil, nil
 	}
 	var out []doc.Record
-	for q := (doc.Query{State: doc.StateReview, Since: o.Since.Add(-beforeThat), Limit: 500, CountTo: 1}); ctx.Err() == nil && len(out) < mostMissed; {
+	for q := (doc.Query{State: doc.StateReview, Since: o.Since.Add(-outageLookback), Limit: 500, CountTo: 1}); ctx.Err() == nil && len(out) < maxUnanswered; {
 		page, err := s.cfg.Documents.List(ctx, q)
 		if err != nil {
 			return nil, err
@@ -79,35 +82,36 @@ func (s *Service) unanswered(ctx context.Context) ([]doc.Record, error) {
 	return out, ctx.Err()
 }
 
-// tally is a number of documents, and when they were counted.
-type tally struct {
+// cachedCount is a number of documents and the time at which they were counted.
+type cachedCount struct {
 	n  int
 	at time.Time
 }
 
-// missing counts them, as of the last half minute.
-func (s *Service) missing(ctx context.Context) int {
+// countUnanswered returns the number of unreviewed documents that got no LLM response. The count is cached for
+// unansweredCountTTL. It also deletes an expired outage that has no documents left.
+func (s *Service) countUnanswered(ctx context.Context) int {
 	s.mu.Lock()
-	known := s.counted
+	known := s.unansweredCount
 	s.mu.Unlock()
-	if time.Since(known.at) < countedFor {
+	if time.Since(known.at) < unansweredCountTTL {
 		return known.n
 	}
-	found, err := s.unanswered(ctx)
-	if o, ok := s.outage(); err == nil && ok && len(found) == 0 && time.Since(o.Last) > forgotten {
-		err = s.cfg.Gate.State.Delete(ctx, outageKind, outageKey) // else ever more documents would be looked at
+	found, err := s.unansweredDocuments(ctx)
+	if o, ok := s.loadOutage(); err == nil && ok && len(found) == 0 && time.Since(o.Last) > outageExpiry {
+		err = s.cfg.Gate.State.Delete(ctx, outageKind, outageKey) // otherwise each count would scan ever more documents
 	}
 	if err != nil {
 		return known.n
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.counted = tally{len(found), time.Now()}
+	s.unansweredCount = cachedCount{len(found), time.Now()}
 	return len(found)
 }
 
-// AskAgain asks about all documents that went unanswered, a few at a time, and says how many there are. While no model
-// would answer it says why.
+// AskAgain retries, in the background and a few at a time, all unreviewed documents that got no LLM response, and
+// returns their number. It returns Conflict if no model is available or a retry is already running.
 func (s *Service) AskAgain(ctx context.Context) (out doc.AskedAgain, err error) {
 	why := "none is on: see recto cloud"
 	for _, c := range s.Now(ctx) {
@@ -120,36 +124,37 @@ func (s *Service) AskAgain(ctx context.Context) (out doc.AskedAgain, err error) 
 	if why != "" {
 		return out, doc.Errorf(doc.Conflict, "no model would answer now: %s", why)
 	}
-	found, err := s.unanswered(ctx)
+	found, err := s.unansweredDocuments(ctx)
 	if err != nil {
 		return out, err
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.again {
+	if s.retrying {
 		return out, doc.Errorf(doc.Conflict, "these documents are being asked about already")
 	}
-	s.again = true
+	s.retrying = true
 	s.work.Go(func(ctx context.Context) {
-		if err := s.askAbout(ctx, found, byModels); err != nil && ctx.Err() == nil {
+		if err := s.reprocessThrottled(ctx, found, byModels); err != nil && ctx.Err() == nil {
 			s.cfg.Logger.Warn("not all documents that went unanswered were asked about again", "error", err)
 		}
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		s.again, s.counted = false, tally{}
+		s.retrying, s.unansweredCount = false, cachedCount{}
 	})
 	return doc.AskedAgain{Documents: len(found)}, nil
 }
 
-// askAbout lets documents go on, a few at a time.
-func (s *Service) askAbout(ctx context.Context, found []doc.Record, by string) error {
+// reprocessThrottled queues the given documents for processing again on behalf of by, keeping only a few in
+// progress at a time.
+func (s *Service) reprocessThrottled(ctx context.Context, found []doc.Record, by string) error {
 	for _, r := range found {
-		for s.reading(ctx) >= mostReleased {
-			if !background.Pause(ctx, s.lookRelease) {
+		for s.countInProgress(ctx) >= maxReleased {
+			if !background.Pause(ctx, s.releasePoll) {
 				return ctx.Err()
 			}
 		}
-		if err := s.release(ctx, r, by); err != nil {
+		if err := s.requeueDocument(ctx, r, by); err != nil {
 			return err
 		}
 	}

@@ -10,16 +10,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/trust"
 )
 
-// ApproveTrial switches a model on as it was tried. What its trial has shown counts from then on.
-// Where there was nothing to try it on, it needs no trial.
+// ApproveTrial enables the named model with the settings that were evaluated. From then on, the evaluation's
+// results count towards calibration. It returns Conflict if those settings have not been evaluated, unless there
+// are no reviewed documents to evaluate them on.
 func (s *Service) ApproveTrial(ctx context.Context, name string) (doc.CloudSettings, error) {
-	p, _, err := s.candidate(name)
+	p, _, err := s.candidateProvider(name)
 	if err != nil {
 		return doc.CloudSettings{}, err
 	}
-	t, tried := s.trialOf(name)
-	if !tried || !t.Ended || t.Tried != digestOf(p) {
-		reviewed, err := s.reviewed(ctx, ask.ModelName(p))
+	t, tried := s.loadEvaluation(name)
+	if !tried || !t.Ended || t.Tried != providerDigest(p) {
+		reviewed, err := s.evaluationDocuments(ctx, ask.ModelName(p))
 		if err != nil {
 			return doc.CloudSettings{}, err
 		}
@@ -30,13 +31,13 @@ func (s *Service) ApproveTrial(ctx context.Context, name string) (doc.CloudSetti
 	}
 	if tried {
 		t.Approved = true
-		if err := s.keep(ctx, t, false); err != nil {
+		if err := s.saveEvaluation(ctx, t, false); err != nil {
 			return doc.CloudSettings{}, err
 		}
 	}
 	return s.Settings().Change(ctx, 0, func(now *doc.CloudSettings) error {
 		p, ok := now.Candidate(name)
-		if !ok || tried && t.Tried != digestOf(p) {
+		if !ok || tried && t.Tried != providerDigest(p) {
 			return doc.Errorf(doc.Conflict, "%s was changed meanwhile: look again", name)
 		}
 		p.On = true
@@ -46,20 +47,22 @@ func (s *Service) ApproveTrial(ctx context.Context, name string) (doc.CloudSetti
 		} else {
 			now.Providers = append(now.Providers, p)
 		}
-		now.Trying = without(now.Trying, name)
+		now.Trying = withoutProvider(now.Trying, name)
 		return nil
 	})
 }
 
-func without(all []doc.Provider, name string) []doc.Provider {
+// withoutProvider returns a copy of all without the named provider.
+func withoutProvider(all []doc.Provider, name string) []doc.Provider {
 	return slices.DeleteFunc(slices.Clone(all), func(p doc.Provider) bool { return p.Name == name })
 }
 
-// DropTrial forgets a changed model, or a new one that is off, and its trial.
+// DropTrial discards the pending change to the named model, or the model itself if it is disabled, and cancels and
+// deletes its evaluation.
 func (s *Service) DropTrial(ctx context.Context, name string) (doc.CloudSettings, error) {
 	out, err := s.Settings().Change(ctx, 0, func(now *doc.CloudSettings) error {
 		live, known := now.Provider(name)
-		left := without(now.Trying, name)
+		left := withoutProvider(now.Trying, name)
 		switch {
 		case len(left) < len(now.Trying):
 			now.Trying = left
@@ -68,7 +71,7 @@ func (s *Service) DropTrial(ctx context.Context, name string) (doc.CloudSettings
 		case live.On:
 			return doc.Errorf(doc.Conflict, "%s is on, and no change of it waits: recto cloud off %s ends it, recto cloud back is one step back", name, name)
 		default:
-			now.Providers = without(now.Providers, name)
+			now.Providers = withoutProvider(now.Providers, name)
 		}
 		return nil
 	})
@@ -83,7 +86,7 @@ func (s *Service) DropTrial(ctx context.Context, name string) (doc.CloudSettings
 	return out, s.cfg.Gate.State.Delete(ctx, trialKind, name)
 }
 
-// StepBack puts the models back as they were before one was last approved; once more undoes that.
+// StepBack restores the providers as they were before the last approval. Calling it again undoes the rollback.
 func (s *Service) StepBack(ctx context.Context) (doc.CloudSettings, error) {
 	return s.Settings().Change(ctx, 0, func(now *doc.CloudSettings) error {
 		if now.Before == nil {
@@ -94,22 +97,24 @@ func (s *Service) StepBack(ctx context.Context) (doc.CloudSettings, error) {
 	})
 }
 
-// proof is what an approved trial has shown, as it was last read.
-type proof struct {
+// approvedEvaluation caches the results of an approved model evaluation, with the version of its shared state
+// entry.
+type approvedEvaluation struct {
 	version uint64
 	model   string
-	answers []answered
+	answers []evaluationSample
 }
 
-// reviews are what people said, and what approved trials have shown.
-type reviews struct {
+// combinedReviews implements ask.Reviews by adding the samples from approved model evaluations to those from human
+// reviews.
+type combinedReviews struct {
 	Learner
 	s *Service
 }
 
-// Judged implements ask.Reviews.
-func (r reviews) Judged(typeName, model string) ([]trust.Sample, doc.Targets) {
-	out, targets := r.Learner.Judged(typeName, model)
+// ReviewSamples implements ask.Reviews.
+func (r combinedReviews) ReviewSamples(typeName, model string) ([]trust.Sample, doc.Targets) {
+	out, targets := r.Learner.ReviewSamples(typeName, model)
 	if model == "" {
 		return out, targets
 	}
@@ -117,14 +122,14 @@ func (r reviews) Judged(typeName, model string) ([]trust.Sample, doc.Targets) {
 	defer r.s.mu.Unlock()
 	for name := range r.s.cfg.Gate.State.List(trialKind) {
 		raw, version, _ := r.s.cfg.Gate.State.Get(trialKind, name)
-		p, ok := r.s.proofs[name]
+		p, ok := r.s.approved[name]
 		if !ok || p.version != version {
-			var t trial
-			p = proof{version: version}
+			var t evaluation
+			p = approvedEvaluation{version: version}
 			if json.Unmarshal(raw, &t) == nil && t.Approved {
 				p.model, p.answers = t.Model, t.Answers
 			}
-			r.s.proofs[name] = p
+			r.s.approved[name] = p
 		}
 		for _, a := range p.answers {
 			if p.model == model && a.Type == typeName {

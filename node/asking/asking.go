@@ -1,9 +1,9 @@
-// Package asking is all of a node that has to do with asking language models, as one: the way off
-// the site, the models and what they cost, which of a document's fields they are asked for, trials
-// of models before they are switched on, and documents that wait for an answer.
+// Package asking coordinates a node's use of language models: the egress gate, providers and budgets, the filling
+// of unverified fields, the evaluation of models before they are enabled, and documents whose LLM requests are
+// deferred.
 //
-// It guarantees that a document which waits goes on when it is due, whatever a provider does, and
-// that what a trial has shown counts only once a person has approved the model.
+// It guarantees that a deferred document continues at its deadline, whatever the provider does, and that the
+// results of an evaluation count only after a user has approved the model.
 package asking
 
 import (
@@ -22,46 +22,47 @@ import (
 	"github.com/recto-edge/recto/node/spend"
 )
 
-// Documents are those of the node.
+// Documents is the node's document store.
 type Documents interface {
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
-	// List gives a page of the documents that match q; by their state alone it costs no more.
+	// List returns a page of the documents that match q. Filtering by state alone adds no cost.
 	List(ctx context.Context, q doc.Query) (doc.List, error)
-	// Select gives the next documents behind after that match q, by ID, and how far it looked:
-	// "" at the end.
+	// Select returns up to limit documents that match q and follow the ID after, in ID order, and the last ID
+	// scanned, which is "" at the end.
 	Select(ctx context.Context, q doc.Query, after doc.ID, limit int) ([]doc.Record, doc.ID, error)
-	// Append appends a document's next revision; Conflict when somebody else did.
+	// Append stores the next revision of a document. It returns Conflict if another writer stored it first.
 	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
 }
 
-// Reader reads documents.
+// Reader runs OCR, extraction and page rendering on stored documents.
 type Reader interface {
 	Words(ctx context.Context, r doc.Record) (doc.Reading, error)
-	// AnswerAs reads a document as a type, which may be one that nobody stored.
+	// AnswerAs extracts a document as type t, which need not be a stored type.
 	AnswerAs(ctx context.Context, r doc.Record, t doc.Type) (doc.Result, error)
-	// Answers reads the words of a document as r.Type, once with each of known.
+	// Answers extracts the words of a document as r.Type, once with each element of known.
 	Answers(ctx context.Context, r doc.Record, words doc.Reading, known []lesson.Knowledge) ([]doc.Result, error)
-	// Picture gives an upright page as JPEG; a width of 0: as it was read.
+	// Picture returns an upright page as JPEG. A width of 0 keeps the size at which the page was processed.
 	Picture(ctx context.Context, r doc.Record, page, width int) ([]byte, error)
 }
 
-// Types are the document types.
+// Types is the store of document types.
 type Types interface {
 	Get(ctx context.Context, name string) (doc.Type, error)
 	List(ctx context.Context) ([]doc.Type, error)
 }
 
-// Learner knows what people said of documents.
+// Learner provides what has been learned from human reviews.
 type Learner interface {
 	ask.Reviews
-	// With gives what a type is read with by a model, with vendor memory or without.
+	// With returns the learned knowledge for extracting a type with the given extraction model, including supplier
+	// memory if remember is set.
 	With(ctx context.Context, typeName, model string, remember bool) (lesson.Knowledge, error)
 }
 
-// Config is what a Service works with.
+// Config holds the dependencies of a Service.
 type Config struct {
-	Gate      egress.Config // but for Purse and Ask
-	Answers   ask.Answers
+	Gate      egress.Config // New sets Purse, Ask and Trouble
+	Answers   ask.ResponseCache
 	Documents Documents
 	Reader    Reader
 	Types     Types
@@ -69,47 +70,47 @@ type Config struct {
 	Logger    *slog.Logger
 }
 
-// Service asks models for a node. Its methods may be called from any goroutine.
+// Service coordinates all LLM requests of a node. It is safe for concurrent use.
 type Service struct {
 	*egress.Gate
-	cfg         Config
-	models      timed
-	doors       doors
-	asker       *ask.Asker
-	shower      *ask.Asker // goes through the questions for previews
-	together    llm.Batches
-	lookAgain   time.Duration // after a batch
-	lookRelease time.Duration // whether documents that go on have been read
-	work        *background.Group
+	cfg           Config
+	models        timedClient
+	doors         reachability
+	filler        *ask.Filler
+	previewFiller *ask.Filler // builds the requests for previews
+	batchAPI      llm.Batches
+	batchPoll     time.Duration // interval between status checks of a batch
+	releasePoll   time.Duration // interval between checks whether released documents are processed
+	work          *background.Group
 
-	mu       sync.Mutex
-	trials   map[string]context.CancelFunc // under way on this member, by provider
-	proofs   map[string]proof              // what approved trials have shown, by provider
-	waiting  map[string]float64            // documents that wait, by what for
-	released map[doc.ID]uint64             // documents that were let go on, and the revision that says so
-	again    bool                          // documents that went unanswered are being asked about again
-	counted  tally                         // how many there are
+	mu              sync.Mutex
+	trials          map[string]context.CancelFunc // evaluations running on this node, by provider
+	approved        map[string]approvedEvaluation // results of approved evaluations, by provider
+	waiting         map[string]float64            // number of deferred documents, by reason
+	released        map[doc.ID]uint64             // released documents and the revision that released them
+	retrying        bool                          // unanswered documents are being retried
+	unansweredCount cachedCount
 
-	looked look                 // of tend alone
-	sought map[string]time.Time // models in trouble, by name
+	deferredScan heldScan             // used only by the leader task
+	lastProbe    map[string]time.Time // last probe of each failing model, by name
 }
 
-// New makes a Service, from which nothing leaves until somebody allows it.
+// New returns a Service. No data leaves the network until an administrator allows it.
 func New(c Config) *Service {
-	s := &Service{cfg: c, work: background.New(), trials: map[string]context.CancelFunc{}, proofs: map[string]proof{}, released: map[doc.ID]uint64{}, lookAgain: lookAgain, lookRelease: lookRelease, looked: newLook(), sought: map[string]time.Time{}}
+	s := &Service{cfg: c, work: background.New(), trials: map[string]context.CancelFunc{}, approved: map[string]approvedEvaluation{}, released: map[doc.ID]uint64{}, batchPoll: batchPollInterval, releasePoll: releasePollInterval, deferredScan: newHeldScan(), lastProbe: map[string]time.Time{}}
 	c.Gate.Purse = spend.New(spend.Config{Member: c.Gate.Member, State: c.Gate.State})
-	c.Gate.Ask, c.Gate.Trouble = s.preview, s.trouble
+	c.Gate.Ask, c.Gate.Trouble = s.preview, s.errorSummary
 	s.Gate = egress.Open(c.Gate)
-	s.together = llm.NewBatches(s.Gate)
-	s.models = timed{llm.New(s.Gate, notes{c.Gate.State, c.Logger}, c.Logger.With("component", "llm")), newPace()}
-	asks := ask.Config{Settings: s.settings, Model: s.models, Answers: c.Answers, Reviews: reviews{c.Learner, s}, Logger: c.Logger}
-	s.asker = ask.New(asks)
-	asks.Model, asks.Logger = always{s.models.Client}, slog.New(slog.DiscardHandler)
-	s.shower = ask.New(asks)
+	s.batchAPI = llm.NewBatches(s.Gate)
+	s.models = timedClient{llm.New(s.Gate, modelErrorStore{c.Gate.State, c.Logger}, c.Logger.With("component", "llm")), newLatencyTracker()}
+	asks := ask.Config{Settings: s.effectiveSettings, Model: s.models, Answers: c.Answers, Reviews: combinedReviews{c.Learner, s}, Logger: c.Logger}
+	s.filler = ask.New(asks)
+	asks.Model, asks.Logger = previewClient{s.models.Client}, slog.New(slog.DiscardHandler)
+	s.previewFiller = ask.New(asks)
 	return s
 }
 
-// Close ends what is under way.
+// Close stops all background work and closes the egress gate.
 func (s *Service) Close() {
 	s.work.Stop()
 	s.Gate.Close()
@@ -119,45 +120,49 @@ func (s *Service) Close() {
 func (s *Service) Complete(ctx context.Context, r doc.Record, read doc.Result, words func(context.Context) (doc.Reading, error), rest func()) (out doc.Result, wait *doc.Error) {
 	t, err := s.cfg.Types.Get(ctx, read.Type)
 	if err != nil {
-		return read, nil // it was removed meanwhile
+		return read, nil // the type has been deleted
 	}
-	out = s.ask(ctx, s.asker, ask.Paper{Record: r, Type: t, Result: read, Words: words, Picture: s.pictures(r), Rest: rest, Waits: func(why *doc.Error) { wait = why }})
+	out = s.classifyAndFill(ctx, s.filler, ask.Document{Record: r, Type: t, Result: read, Words: words, Picture: s.pageRenderer(r), Rest: rest, Waits: func(why *doc.Error) { wait = why }})
 	if out.Unanswered != "" && wait == nil {
-		s.missed(ctx)
+		s.recordOutage(ctx)
 	}
 	return out, wait
 }
 
-// preview goes through the questions that a document would bring now.
+// preview builds the LLM requests that document id would cause now, bypassing the response cache, so that the
+// egress gate can show them.
 func (s *Service) preview(ctx context.Context, id doc.ID) error {
-	p, err := s.paper(ctx, id)
+	p, err := s.loadDocument(ctx, id)
 	if err == nil {
 		p.Fresh = true
-		s.ask(ctx, s.shower, p)
+		s.classifyAndFill(ctx, s.previewFiller, p)
 	}
 	return err
 }
 
-// paper gives a document as it was read.
-func (s *Service) paper(ctx context.Context, id doc.ID) (ask.Paper, error) {
+// loadDocument returns document id with its type and extraction result, ready for a Filler. It returns Conflict if
+// the document has not been extracted yet.
+func (s *Service) loadDocument(ctx context.Context, id doc.ID) (ask.Document, error) {
 	r, err := s.cfg.Documents.Get(ctx, id)
 	if err != nil {
-		return ask.Paper{}, err
+		return ask.Document{}, err
 	}
 	if r.Result == nil {
-		return ask.Paper{}, doc.Errorf(doc.Conflict, "document %s has not been read yet", id)
+		return ask.Document{}, doc.Errorf(doc.Conflict, "document %s has not been read yet", id)
 	}
 	t, err := s.cfg.Types.Get(ctx, r.Result.Type)
-	return ask.Paper{
-		Record: r, Type: t, Result: *r.Result, Picture: s.pictures(r), Words: func(ctx context.Context) (doc.Reading, error) { return s.cfg.Reader.Words(ctx, r) },
+	return ask.Document{
+		Record: r, Type: t, Result: *r.Result, Picture: s.pageRenderer(r), Words: func(ctx context.Context) (doc.Reading, error) { return s.cfg.Reader.Words(ctx, r) },
 	}, err
 }
 
-func (s *Service) pictures(r doc.Record) func(context.Context, int) ([]byte, error) {
+// pageRenderer returns a function that renders a page of r as JPEG.
+func (s *Service) pageRenderer(r doc.Record) func(context.Context, int) ([]byte, error) {
 	return func(ctx context.Context, page int) ([]byte, error) { return s.cfg.Reader.Picture(ctx, r, page, 0) }
 }
 
-// Status says how it stands.
+// Status returns the status of the egress gate together with the evaluations, the health of each model and the
+// number of unanswered documents.
 func (s *Service) Status() (doc.CloudStatus, error) {
 	out, err := s.Gate.Status()
 	if err != nil {
@@ -166,15 +171,16 @@ func (s *Service) Status() (doc.CloudStatus, error) {
 	if out.Trials, err = s.Trials(); err != nil {
 		return out, err
 	}
-	out.Models, out.Unanswered = s.Now(context.Background()), s.missing(context.Background())
+	out.Models, out.Unanswered = s.Now(context.Background()), s.countUnanswered(context.Background())
 	return out, nil
 }
 
-// errGone says that what was to be changed is there no more.
-var errGone = errors.New("it was dropped meanwhile")
+// errDropped indicates that the shared state entry to be updated has been deleted.
+var errDropped = errors.New("it was dropped meanwhile")
 
-// change makes the next value of an entry of the shared state of the one before; nil: none.
-func change(ctx context.Context, state egress.State, kind, key string, fn func(old []byte) ([]byte, error)) error {
+// updateState replaces a shared state entry with fn(old), retrying on version conflicts. The old value is nil if
+// the entry does not exist.
+func updateState(ctx context.Context, state egress.State, kind, key string, fn func(old []byte) ([]byte, error)) error {
 	for {
 		old, version, _ := state.Get(kind, key)
 		next, err := fn(old)

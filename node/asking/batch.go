@@ -14,34 +14,34 @@ import (
 )
 
 const (
-	batchKind  = "model-batch" // in the shared state, by mark
-	mostLines  = 100           // of a batch
-	lookAgain  = 5 * time.Minute
-	endsBefore = 10 * time.Minute // a batch is cancelled so long before its first document is due
+	batchKind         = "model-batch" // shared state, keyed by batch tag
+	maxBatchRequests  = 100
+	batchPollInterval = 5 * time.Minute
+	batchCancelMargin = 10 * time.Minute // a batch is cancelled this long before its earliest deadline
 )
 
-// question is one about a document that waits.
-type question struct {
+// deferredRequest is an LLM request for a deferred document.
+type deferredRequest struct {
 	ask.Question
 	document doc.ID
 }
 
-// batch is one that a provider answers, as the shared state has it.
-type batch struct {
+// batchJob is the shared state record of a batch of requests submitted to a provider.
+type batchJob struct {
 	Provider string          `json:"provider"`
-	ID       string          `json:"id,omitempty"` // that the provider gave it; empty: it may not have begun
+	ID       string          `json:"id,omitempty"` // the provider's ID; empty: the batch may not have started
 	At       time.Time       `json:"at"`
 	Due      time.Time       `json:"due"`
-	Seen     time.Time       `json:"seen"`           // it was last asked about
-	Ends     bool            `json:"ends,omitempty"` // the provider was told to end it
+	Seen     time.Time       `json:"seen"`           // time of the last status check
+	Ends     bool            `json:"ends,omitempty"` // cancellation has been requested
 	Lines    []doc.BatchLine `json:"lines"`
 }
 
-// askTogether puts questions for one provider in batches.
-func (s *Service) askTogether(ctx context.Context, qs []question, settings doc.CloudSettings) error {
+// submitBatches submits requests for a single provider in batches of at most maxBatchRequests.
+func (s *Service) submitBatches(ctx context.Context, qs []deferredRequest, settings doc.CloudSettings) error {
 	for len(qs) > 0 {
-		n := min(len(qs), mostLines)
-		if err := s.begin(ctx, qs[:n], settings); err != nil {
+		n := min(len(qs), maxBatchRequests)
+		if err := s.submitBatch(ctx, qs[:n], settings); err != nil {
 			return err
 		}
 		qs = qs[n:]
@@ -49,11 +49,13 @@ func (s *Service) askTogether(ctx context.Context, qs []question, settings doc.C
 	return nil
 }
 
-func (s *Service) begin(ctx context.Context, qs []question, settings doc.CloudSettings) error {
+// submitBatch records qs as a batch in the shared state and submits it to their provider. It does nothing if the
+// earliest deadline is too close.
+func (s *Service) submitBatch(ctx context.Context, qs []deferredRequest, settings doc.CloudSettings) error {
 	now := time.Now()
-	b := batch{Provider: qs[0].Provider.Name, At: now.UTC()}
+	b := batchJob{Provider: qs[0].Provider.Name, At: now.UTC()}
 	for _, q := range qs {
-		body, err := llm.Body(q.Provider, q.ModelQuestion)
+		body, err := llm.RequestBody(q.Provider, q.ModelQuestion)
 		if err != nil {
 			return err
 		}
@@ -61,51 +63,52 @@ func (s *Service) begin(ctx context.Context, qs []question, settings doc.CloudSe
 		if err != nil {
 			return err
 		}
-		if _, due, ok := ask.Hours(settings.Wait, r, now); ok && (b.Due.IsZero() || due.Before(b.Due)) {
+		if _, due, ok := ask.DeferralWindow(settings.Wait, r, now); ok && (b.Due.IsZero() || due.Before(b.Due)) {
 			b.Due = due.UTC()
 		}
 		b.Lines = append(b.Lines, doc.BatchLine{Sending: q.Sending, Key: q.Key, Body: body})
 	}
-	if now.Add(endsBefore).After(b.Due) {
-		return nil // too late for a batch: each is asked about when it is due
+	if now.Add(batchCancelMargin).After(b.Due) {
+		return nil // too late for a batch: each request is sent at its deadline
 	}
 	mark := rand.Text()
-	if err := s.keepBatch(ctx, mark, b); err != nil {
+	if err := s.saveBatch(ctx, mark, b); err != nil {
 		return err
 	}
-	id, err := s.together.Begin(ctx, qs[0].Provider, mark, b.Lines)
-	if doc.CodeOf(err) == doc.Invalid { // it takes no batches, or not this one
-		return errors.Join(s.refuses(ctx, qs[0].Provider, doc.DetailOf(err)), s.cfg.Gate.State.Delete(ctx, batchKind, mark))
+	id, err := s.batchAPI.Begin(ctx, qs[0].Provider, mark, b.Lines)
+	if doc.CodeOf(err) == doc.Invalid { // the provider rejects this batch or all batches
+		return errors.Join(s.recordBatchRejection(ctx, qs[0].Provider, doc.DetailOf(err)), s.cfg.Gate.State.Delete(ctx, batchKind, mark))
 	}
 	if err != nil {
-		return errors.Join(err, s.keepBatch(ctx, mark, b)) // it may have begun: see adopt
+		return errors.Join(err, s.saveBatch(ctx, mark, b)) // it may have started; see recoverBatch
 	}
 	if id == "" {
 		return s.cfg.Gate.State.Delete(ctx, batchKind, mark)
 	}
 	b.ID, b.Seen = id, time.Now().UTC()
 	s.cfg.Logger.Info("questions wait together for answers", "model", b.Provider, "documents", len(b.Lines), "due", b.Due)
-	return s.keepBatch(ctx, mark, b)
+	return s.saveBatch(ctx, mark, b)
 }
 
-func (s *Service) keepBatch(ctx context.Context, mark string, b batch) error {
+// saveBatch stores b in the shared state under the tag mark.
+func (s *Service) saveBatch(ctx context.Context, mark string, b batchJob) error {
 	raw, err := json.Marshal(b)
 	if err != nil {
 		return err
 	}
-	return change(ctx, s.cfg.Gate.State, batchKind, mark, func([]byte) ([]byte, error) { return raw, nil })
+	return updateState(ctx, s.cfg.Gate.State, batchKind, mark, func([]byte) ([]byte, error) { return raw, nil })
 }
 
-// batches looks after those under way, and gives the documents that are part of one.
-func (s *Service) batches(ctx context.Context) (map[doc.ID]bool, error) {
+// pollBatches polls all recorded batches and returns the documents that are part of an unfinished batch.
+func (s *Service) pollBatches(ctx context.Context) (map[doc.ID]bool, error) {
 	under := map[doc.ID]bool{}
 	var failed error
 	for mark, raw := range s.cfg.Gate.State.List(batchKind) {
-		var b batch
+		var b batchJob
 		if err := json.Unmarshal(raw, &b); err != nil {
 			return nil, err
 		}
-		ended, err := s.lookAfter(ctx, mark, b)
+		ended, err := s.pollBatch(ctx, mark, b)
 		failed = errors.Join(failed, err)
 		for _, l := range b.Lines {
 			if !ended && l.Refused == "" {
@@ -119,47 +122,49 @@ func (s *Service) batches(ctx context.Context) (map[doc.ID]bool, error) {
 	return under, ctx.Err()
 }
 
-// lookAfter takes the answers of a batch that has ended.
-func (s *Service) lookAfter(ctx context.Context, mark string, b batch) (ended bool, err error) {
+// pollBatch checks the status of a batch, at most once per poll interval, and reports whether it has ended. It
+// collects the responses of an ended batch and cancels a batch that is near its deadline.
+func (s *Service) pollBatch(ctx context.Context, mark string, b batchJob) (ended bool, err error) {
 	settings, err := s.Settings().Get()
 	if err != nil {
 		return false, err
 	}
 	p, ok := settings.Provider(b.Provider)
 	now := time.Now()
-	if !ok || now.After(b.Due.Add(24*time.Hour)) { // nobody can say any more
+	if !ok || now.After(b.Due.Add(24*time.Hour)) { // the outcome can no longer be determined
 		return true, s.cfg.Gate.State.Delete(ctx, batchKind, mark)
 	}
-	late := now.Add(endsBefore).After(b.Due) && !b.Ends
-	if now.Sub(b.Seen) < s.lookAgain && !late {
+	late := now.Add(batchCancelMargin).After(b.Due) && !b.Ends
+	if now.Sub(b.Seen) < s.batchPoll && !late {
 		return false, nil
 	}
 	if b.ID == "" {
-		return s.adopt(ctx, mark, b, p)
+		return s.recoverBatch(ctx, mark, b, p)
 	}
-	state, err := s.together.Of(ctx, p, b.ID)
+	state, err := s.batchAPI.Of(ctx, p, b.ID)
 	if err != nil {
 		return false, err
 	}
 	if state.Ended() {
-		return true, s.take(ctx, mark, b, p, state)
+		return true, s.collectBatch(ctx, mark, b, p, state)
 	}
 	if late {
-		if err := s.together.Cancel(ctx, p, b.ID); err != nil {
-			return false, err // and the next look tries again
+		if err := s.batchAPI.Cancel(ctx, p, b.ID); err != nil {
+			return false, err // the next poll retries
 		}
 		b.Ends = true
 	}
 	b.Seen = now.UTC()
-	return false, s.keepBatch(ctx, mark, b)
+	return false, s.saveBatch(ctx, mark, b)
 }
 
-// adopt finds out whether a batch began whose member died or heard no answer.
-func (s *Service) adopt(ctx context.Context, mark string, b batch, p doc.Provider) (ended bool, err error) {
-	if time.Since(b.At) < silent {
-		return false, nil // it may be about to
+// recoverBatch searches the provider for a batch that has no ID because the submitting node died or got no
+// response. It stores the ID if the batch exists, and otherwise deletes the record and reports it as ended.
+func (s *Service) recoverBatch(ctx context.Context, mark string, b batchJob, p doc.Provider) (ended bool, err error) {
+	if time.Since(b.At) < heartbeatTimeout {
+		return false, nil // submission may still be in progress
 	}
-	found, ok, err := s.together.Find(ctx, p, mark)
+	found, ok, err := s.batchAPI.Find(ctx, p, mark)
 	if err != nil {
 		return false, err
 	}
@@ -167,12 +172,13 @@ func (s *Service) adopt(ctx context.Context, mark string, b batch, p doc.Provide
 		return true, s.cfg.Gate.State.Delete(ctx, batchKind, mark)
 	}
 	b.ID, b.Seen = found.ID, time.Now().UTC()
-	return false, s.keepBatch(ctx, mark, b)
+	return false, s.saveBatch(ctx, mark, b)
 }
 
-// take keeps the answers, where the documents find them when they go on.
-func (s *Service) take(ctx context.Context, mark string, b batch, p doc.Provider, state llm.Batch) error {
-	answers, err := s.together.Answers(ctx, p, state, b.Lines)
+// collectBatch stores the responses of an ended batch in the response cache, where the released documents find
+// them, and deletes the batch's record and its files at the provider.
+func (s *Service) collectBatch(ctx context.Context, mark string, b batchJob, p doc.Provider, state llm.Batch) error {
+	answers, err := s.batchAPI.Answers(ctx, p, state, b.Lines)
 	if err != nil {
 		return err
 	}
@@ -186,7 +192,7 @@ func (s *Service) take(ctx context.Context, mark string, b batch, p doc.Provider
 		}
 	}
 	if state.Status == "failed" {
-		if err := s.refuses(ctx, p, state.Code()); err != nil {
+		if err := s.recordBatchRejection(ctx, p, state.Code()); err != nil {
 			return err
 		}
 	}
@@ -194,47 +200,49 @@ func (s *Service) take(ctx context.Context, mark string, b batch, p doc.Provider
 	if err := s.cfg.Gate.State.Delete(ctx, batchKind, mark); err != nil {
 		return err
 	}
-	if err := s.together.Forget(ctx, p, state); err != nil {
+	if err := s.batchAPI.DeleteFiles(ctx, p, state); err != nil {
 		s.cfg.Logger.Warn("the files of a batch stay at the provider until it removes them", "model", b.Provider, "error", err)
 	}
 	return nil
 }
 
-// refusedKind is where the shared state has the models that refused a batch as a whole.
-const refusedKind = "model-no-batches"
+// batchRejectionKind is the shared state kind for models whose provider rejected an entire batch.
+const batchRejectionKind = "model-no-batches"
 
-// refusedFor is how long such a model is asked singly, unless it is tested before.
-const refusedFor = 7 * 24 * time.Hour
+// batchRejectionTTL is how long batching stays off for a model after a rejection, unless the model is tested
+// sooner.
+const batchRejectionTTL = 7 * 24 * time.Hour
 
-// refusal is that a provider took none of the questions of a batch.
-type refusal struct {
+// batchRejection records that a provider rejected an entire batch.
+type batchRejection struct {
 	At   time.Time `json:"at"`
-	Code string    `json:"code"` // of the provider
+	Code string    `json:"code"` // the provider's error code
 }
 
-// refuses notes that a provider refused a batch: it would refuse the next one as well, and each would carry the
-// same lines out.
-func (s *Service) refuses(ctx context.Context, p doc.Provider, code string) error {
+// recordBatchRejection turns batching off for p. The provider would reject the next batch too, and each attempt
+// would send the same data out again.
+func (s *Service) recordBatchRejection(ctx context.Context, p doc.Provider, code string) error {
 	s.cfg.Logger.Warn("a provider refused questions that left together; it is asked singly from now on", "model", p.Name, "code", code)
-	raw, err := json.Marshal(refusal{time.Now().UTC(), code})
+	raw, err := json.Marshal(batchRejection{time.Now().UTC(), code})
 	if err != nil {
 		return err
 	}
-	return change(ctx, s.cfg.Gate.State, refusedKind, llm.NoteName(p), func([]byte) ([]byte, error) { return raw, nil })
+	return updateState(ctx, s.cfg.Gate.State, batchRejectionKind, llm.OutageKey(p), func([]byte) ([]byte, error) { return raw, nil })
 }
 
-// refused gives why a provider is asked singly though it answers many questions together.
-func (s *Service) refused(p doc.Provider) (r refusal, ok bool) {
-	raw, _, ok := s.cfg.Gate.State.Get(refusedKind, llm.NoteName(p))
-	return r, ok && json.Unmarshal(raw, &r) == nil && time.Since(r.At) < refusedFor
+// recentBatchRejection returns the unexpired batch rejection of p and reports whether there is one.
+func (s *Service) recentBatchRejection(p doc.Provider) (r batchRejection, ok bool) {
+	raw, _, ok := s.cfg.Gate.State.Get(batchRejectionKind, llm.OutageKey(p))
+	return r, ok && json.Unmarshal(raw, &r) == nil && time.Since(r.At) < batchRejectionTTL
 }
 
-// settings gives those that hold now, with each model as able as it has shown itself.
-func (s *Service) settings() (doc.CloudSettings, error) {
+// effectiveSettings returns the current LLM settings, with batching turned off for providers that recently
+// rejected a batch.
+func (s *Service) effectiveSettings() (doc.CloudSettings, error) {
 	out, err := s.Settings().Get()
 	out.Providers = slices.Clone(out.Providers)
 	for i, p := range out.Providers {
-		if _, refused := s.refused(p); refused {
+		if _, refused := s.recentBatchRejection(p); refused {
 			out.Providers[i].Abilities.Batch = false
 		}
 	}

@@ -8,21 +8,22 @@ import (
 )
 
 const (
-	mostReread = 500
-	generic    = "generic" // the type of documents that no other one fits
+	maxReprocessed = 500
+	genericType    = "generic" // for documents that match no other type
 )
 
-// ReadAgain has documents read again that wait and may be of a type which was just stored: those of it, and those that no
-// type fitted. It says how many, and reads them a few at a time; what somebody has looked at stays as it is.
+// ReadAgain reprocesses, after a document type has been saved, the documents awaiting review that have that type
+// or the generic type. It skips reviewed documents and those in but, works in the background a few at a time, and
+// returns the number of documents.
 func (s *Service) ReadAgain(ctx context.Context, typeName, by string, but ...doc.ID) (int, error) {
 	var found []doc.Record
-	for _, name := range slices.Compact([]string{generic, typeName}) {
-		list, err := s.cfg.Documents.List(ctx, doc.Query{Type: name, State: doc.StateReview, Limit: mostReread, CountTo: 1})
+	for _, name := range slices.Compact([]string{genericType, typeName}) {
+		list, err := s.cfg.Documents.List(ctx, doc.Query{Type: name, State: doc.StateReview, Limit: maxReprocessed, CountTo: 1})
 		if err != nil {
 			return 0, err
 		}
 		for _, d := range list.Documents {
-			if d.Reviewed || slices.Contains(but, d.ID) || len(found) == mostReread {
+			if d.Reviewed || slices.Contains(but, d.ID) || len(found) == maxReprocessed {
 				continue
 			}
 			if r, err := s.cfg.Documents.Get(ctx, d.ID); err == nil && r.State == doc.StateReview && r.Review == nil {
@@ -32,7 +33,7 @@ func (s *Service) ReadAgain(ctx context.Context, typeName, by string, but ...doc
 	}
 	if len(found) > 0 {
 		s.work.Go(func(ctx context.Context) {
-			if err := s.askAbout(ctx, found, by); err != nil && ctx.Err() == nil {
+			if err := s.reprocessThrottled(ctx, found, by); err != nil && ctx.Err() == nil {
 				s.cfg.Logger.Warn("not all documents that wait were read again as the type that was stored", "type", typeName, "error", err)
 			}
 		})

@@ -16,11 +16,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// People describe a type in words before they know what is printed. An example says the rest: which captions stand beside the
-// values, and of which kind these are.
-
-// Draft gives a described type what an example says of it. A model that may see the example whole finds its values; what none
-// finds is looked for by captions that say the same in other words.
+// Draft completes a document type that a user described in words, using the example document id: it infers the
+// field types from the printed values and adds the labels next to them. A model that may see whole pages locates
+// the values; the remaining values are searched for by synonyms of their labels.
 func (s *Service) Draft(ctx context.Context, t doc.Type, id doc.ID) (doc.Type, error) {
 	r, err := s.cfg.Documents.Get(ctx, id)
 	if err != nil {
@@ -32,34 +30,34 @@ func (s *Service) Draft(ctx context.Context, t doc.Type, id doc.ID) (doc.Type, e
 	}
 	r.Type, r.Review = t.Name, nil
 	plain := t
-	plain.Fields = asText(t.Fields)
-	limited, cancel := context.WithTimeoutCause(ctx, draftTime, errImpatient)
+	plain.Fields = asTextFields(t.Fields)
+	limited, cancel := context.WithTimeoutCause(ctx, draftTimeout, errDraftTimeout)
 	defer cancel()
-	found := s.asker.Complete(limited, ask.Paper{
+	found := s.filler.Complete(limited, ask.Document{
 		Record: r, Type: plain, Result: doc.Result{Type: t.Name, TypeConfidence: 1, Pages: len(words.Pages), Route: doc.RouteReview},
 		Words: func(context.Context) (doc.Reading, error) { return words, nil },
 	})
 	if heading := forms.Heading(words, t.Title); heading != "" && !slices.Contains(t.Keywords, heading) {
 		t.Keywords = append(slices.Clone(t.Keywords), heading)
 	}
-	plain.Fields = asText(forms.Like(words, t).Fields)
+	plain.Fields = asTextFields(forms.AdaptLabels(words, t).Fields)
 	read, err := s.cfg.Reader.AnswerAs(ctx, r, plain)
 	if err != nil {
 		return t, err
 	}
-	found.Fields = slices.DeleteFunc(found.Fields, func(f doc.Field) bool { return weaker(t, f, read.Field(f.Name)) })
-	t = learned(t, words, found.Fields)
-	t = forms.Like(words, t)
-	plain.Fields = asText(t.Fields)
+	found.Fields = slices.DeleteFunc(found.Fields, func(f doc.Field) bool { return modelValueIsWorse(t, f, read.Field(f.Name)) })
+	t = refineFromExample(t, words, found.Fields)
+	t = forms.AdaptLabels(words, t)
+	plain.Fields = asTextFields(t.Fields)
 	if read, err = s.cfg.Reader.AnswerAs(ctx, r, plain); err != nil {
 		return t, err
 	}
-	return learned(t, words, slices.DeleteFunc(read.Fields, func(f doc.Field) bool { return found.Field(f.Name) != nil })), nil
+	return refineFromExample(t, words, slices.DeleteFunc(read.Fields, func(f doc.Field) bool { return found.Field(f.Name) != nil })), nil
 }
 
-// weaker says whether what a model found for a field is worth less than what is read without it: it stands nowhere, is only a
-// part of that, or is not of the kind that people said, and that is.
-func weaker(t doc.Type, model doc.Field, read *doc.Field) bool {
+// modelValueIsWorse reports whether the model's value for a field is worse than the locally extracted value read:
+// it is not on the page, is only a part of read, or does not have the declared field type while read does.
+func modelValueIsWorse(t doc.Type, model doc.Field, read *doc.Field) bool {
 	i := slices.IndexFunc(t.Fields, func(s doc.FieldSpec) bool { return s.Name == model.Name })
 	if read == nil || i < 0 || model.Type == doc.Table {
 		return false
@@ -71,19 +69,21 @@ func weaker(t doc.Type, model doc.Field, read *doc.Field) bool {
 	return model.Box == nil || model.Raw != read.Raw && strings.Contains(read.Raw, model.Raw) || is(*read) && !is(model)
 }
 
-// draftTime is how long somebody waits for a model before the page of a new type.
-const draftTime = time.Minute
+// draftTimeout is how long the page for a new document type waits for a model.
+const draftTimeout = time.Minute
 
-// errImpatient says that it is no fault of the model if it has not answered by then.
-var errImpatient = errors.New("nobody waits any longer")
+// errDraftTimeout is the cancellation cause when draftTimeout expires. It marks the timeout as not being a failure
+// of the model.
+var errDraftTimeout = errors.New("nobody waits any longer")
 
-// asText takes the kinds off fields: what is printed says more of them than what they are called.
-func asText(fields []doc.FieldSpec) []doc.FieldSpec {
+// asTextFields returns a copy of fields with every type except tables, choices and yes/no replaced by Text. The
+// printed value is better evidence of the type than the field's name.
+func asTextFields(fields []doc.FieldSpec) []doc.FieldSpec {
 	out := slices.Clone(fields)
 	for i, f := range out {
 		switch f.Type {
 		case doc.Table:
-			out[i].Columns = asText(f.Columns)
+			out[i].Columns = asTextFields(f.Columns)
 		case doc.Choice, doc.YesNo:
 		default:
 			out[i].Type = doc.Text
@@ -92,8 +92,9 @@ func asText(fields []doc.FieldSpec) []doc.FieldSpec {
 	return out
 }
 
-// learned gives a type the kinds of values that were found on an example, and the captions beside them.
-func learned(t doc.Type, words doc.Reading, found []doc.Field) doc.Type {
+// refineFromExample returns t with the field types inferred from the values found in an example document, and with
+// the labels next to those values added.
+func refineFromExample(t doc.Type, words doc.Reading, found []doc.Field) doc.Type {
 	t.Fields = slices.Clone(t.Fields)
 	l := lesson.Lesson{ID: "example", Vendor: "example", Reading: words, Labels: map[string]string{}, Places: map[string][]doc.Place{}}
 	for _, f := range found {
@@ -105,12 +106,12 @@ func learned(t doc.Type, words doc.Reading, found []doc.Field) doc.Type {
 		if f.Type == doc.Table {
 			spec.Columns = slices.Clone(spec.Columns)
 			for c := range spec.Columns {
-				spec.Columns[c].Type = kindOf(spec.Columns[c].Type, cells(f, spec.Columns[c].Name))
+				spec.Columns[c].Type = inferFieldType(spec.Columns[c].Type, columnTexts(f, spec.Columns[c].Name))
 			}
 			l.Tables = append(l.Tables, f)
 			continue
 		}
-		spec.Type = kindOf(spec.Type, []string{f.Raw})
+		spec.Type = inferFieldType(spec.Type, []string{f.Raw})
 		if v, ok := value.Canonical(spec.Type, f.Raw, value.Hints{}); ok && f.Box != nil {
 			l.Labels[f.Name], l.Places[f.Name] = v, []doc.Place{{Page: f.Page, Box: *f.Box}}
 		}
@@ -119,15 +120,16 @@ func learned(t doc.Type, words doc.Reading, found []doc.Field) doc.Type {
 	w.Learn(t, l)
 	for i := range t.Fields {
 		f := &t.Fields[i]
-		f.Labels = withPrinted(f.Labels, w[f.Name])
+		f.Labels = prependPrintedLabels(f.Labels, w[f.Name])
 		for c := range f.Columns {
-			f.Columns[c].Labels = withPrinted(f.Columns[c].Labels, w[f.Name+"."+f.Columns[c].Name])
+			f.Columns[c].Labels = prependPrintedLabels(f.Columns[c].Labels, w[f.Name+"."+f.Columns[c].Name])
 		}
 	}
 	return t
 }
 
-func cells(table doc.Field, column string) []string {
+// columnTexts returns the non-empty printed texts of the named column of table.
+func columnTexts(table doc.Field, column string) []string {
 	var out []string
 	for _, row := range table.Rows {
 		for _, f := range row {
@@ -139,11 +141,12 @@ func cells(table doc.Field, column string) []string {
 	return out
 }
 
-// printedKinds are those that a value tells by its form alone, what is rarest first.
-var printedKinds = []doc.FieldType{doc.IBAN, doc.Email, doc.Date, doc.Percent, doc.Money, doc.Number}
+// inferableTypes lists the field types that can be recognised from a value's format alone, most specific first.
+var inferableTypes = []doc.FieldType{doc.IBAN, doc.Email, doc.Date, doc.Percent, doc.Money, doc.Number}
 
-// kindOf gives the kind that all values have: the one that somebody said, where they can be that, or else what they look like.
-func kindOf(said doc.FieldType, raw []string) doc.FieldType {
+// inferFieldType returns the field type that fits all values in raw: the declared type said if it fits and is not
+// Text, otherwise the first inferable type that fits, otherwise Text.
+func inferFieldType(said doc.FieldType, raw []string) doc.FieldType {
 	is := func(t doc.FieldType) bool {
 		return !slices.ContainsFunc(raw, func(s string) bool {
 			v, ok := value.Canonical(t, s, value.Hints{})
@@ -153,21 +156,22 @@ func kindOf(said doc.FieldType, raw []string) doc.FieldType {
 	if len(raw) == 0 || said != doc.Text && is(said) {
 		return said
 	}
-	if i := slices.IndexFunc(printedKinds, is); i >= 0 {
-		return printedKinds[i]
+	if i := slices.IndexFunc(inferableTypes, is); i >= 0 {
+		return inferableTypes[i]
 	}
 	return doc.Text
 }
 
-const mostPrinted = 2 // captions that one example adds to a field
+const maxLabelsPerExample = 2 // labels that one example adds to a field
 
-// withPrinted puts the captions that lead to a value on the page before those that somebody said.
-func withPrinted(labels []string, printed map[string]lesson.CaptionStats) []string {
+// prependPrintedLabels returns labels preceded by up to maxLabelsPerExample labels that led to the correct value
+// on the example, without duplicates.
+func prependPrintedLabels(labels []string, printed map[string]lesson.CaptionStats) []string {
 	var out []string
 	for _, form := range slices.SortedFunc(maps.Keys(printed), func(a, b string) int {
 		return cmp.Or(cmp.Compare(printed[b].Right, printed[a].Right), cmp.Compare(a, b))
 	}) {
-		if s := printed[form]; s.Right > 0 && len(out) < mostPrinted {
+		if s := printed[form]; s.Right > 0 && len(out) < maxLabelsPerExample {
 			out = append(out, s.Label)
 		}
 	}

@@ -11,16 +11,16 @@ import (
 )
 
 const (
-	forecastDays   = 30
-	forecastSample = 1000
-	stageAsking    = "asking" // in the timings of a result
-	forecastLooks  = 5        // documents that are looked at for what a question may cost
-	sideBySide     = 2        // questions that are answered at the same time, at least
+	forecastDays       = 30
+	forecastSample     = 1000
+	stageAsking        = "asking" // key in the timings of a result
+	forecastPreviews   = 5        // documents previewed to estimate the price of a request
+	assumedConcurrency = 2        // minimum number of requests answered concurrently
 )
 
-// Forecast says what a number of documents would cost, by what those of the last days did. They
-// are taken by their IDs, which are as good as drawn. One that wanted a question and got none, as
-// before a model was on or after a cap was reached, counts as one that brings it.
+// Forecast estimates the LLM requests, cost and time for the given number of documents from a sample of recent
+// documents. The sample is taken in ID order, which is effectively random. A document that needed a request but
+// got none, because no model was enabled or a spending limit was reached, counts as one request.
 func (s *Service) Forecast(ctx context.Context, docType string, documents int) (doc.ModelForecast, error) {
 	out := doc.ModelForecast{Type: docType, Documents: documents}
 	if documents < 1 || documents > 100_000_000 {
@@ -31,7 +31,7 @@ func (s *Service) Forecast(ctx context.Context, docType string, documents int) (
 		return out, err
 	}
 	out.Currency = st.Settings.Currency
-	var l lately
+	var l recentUsage
 	for after := doc.ID(""); out.Seen < forecastSample; {
 		found, next, err := s.cfg.Documents.Select(ctx, doc.Query{Type: docType, Since: time.Now().AddDate(0, 0, -forecastDays)}, after, forecastSample-out.Seen)
 		if err != nil {
@@ -40,7 +40,7 @@ func (s *Service) Forecast(ctx context.Context, docType string, documents int) (
 		for _, r := range found {
 			if r.Result != nil {
 				out.Seen++
-				l.add(r, s.wants(ctx, st.Settings, r))
+				l.add(r, s.wouldRequest(ctx, st.Settings, r))
 			}
 		}
 		if after = next; next == "" || ctx.Err() != nil {
@@ -52,10 +52,10 @@ func (s *Service) Forecast(ctx context.Context, docType string, documents int) (
 	}
 	all := int64(documents)
 	out.Questions = int(all * int64(l.questions+len(l.wanted)) / int64(out.Seen))
-	out.Micros = int64(float64(out.Questions) * s.each(ctx, l))
+	out.Micros = int64(float64(out.Questions) * s.costPerRequest(ctx, l))
 	if len(l.took) > 0 {
 		slices.Sort(l.took)
-		out.Minutes = float64(l.took[len(l.took)/2]) * float64(out.Questions) / sideBySide / float64(time.Minute/time.Millisecond)
+		out.Minutes = float64(l.took[len(l.took)/2]) * float64(out.Questions) / assumedConcurrency / float64(time.Minute/time.Millisecond)
 	}
 	for _, c := range st.Caps {
 		if left := max(0, c.Micros-c.Drawn); c.Source == "" && (c.Type == "" || c.Type == docType) && (out.Left == nil || left < *out.Left) {
@@ -68,15 +68,17 @@ func (s *Service) Forecast(ctx context.Context, docType string, documents int) (
 	return out, ctx.Err()
 }
 
-// lately is what documents of the last days brought.
-type lately struct {
+// recentUsage accumulates the LLM usage of the sampled recent documents.
+type recentUsage struct {
 	questions int
 	micros    int64
-	took      []int    // milliseconds for the answers about a document
-	wanted    []doc.ID // those that a model would be asked about, and was not
+	took      []int    // response time per document, in milliseconds
+	wanted    []doc.ID // documents that needed a request but got none
 }
 
-func (l *lately) add(r doc.Record, wants bool) {
+// add adds the LLM usage of r. The argument wants states whether r would cause a request under the current
+// settings.
+func (l *recentUsage) add(r doc.Record, wants bool) {
 	u := r.Result.Usage
 	l.questions, l.micros = l.questions+u.Questions, l.micros+u.Micros
 	if ms := r.Result.TimingsMS[stageAsking]; ms > 0 && u.Questions > 0 {
@@ -87,13 +89,14 @@ func (l *lately) add(r doc.Record, wants bool) {
 	}
 }
 
-// wants says whether a document as it was read would bring a question to a model that is on.
-func (s *Service) wants(ctx context.Context, c doc.CloudSettings, r doc.Record) bool {
+// wouldRequest reports whether the extraction result of r would cause a request to an enabled model under the
+// settings c.
+func (s *Service) wouldRequest(ctx context.Context, c doc.CloudSettings, r doc.Record) bool {
 	t, err := s.cfg.Types.Get(ctx, r.Result.Type)
 	if err != nil {
-		return false // nobody reads such documents any more
+		return false // the type has been deleted
 	}
-	open := ask.Open(t, *r.Result, nil)
+	open := ask.FieldsToRequest(t, *r.Result, nil)
 	return slices.ContainsFunc(c.Providers, func(p doc.Provider) bool {
 		return p.On && slices.ContainsFunc(open, func(f doc.FieldSpec) bool {
 			return p.LAN || doc.CloudText.Within(c.Policy.Allows(t.Name, f.Name, r.Channel))
@@ -101,16 +104,17 @@ func (s *Service) wants(ctx context.Context, c doc.CloudSettings, r doc.Record) 
 	})
 }
 
-// each gives what a question costs: as the latest ones did or, where none was asked, at most.
-func (s *Service) each(ctx context.Context, l lately) float64 {
+// costPerRequest returns the average cost in micros of recent requests or, if there were none, the highest maximum
+// cost among a few previewed requests.
+func (s *Service) costPerRequest(ctx context.Context, l recentUsage) float64 {
 	if l.questions > 0 {
 		return float64(l.micros) / float64(l.questions)
 	}
 	var most int64
-	for _, id := range l.wanted[:min(len(l.wanted), forecastLooks)] {
+	for _, id := range l.wanted[:min(len(l.wanted), forecastPreviews)] {
 		p, err := s.Preview(ctx, id)
 		if err != nil {
-			continue // its words cannot be had any more: others will do
+			continue // its words are no longer available; use the others
 		}
 		for _, q := range p.Sendings {
 			most = max(most, q.Most.Micros)

@@ -10,11 +10,13 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// guessed is how sure a type is that a model alone has named: a person looks at it.
-const guessed = 0.8
+// guessedTypeConfidence is the confidence of a document type that only a model has named. It is low enough to
+// require review.
+const guessedTypeConfidence = 0.8
 
-// ask has a model say what kind of paper a document is whose type is in doubt, and then what is open of it.
-func (s *Service) ask(ctx context.Context, a *ask.Asker, p ask.Paper) doc.Result {
+// classifyAndFill fills the unverified fields of p. If the document type is uncertain, it first asks a model for
+// the type, extracts the document again as that type, and routes the document to review.
+func (s *Service) classifyAndFill(ctx context.Context, a *ask.Filler, p ask.Document) doc.Result {
 	if !p.Result.TypeInDoubt() || p.Result.Split != nil {
 		return a.Complete(ctx, p)
 	}
@@ -25,7 +27,7 @@ func (s *Service) ask(ctx context.Context, a *ask.Asker, p ask.Paper) doc.Result
 	if err != nil {
 		return a.Complete(ctx, p)
 	}
-	told := a.Recognise(ctx, p, types)
+	told := a.Classify(ctx, p, types)
 	if told.Guess == nil || told.Guess.Type == "" {
 		return told
 	}
@@ -39,12 +41,13 @@ func (s *Service) ask(ctx context.Context, a *ask.Asker, p ask.Paper) doc.Result
 	if p.Result = read; read.Route == doc.RouteReview {
 		read = a.Complete(ctx, p)
 	}
-	read.TypeConfidence, read.Route = guessed, doc.RouteReview
-	read.Warnings = append(slices.Clone(read.Warnings), fmt.Sprintf("the document type is not certain: %s takes it for %s", told.Guess.Model, titleOf(p.Type)))
+	read.TypeConfidence, read.Route = guessedTypeConfidence, doc.RouteReview
+	read.Warnings = append(slices.Clone(read.Warnings), fmt.Sprintf("the document type is not certain: %s takes it for %s", told.Guess.Model, typeTitle(p.Type)))
 	return read
 }
 
-func titleOf(t doc.Type) string {
+// typeTitle returns the title of t, or its name if it has no title.
+func typeTitle(t doc.Type) string {
 	if t.Title != "" {
 		return t.Title
 	}

@@ -8,52 +8,53 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// A model server on the network may stop while nobody asks it. Each member opens a connection to it now and then, and sends
-// nothing, so that people hear of it before the next document does.
+// A model server on the local network may go down while it is idle. Each node therefore opens a connection to it
+// periodically, without sending data, so that the outage is reported before the next document needs the model.
 
 const (
-	knockPeriod = 3 * time.Second
-	knockTime   = 2 * time.Second
-	mostKnocks  = 2 // in vain, one after the other, before that is trouble
+	probeInterval    = 3 * time.Second
+	probeTimeout     = 2 * time.Second
+	maxProbeFailures = 2 // consecutive failures after which a server counts as unreachable
 )
 
-// doors are the model servers of the site as this member finds them.
-type doors struct {
-	mu     sync.Mutex
-	closed map[string]knocks // by provider
+// reachability tracks which local model servers this node cannot connect to.
+type reachability struct {
+	mu       sync.Mutex
+	failures map[string]probeFailures // by provider
 }
 
-// knocks are those in vain.
-type knocks struct {
+// probeFailures counts the consecutive failed probes of a server and records when the first one failed.
+type probeFailures struct {
 	n     int
 	since time.Time
 }
 
-// knock looks whether the model servers of the site can be reached.
-func (s *Service) knock(ctx context.Context) {
+// probeLocalServers tries to connect to each enabled model server on the local network and records the failures.
+// It clears the "model_away" error of a server that is reachable again.
+func (s *Service) probeLocalServers(ctx context.Context) {
 	settings, err := s.Settings().Get()
 	if err != nil || s.Settings().Stopped() != nil {
 		return
 	}
-	closed := map[string]knocks{}
+	closed := map[string]probeFailures{}
 	var wg sync.WaitGroup
 	for _, p := range settings.Providers {
 		if !p.On || !p.LAN {
 			continue
 		}
 		wg.Go(func() {
-			ctx, cancel := context.WithTimeout(ctx, knockTime)
+			ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 			defer cancel()
 			if s.Knock(ctx, p) == nil {
-				_, was := s.doors.shut(p)
+				_, was := s.doors.unreachableSince(p)
 				if t, ok := s.models.Trouble(p); was && ok && t.Cause.Code == "model_away" {
-					s.models.Forgive(ctx, p)
+					s.models.ClearOutage(ctx, p)
 				}
 				return
 			}
 			s.doors.mu.Lock()
 			defer s.doors.mu.Unlock()
-			k := s.doors.closed[p.Name]
+			k := s.doors.failures[p.Name]
 			if k.n++; k.n == 1 {
 				k.since = time.Now().UTC().Truncate(time.Second)
 			}
@@ -64,14 +65,15 @@ func (s *Service) knock(ctx context.Context) {
 	if ctx.Err() == nil {
 		s.doors.mu.Lock()
 		defer s.doors.mu.Unlock()
-		s.doors.closed = closed
+		s.doors.failures = closed
 	}
 }
 
-// shut says since when a model server cannot be reached; false: it can, or nobody has looked.
-func (d *doors) shut(p doc.Provider) (since time.Time, yes bool) {
+// unreachableSince reports whether the server of p has failed at least maxProbeFailures probes in a row, and since
+// when.
+func (d *reachability) unreachableSince(p doc.Provider) (since time.Time, yes bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	k := d.closed[p.Name]
-	return k.since, k.n >= mostKnocks
+	k := d.failures[p.Name]
+	return k.since, k.n >= maxProbeFailures
 }

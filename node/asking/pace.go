@@ -9,83 +9,85 @@ import (
 	"github.com/recto-edge/recto/node/llm"
 )
 
-// A model that hangs says nothing, and the time for a question is long. So each member times its own questions:
-// one that waits much longer than usual is trouble before its time is over.
+// A hung model returns no error, and request timeouts are long. Each node therefore times its own requests and
+// reports a model as slow, before the timeout, when a request takes much longer than usual.
 
 const (
-	soonOutside = 6 * time.Second  // a question may always wait so long
-	soonLAN     = 30 * time.Second // until a server on the network has answered once: it may have to load the model
-	muchLonger  = 3                // times the usual time
+	minSlowThreshold          = 6 * time.Second  // a request is never reported as slow sooner
+	firstResponseThresholdLAN = 30 * time.Second // until a local server has responded once: it may have to load the model
+	slowFactor                = 3                // multiple of the usual latency
 )
 
-// timed is the models, with a clock for each question.
-type timed struct {
+// timedClient wraps an llm.Client and records the latency of each request.
+type timedClient struct {
 	*llm.Client
-	pace *pace
+	latency *latencyTracker
 }
 
 // Ask implements ask.Model.
-func (t timed) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
-	return t.pace.time(p, func() (doc.ModelAnswer, error) { return t.Client.Ask(ctx, p, q) })
+func (t timedClient) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+	return t.latency.measure(p, func() (doc.ModelAnswer, error) { return t.Client.Ask(ctx, p, q) })
 }
 
-// Test is Client.Test.
-func (t timed) Test(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
-	return t.pace.time(p, func() (doc.ModelAnswer, error) { return t.Client.Test(ctx, p, q) })
+// Test calls Client.Test and records its latency.
+func (t timedClient) Test(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+	return t.latency.measure(p, func() (doc.ModelAnswer, error) { return t.Client.Test(ctx, p, q) })
 }
 
-// pace is how fast models answer this member.
-type pace struct {
-	soon time.Duration
+// latencyTracker tracks this node's in-flight requests and the usual latency of each model.
+type latencyTracker struct {
+	minThreshold time.Duration
 
-	mu    sync.Mutex
-	asked int
-	open  map[string]map[int]time.Time // questions under way, by model and number
-	usual map[string]time.Duration     // the longest time of the last answers, by model
+	mu            sync.Mutex
+	lastRequestID int
+	inFlight      map[string]map[int]time.Time // start times of in-flight requests, by model and request ID
+	usual         map[string]time.Duration     // decaying maximum of recent latencies, by model
 }
 
-func newPace() *pace {
-	return &pace{soon: soonOutside, open: map[string]map[int]time.Time{}, usual: map[string]time.Duration{}}
+func newLatencyTracker() *latencyTracker {
+	return &latencyTracker{minThreshold: minSlowThreshold, inFlight: map[string]map[int]time.Time{}, usual: map[string]time.Duration{}}
 }
 
-// time notes how long a question takes.
-func (a *pace) time(p doc.Provider, question func() (doc.ModelAnswer, error)) (doc.ModelAnswer, error) {
-	model, began := llm.NoteName(p), time.Now()
+// measure calls question, tracks it as an in-flight request to p and, if it succeeds, updates the model's usual
+// latency.
+func (a *latencyTracker) measure(p doc.Provider, question func() (doc.ModelAnswer, error)) (doc.ModelAnswer, error) {
+	model, began := llm.OutageKey(p), time.Now()
 	a.mu.Lock()
-	a.asked++
-	n := a.asked
-	if a.open[model] == nil {
-		a.open[model] = map[int]time.Time{}
+	a.lastRequestID++
+	n := a.lastRequestID
+	if a.inFlight[model] == nil {
+		a.inFlight[model] = map[int]time.Time{}
 	}
-	a.open[model][n] = began
+	a.inFlight[model][n] = began
 	a.mu.Unlock()
 	out, err := question()
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	delete(a.open[model], n)
+	delete(a.inFlight[model], n)
 	if err == nil {
-		a.usual[model] = max(time.Since(began), a.usual[model]*9/10) // a slow day is forgotten
+		a.usual[model] = max(time.Since(began), a.usual[model]*9/10) // old peaks decay
 	}
 	return out, err
 }
 
-// asks says whether a model has a question now.
-func (a *pace) asks(p doc.Provider) bool {
+// hasInFlight reports whether a request to the model of p is in progress.
+func (a *latencyTracker) hasInFlight(p doc.Provider) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return len(a.open[llm.NoteName(p)]) > 0
+	return len(a.inFlight[llm.OutageKey(p)]) > 0
 }
 
-// late says since when a model has had a question for much longer than usual; false: it has none.
-func (a *pace) late(p doc.Provider) (since time.Time, yes bool) {
+// slowSince reports whether a request to the model of p is taking much longer than usual, and returns the start
+// time of the oldest such request.
+func (a *latencyTracker) slowSince(p doc.Provider) (since time.Time, yes bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	model := llm.NoteName(p)
-	patience := max(a.soon, muchLonger*a.usual[model])
+	model := llm.OutageKey(p)
+	patience := max(a.minThreshold, slowFactor*a.usual[model])
 	if p.LAN && a.usual[model] == 0 {
-		patience = soonLAN
+		patience = firstResponseThresholdLAN
 	}
-	for _, began := range a.open[model] {
+	for _, began := range a.inFlight[model] {
 		if time.Since(began) > patience && (!yes || began.Before(since)) {
 			since, yes = began.UTC().Truncate(time.Second), true
 		}

@@ -7,8 +7,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Proofs says for each model that is on how far reviews prove its answers, by type of document: those that it was asked
-// about, and those that it may be.
+// Proofs returns, for each enabled model and document type, how far reviews show that the model meets the accuracy
+// target. It covers the types that have reviewed responses and the types that a policy rule allows by name.
 func (s *Service) Proofs(ctx context.Context) ([]doc.ModelProof, error) {
 	settings, err := s.Settings().Get()
 	if err != nil {
@@ -21,18 +21,19 @@ func (s *Service) Proofs(ctx context.Context) ([]doc.ModelProof, error) {
 	out := []doc.ModelProof{}
 	for _, p := range settings.Providers {
 		for _, t := range types {
-			samples, targets := reviews{s.cfg.Learner, s}.Judged(t.Name, ask.ModelName(p))
-			if !p.On || len(t.Needed) == 0 || len(samples) == 0 && !named(settings.Policy, t.Name) {
+			samples, targets := combinedReviews{s.cfg.Learner, s}.ReviewSamples(t.Name, ask.ModelName(p))
+			if !p.On || len(t.Needed) == 0 || len(samples) == 0 && !policyAllowsType(settings.Policy, t.Name) {
 				continue
 			}
-			out = append(out, ask.Proof(p, t, samples, targets))
+			out = append(out, ask.AccuracyStatus(p, t, samples, targets))
 		}
 	}
 	return out, ctx.Err()
 }
 
-// named says whether somebody thought of a type when he said what may leave.
-func named(p doc.CloudPolicy, typeName string) bool {
+// policyAllowsType reports whether p has a rule that names the document type explicitly and allows data to be
+// sent.
+func policyAllowsType(p doc.CloudPolicy, typeName string) bool {
 	for _, r := range p.Rules {
 		if r.Type == typeName && r.Allow != doc.CloudNever {
 			return true

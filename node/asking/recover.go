@@ -12,17 +12,18 @@ import (
 	"github.com/recto-edge/recto/node/egress"
 )
 
-// A model that could not be reached, or was not there, is looked for while nobody asks it, so that its trouble ends when
-// it is over. One that was there and gave no answer is asked the question that belongs to no document. A key or an
-// account is a person's to mend.
+// A model that was unreachable or missing is probed while idle, so that its error clears once the problem is over.
+// A model that was reachable but did not respond gets the test request, which contains no document data. Key and
+// account errors are left for an administrator to fix.
 
 const (
-	firstLook = 15 * time.Second // behind the last one; later looks are rarer
-	lastLook  = 5 * time.Minute
+	minRecheckInterval = 15 * time.Second // the interval grows with the duration of the error
+	maxRecheckInterval = 5 * time.Minute
 )
 
-// lookFor looks for models that are in trouble.
-func (s *Service) lookFor(ctx context.Context) {
+// recheckFailingModels probes the enabled models that have a transient error, and clears the error of each model
+// that works again.
+func (s *Service) recheckFailingModels(ctx context.Context) {
 	settings, err := s.Settings().Get()
 	if err != nil || s.Settings().Stopped() != nil {
 		return
@@ -31,32 +32,32 @@ func (s *Service) lookFor(ctx context.Context) {
 		t, ok := s.models.Trouble(p)
 		absent := slices.Contains([]string{"model_away", "model_unknown", "model_strange"}, t.Cause.Code)
 		mute := slices.Contains([]string{"model_busy", "model_failed", "model_slow"}, t.Cause.Code)
-		if !p.On || !ok || !absent && (!mute || s.models.pace.asks(p)) {
+		if !p.On || !ok || !absent && (!mute || s.models.latency.hasInFlight(p)) {
 			continue
 		}
-		pause := min(max(time.Since(t.Since)/10, firstLook), lastLook)
-		if time.Since(s.sought[p.Name]) < pause {
+		pause := min(max(time.Since(t.Since)/10, minRecheckInterval), maxRecheckInterval)
+		if time.Since(s.lastProbe[p.Name]) < pause {
 			continue
 		}
-		s.sought[p.Name] = time.Now()
+		s.lastProbe[p.Name] = time.Now()
 		if mute {
-			s.work.Go(func(ctx context.Context) { // it may take as long as any
-				ctx, cancel := context.WithTimeout(ctx, ask.Patience(p))
+			s.work.Go(func(ctx context.Context) { // may take as long as any request
+				ctx, cancel := context.WithTimeout(ctx, ask.RequestTimeout(p))
 				defer cancel()
-				_, _ = s.models.Test(ctx, p, egress.TrialQuestion()) // what comes of it is noted as of any question
+				_, _ = s.models.Test(ctx, p, egress.ConnectionTestRequest()) // the outcome is recorded like that of any request
 			})
 			continue
 		}
 		raw, err := s.Look(ctx, p, http.MethodGet, "/models", nil, "does it answer again?")
-		if err == nil && lists(raw, p) {
-			s.models.Forgive(ctx, p)
+		if err == nil && listsModel(raw, p) {
+			s.models.ClearOutage(ctx, p)
 		}
 	}
 }
 
-// lists says whether an answer is a list of models that has a provider's. Where models have other names than in questions,
-// as at Azure, any will do.
-func lists(raw []byte, p doc.Provider) bool {
+// listsModel reports whether raw is a model list that contains the model of p. For Azure, where the listed names
+// differ from those used in requests, any model counts.
+func listsModel(raw []byte, p doc.Provider) bool {
 	var got struct {
 		Data []struct {
 			ID string `json:"id"`

@@ -10,34 +10,34 @@ import (
 )
 
 const (
-	sharePage = 500
-	shareMost = 200_000 // documents that are counted
-	shareTime = 20 * time.Second
-	week      = 7
+	sharePageSize     = 500
+	shareMaxDocuments = 200_000
+	shareTimeout      = 20 * time.Second
+	daysPerWeek       = 7
 )
 
-// Share says for each type and week how many documents were read, and about how many of these models were asked: as
-// reviews teach, it falls.
+// Share returns, per document type and for each of the last weeks, the number of documents processed and the
+// number that needed an LLM request. The share falls as extraction learns from reviews.
 func (s *Service) Share(ctx context.Context, weeks int) (doc.AskedShare, error) {
 	now := time.Now().UTC()
 	today := now.Truncate(24 * time.Hour)
-	from := today.AddDate(0, 0, -(int(now.Weekday())+week-1)%week-week*(weeks-1)) // a Monday
+	from := today.AddDate(0, 0, -(int(now.Weekday())+daysPerWeek-1)%daysPerWeek-daysPerWeek*(weeks-1)) // a Monday
 	out := doc.AskedShare{Types: []doc.AskedType{}}
 	for n := range weeks {
-		out.Weeks = append(out.Weeks, from.AddDate(0, 0, week*n).Format(time.DateOnly))
+		out.Weeks = append(out.Weeks, from.AddDate(0, 0, daysPerWeek*n).Format(time.DateOnly))
 	}
-	ctx, cancel := context.WithTimeout(ctx, shareTime)
+	ctx, cancel := context.WithTimeout(ctx, shareTimeout)
 	defer cancel()
 	by := map[string]*doc.AskedType{}
 	seen := 0
-	for q := (doc.Query{Since: from, Limit: sharePage}); ; {
+	for q := (doc.Query{Since: from, Limit: sharePageSize}); ; {
 		list, err := s.cfg.Documents.List(ctx, q)
 		if err != nil && ctx.Err() == nil {
 			return out, err
 		}
 		for _, d := range list.Documents {
-			n := int(d.ReceivedAt.Sub(from).Hours()) / 24 / week
-			if d.Type == "" || d.Facts == nil || n < 0 || n >= weeks { // an archive, or never read
+			n := int(d.ReceivedAt.Sub(from).Hours()) / 24 / daysPerWeek
+			if d.Type == "" || d.Facts == nil || n < 0 || n >= weeks { // an archive file, or never extracted
 				continue
 			}
 			t := by[d.Type]
@@ -51,7 +51,7 @@ func (s *Service) Share(ctx context.Context, weeks int) (doc.AskedShare, error) 
 			}
 		}
 		seen += len(list.Documents)
-		if q.Cursor = list.Next; q.Cursor == "" || seen >= shareMost || ctx.Err() != nil {
+		if q.Cursor = list.Next; q.Cursor == "" || seen >= shareMaxDocuments || ctx.Err() != nil {
 			out.Cut = q.Cursor != "" || ctx.Err() != nil
 			break
 		}

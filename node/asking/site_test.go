@@ -131,7 +131,7 @@ func (s *site) start(member string) {
 		},
 		Answers: s, Documents: documents{s}, Reader: s, Types: catalogue{}, Learner: learner{}, Logger: quiet,
 	})
-	s.lookAgain = 0
+	s.batchPoll = 0
 	s.t.Cleanup(s.Service.Close)
 }
 
@@ -275,7 +275,7 @@ func (catalogue) List(context.Context) ([]doc.Type, error)      { return []doc.T
 // learner is a site on which people have said nothing but what trials show.
 type learner struct{}
 
-func (learner) Judged(string, string) ([]trust.Sample, doc.Targets) {
+func (learner) ReviewSamples(string, string) ([]trust.Sample, doc.Targets) {
 	return nil, doc.Targets{Default: doc.Target{Precision: 0.96, Delta: 0.1, Apart: true}}
 }
 func (learner) Said(string, string) []doc.Said      { return nil }

@@ -15,79 +15,82 @@ import (
 	"github.com/recto-edge/recto/node/llm"
 )
 
-// troubleKind is where the shared state has the trouble of models.
+// troubleKind is the shared state kind under which model errors are stored.
 const troubleKind = "model-trouble"
 
-// notes keep the trouble of models in the state that all members share.
-type notes struct {
+// modelErrorStore implements llm.Notes by storing the current error of each model in the state that all nodes
+// share.
+type modelErrorStore struct {
 	state egress.State
 	log   *slog.Logger
 }
 
 // Read implements llm.Notes.
-func (n notes) Read(model string) (t llm.Trouble, ok bool) {
+func (n modelErrorStore) Read(model string) (t llm.Outage, ok bool) {
 	raw, _, ok := n.state.Get(troubleKind, model)
 	return t, ok && json.Unmarshal(raw, &t) == nil
 }
 
-const noteTime = 5 * time.Second
+const errorWriteTimeout = 5 * time.Second
 
-// Write implements llm.Notes. What cannot be written is seen again with the next question.
-func (n notes) Write(ctx context.Context, model string, t *llm.Trouble) {
-	ctx, cancel := context.WithTimeout(ctx, noteTime)
+// Write implements llm.Notes. A failed write is only logged, because the next request detects the error again.
+func (n modelErrorStore) Write(ctx context.Context, model string, t *llm.Outage) {
+	ctx, cancel := context.WithTimeout(ctx, errorWriteTimeout)
 	defer cancel()
 	var err error
 	if t == nil {
 		err = n.state.Delete(ctx, troubleKind, model)
 	} else {
-		err = change(ctx, n.state, troubleKind, model, func([]byte) ([]byte, error) { return json.Marshal(t) })
+		err = updateState(ctx, n.state, troubleKind, model, func([]byte) ([]byte, error) { return json.Marshal(t) })
 	}
 	if err != nil {
 		n.log.Info("how a model is could not be noted for the other members", "error", err)
 	}
 }
 
-// always asks models that are left alone as well: for previews, where nothing leaves.
-type always struct{ *llm.Client }
+// previewClient implements ask.Model for previews, which send nothing. It also builds requests for models that are
+// being skipped after an error.
+type previewClient struct{ *llm.Client }
 
 // Ask implements ask.Model.
-func (a always) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+func (a previewClient) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
 	return a.Test(ctx, p, q)
 }
 
-// Now says how each model is that is on: the same on every member, but for what this one finds when it asks or knocks.
+// Now returns the connection status of each enabled model. All nodes report the same, except for problems that
+// this node detects with its own requests and probes.
 func (s *Service) Now(ctx context.Context) []doc.Connection {
 	st, err := s.Gate.Status()
 	if err != nil {
 		return nil
 	}
-	waiting := int64(s.missing(ctx)) + int64(s.Waiting()["an answer"])
+	waiting := int64(s.countUnanswered(ctx)) + int64(s.Waiting()["an answer"])
 	var out []doc.Connection
 	for _, p := range st.Settings.Providers {
 		if !p.On {
 			continue
 		}
-		c := doc.Connection{Kind: doc.KindModel, Name: p.Name, At: p.URL, State: doc.ConnectionOK, Cause: missing(st, p)}
+		c := doc.Connection{Kind: doc.KindModel, Name: p.Name, At: p.URL, State: doc.ConnectionOK, Cause: missingSetup(st, p)}
 		if c.Cause != nil {
 			c.State = doc.ConnectionTrouble
 		}
 		if t, ok := s.models.Trouble(p); ok && c.Cause == nil {
 			c.State, c.Since, c.Cause = doc.ConnectionTrouble, &t.Since, &t.Cause
 		}
-		if since, shut := s.doors.shut(p); shut && c.State == doc.ConnectionOK {
-			c.State, c.Since, c.Cause = doc.ConnectionTrouble, &since, llm.Away(p)
+		if since, shut := s.doors.unreachableSince(p); shut && c.State == doc.ConnectionOK {
+			c.State, c.Since, c.Cause = doc.ConnectionTrouble, &since, llm.UnreachableCause(p)
 		}
-		if since, late := s.models.pace.late(p); late && c.State == doc.ConnectionOK {
-			c.State, c.Since, c.Cause = doc.ConnectionTrouble, &since, llm.Slow(p)
+		if since, late := s.models.latency.slowSince(p); late && c.State == doc.ConnectionOK {
+			c.State, c.Since, c.Cause = doc.ConnectionTrouble, &since, llm.TimeoutCause(p)
 		}
 		if st.Stopped != nil {
 			c.State, c.Since = doc.ConnectionPaused, &st.Stopped.At
 			c.Cause = doc.NewCause("model_stopped", "%[1]s stopped all questions to models", "recto cloud resume ends that", st.Stopped.By)
 		}
-		if c.State == doc.ConnectionOK && !p.LAN && !st.Keys[p.Name] { // some need none
+		if c.State == doc.ConnectionOK && !p.LAN && !st.Keys[p.Name] { // some providers need no key
 			c.Cause = doc.NewCause("model_no_key", "there is no key for %[1]s", "set it with recto cloud key %[1]s", p.Name)
 		}
-		if r, ok := s.refused(p); ok && c.State == doc.ConnectionOK {
+		if r, ok := s.recentBatchRejection(p); ok && c.State == doc.ConnectionOK {
 			c.Cause = doc.NewCause("model_singly", "%[1]s refused a batch of questions (%[2]s) and is asked singly now, at the full price", "to try batches again, test it with recto cloud test %[1]s", p.Name, cmp.Or(r.Code, "no reason given"))
 		}
 		if waiting > 0 && c.State != doc.ConnectionOK {
@@ -99,23 +102,25 @@ func (s *Service) Now(ctx context.Context) []doc.Connection {
 	return out
 }
 
-// trouble names the models that are on and do not answer, for the status of the node.
-func (s *Service) trouble() string {
-	settings, err := egress.NewSettings(s.cfg.Gate.State).Get() // the gate that asks may not be there yet
+// errorSummary returns the errors of all enabled, failing models as one string for the node status, or "" if there
+// are none.
+func (s *Service) errorSummary() string {
+	settings, err := egress.NewSettings(s.cfg.Gate.State).Get() // s.Gate may not be set yet
 	if err != nil {
 		return err.Error()
 	}
 	var out []string
 	for _, p := range settings.Providers {
-		if t, ok := (notes{s.cfg.Gate.State, s.cfg.Logger}).Read(llm.NoteName(p)); ok && p.On {
+		if t, ok := (modelErrorStore{s.cfg.Gate.State, s.cfg.Logger}).Read(llm.OutageKey(p)); ok && p.On {
 			out = append(out, t.Cause.Error())
 		}
 	}
 	return strings.Join(out, "; ")
 }
 
-// missing says what an admin has not set yet, without which a model outside is never asked.
-func missing(st doc.CloudStatus, p doc.Provider) *doc.Cause {
+// missingSetup returns the setting that an administrator must still make before external provider p is used, a
+// policy rule or an overall spending limit, or nil if nothing is missing.
+func missingSetup(st doc.CloudStatus, p doc.Provider) *doc.Cause {
 	allows := func(r doc.CloudRule) bool { return r.Allow != doc.CloudNever }
 	forAll := func(c doc.CloudCap) bool { return c.Type == "" && c.Source == "" }
 	switch {
@@ -129,8 +134,8 @@ func missing(st doc.CloudStatus, p doc.Provider) *doc.Cause {
 	return nil
 }
 
-// Trial asks a model the one question that belongs to no document, whether it is on or not. When it answers, the trouble
-// that it had is over for everybody.
+// Trial runs a connection test: it sends the named model, enabled or not, a fixed request that contains no
+// document data. A response clears the model's error on all nodes, and any batch rejection.
 func (s *Service) Trial(ctx context.Context, name string) (doc.CloudTrial, error) {
 	out := doc.CloudTrial{Provider: name}
 	settings, err := s.Settings().Get()
@@ -142,45 +147,47 @@ func (s *Service) Trial(ctx context.Context, name string) (doc.CloudTrial, error
 		return out, doc.Errorf(doc.NotFound, "there is no provider %q: see recto cloud ls", name)
 	}
 	began := time.Now()
-	ctx, cancel := context.WithTimeout(ctx, ask.Patience(p))
+	ctx, cancel := context.WithTimeout(ctx, ask.RequestTimeout(p))
 	defer cancel()
-	answer, err := s.models.Test(ctx, p, egress.TrialQuestion())
+	answer, err := s.models.Test(ctx, p, egress.ConnectionTestRequest())
 	if err != nil {
 		return out, err
 	}
-	if _, refused := s.refused(p); refused {
-		if err := s.cfg.Gate.State.Delete(ctx, refusedKind, llm.NoteName(p)); err != nil {
+	if _, refused := s.recentBatchRejection(p); refused {
+		if err := s.cfg.Gate.State.Delete(ctx, batchRejectionKind, llm.OutageKey(p)); err != nil {
 			return out, err
 		}
 	}
 	const longest = 200
 	text := []rune(answer.Text)
-	out.Answer, out.Right = string(text[:min(len(text), longest)]), egress.AnswersTrial(answer.Text)
+	out.Answer, out.Right = string(text[:min(len(text), longest)]), egress.IsCorrectTestResponse(answer.Text)
 	out.Cost, out.Usage, out.TookMS = answer.Cost, answer.Cost.TokensIn > 0, int(time.Since(began).Milliseconds())
-	if out.Right && p.LAN { // outside, nobody has too small a context for a document, and each question costs
-		out.Pages = s.readsPages(ctx, p)
+	if out.Right && p.LAN { // external models have enough context, and each request costs money
+		out.Pages = s.testLongContext(ctx, p)
 	}
 	return out, nil
 }
 
-// readsPages says how a model copes with a question as long as a document of some pages.
-func (s *Service) readsPages(ctx context.Context, p doc.Provider) doc.LongTrial {
-	ctx, cancel := context.WithTimeout(ctx, longTrialTime)
+// testLongContext tests whether the model of p answers a request as long as a document of several pages, correctly
+// and in time.
+func (s *Service) testLongContext(ctx context.Context, p doc.Provider) doc.LongTrial {
+	ctx, cancel := context.WithTimeout(ctx, longContextTimeout)
 	defer cancel()
-	answer, err := s.models.Test(ctx, p, egress.LongTrialQuestion())
+	answer, err := s.models.Test(ctx, p, egress.LongContextTestRequest())
 	switch {
 	case ctx.Err() != nil:
 		return doc.LongTrialSlow
-	case err != nil || !egress.AnswersTrial(answer.Text):
+	case err != nil || !egress.IsCorrectTestResponse(answer.Text):
 		return doc.LongTrialCut
 	}
 	return doc.LongTrialRight
 }
 
-// longTrialTime is how long a document waits for a model of the site.
-const longTrialTime = 2 * time.Minute
+// longContextTimeout limits the long-context test. It equals the request timeout for local models.
+const longContextTimeout = 2 * time.Minute
 
-// SetKey gives all members the key of a provider. Its model is asked again at once.
+// SetKey stores the API key of a provider for all nodes and clears the model's error, so that requests resume
+// immediately.
 func (s *Service) SetKey(ctx context.Context, name, key string) error {
 	if err := s.Gate.SetKey(ctx, name, key); err != nil {
 		return err
@@ -191,7 +198,7 @@ func (s *Service) SetKey(ctx context.Context, name, key string) error {
 	}
 	for _, find := range []func(string) (doc.Provider, bool){settings.Provider, settings.Candidate} {
 		if p, ok := find(name); ok {
-			s.models.Forgive(ctx, p)
+			s.models.ClearOutage(ctx, p)
 		}
 	}
 	return nil

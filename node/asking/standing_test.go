@@ -43,7 +43,7 @@ func TestNow_AKeyThatIsRefused(t *testing.T) {
 		t.Fatalf("before anything was asked: %+v", m)
 	}
 	r := s.add(1, "10.50")
-	s.standin.Then(standin.NoKey)
+	s.standin.QueueFaults(standin.NoKey)
 	s.read(r.ID)
 	s.start("n2")
 	for range 3 {
@@ -70,16 +70,16 @@ func TestNow_AKeyThatIsRefused(t *testing.T) {
 func TestAskAgain(t *testing.T) {
 	t.Parallel()
 	s := keyed(t, standin.Config{})
-	s.standin.Then(standin.NoKey)
+	s.standin.QueueFaults(standin.NoKey)
 	var ids []doc.ID
-	for i := range mostReleased + 4 {
+	for i := range maxReleased + 4 {
 		r := s.read(s.add(i, "10.50").ID)
 		if ids = append(ids, r.ID); r.State != doc.StateReview || r.Result.Unanswered != "far" {
 			t.Fatalf("%s: %+v", r.State, r.Result.Warnings)
 		}
 	}
 	s.review(s.document(ids[0]), "10.50") // somebody has looked at this one
-	s.counted = tally{}
+	s.unansweredCount = cachedCount{}
 	if st, err := s.Status(); err != nil || st.Unanswered != len(ids)-1 {
 		t.Errorf("%d unanswered, %v", st.Unanswered, err)
 	}
@@ -89,7 +89,7 @@ func TestAskAgain(t *testing.T) {
 	if got, err := s.Trial(t.Context(), "far"); err != nil || !got.Right {
 		t.Fatalf("the test says %+v, %v", got, err)
 	}
-	s.lookRelease = time.Millisecond
+	s.releasePoll = time.Millisecond
 	got, err := s.AskAgain(t.Context())
 	if err != nil || got.Documents != len(ids)-1 {
 		t.Fatalf("%+v, %v", got, err)
@@ -97,7 +97,7 @@ func TestAskAgain(t *testing.T) {
 	answered := map[doc.ID]bool{}
 	for end := time.Now().Add(2 * time.Minute); len(answered) < len(ids)-1 && time.Now().Before(end); {
 		queued, _, err := documents{s}.Select(t.Context(), doc.Query{State: doc.StateQueued}, "", 100)
-		if err != nil || len(queued) > mostReleased {
+		if err != nil || len(queued) > maxReleased {
 			t.Fatalf("%d go on at the same time, %v", len(queued), err)
 		}
 		background.Pause(t.Context(), 5*time.Millisecond)
@@ -114,12 +114,12 @@ func TestAskAgain(t *testing.T) {
 func TestTend_FindsAModelThatIsBack(t *testing.T) {
 	t.Parallel()
 	s := keyed(t, standin.Config{})
-	s.standin.Then(standin.Reset, standin.Reset)
+	s.standin.QueueFaults(standin.Reset, standin.Reset)
 	s.read(s.add(1, "10.50").ID)
 	if m := s.model(); m.State != doc.ConnectionTrouble || m.Cause.Code != "model_away" || m.Waits == nil {
 		t.Fatalf("it says %+v", m)
 	}
-	s.tend(t.Context())
+	s.runLeaderTask(t.Context())
 	if m := s.model(); m.State != doc.ConnectionOK {
 		t.Errorf("it is there, and stays %+v", m)
 	}
@@ -130,10 +130,10 @@ func TestTend_FindsAModelThatIsBack(t *testing.T) {
 func TestNow_AModelThatHangs(t *testing.T) {
 	t.Parallel()
 	s := keyed(t, standin.Config{})
-	s.models.pace.soon = 100 * time.Millisecond
+	s.models.latency.minThreshold = 100 * time.Millisecond
 	r := s.add(1, "10.50")
 	began := time.Now()
-	s.standin.Then(standin.Hang)
+	s.standin.QueueFaults(standin.Hang)
 	done := make(chan struct{})
 	go func() { defer close(done); s.read(r.ID) }()
 	for s.model().State == doc.ConnectionOK {
@@ -148,12 +148,12 @@ func TestNow_AModelThatHangs(t *testing.T) {
 		t.Errorf("it answered, and is %+v", m)
 	}
 
-	s.standin.Then(standin.Broken, standin.Broken)
+	s.standin.QueueFaults(standin.Broken, standin.Broken)
 	s.read(s.add(2, "11.50").ID)
 	if m := s.model(); m.State != doc.ConnectionTrouble || m.Cause.Code != "model_failed" {
 		t.Fatalf("it says %+v", m)
 	}
-	s.tend(t.Context())
+	s.runLeaderTask(t.Context())
 	for s.model().State != doc.ConnectionOK {
 		background.Pause(t.Context(), 5*time.Millisecond)
 	}
@@ -164,17 +164,17 @@ func TestNow_AServerThatStops(t *testing.T) {
 	t.Parallel()
 	s := keyed(t, standin.Config{})
 	s.change(func(c *doc.CloudSettings) { c.Providers[0].LAN = true })
-	s.knock(t.Context())
+	s.probeLocalServers(t.Context())
 	if m := s.model(); m.State != doc.ConnectionOK {
 		t.Fatalf("it runs, and is %+v", m)
 	}
 	at := s.server.Listener.Addr().String()
 	s.server.Close()
-	s.knock(t.Context())
+	s.probeLocalServers(t.Context())
 	if m := s.model(); m.State != doc.ConnectionOK {
 		t.Errorf("one knock in vain is trouble: %+v", m)
 	}
-	s.knock(t.Context())
+	s.probeLocalServers(t.Context())
 	if m := s.model(); m.State != doc.ConnectionTrouble || m.Cause.Code != "model_away" || m.Since == nil {
 		t.Errorf("it says %+v", m)
 	}
@@ -188,7 +188,7 @@ func TestNow_AServerThatStops(t *testing.T) {
 	s.server.Listener = l
 	s.server.Start()
 	t.Cleanup(s.server.Close)
-	s.knock(t.Context())
+	s.probeLocalServers(t.Context())
 	if m := s.model(); m.State != doc.ConnectionOK {
 		t.Errorf("it is back, and is %+v", m)
 	}
@@ -200,15 +200,15 @@ func TestNow_AServerThatStops(t *testing.T) {
 // What is usual for a model is not late.
 func TestPace(t *testing.T) {
 	t.Parallel()
-	a, quick, slow := newPace(), doc.Provider{Name: "quick"}, doc.Provider{Name: "slow", LAN: true}
-	a.usual[llm.NoteName(quick)], a.usual[llm.NoteName(slow)] = time.Second, 40*time.Second
+	a, quick, slow := newLatencyTracker(), doc.Provider{Name: "quick"}, doc.Provider{Name: "slow", LAN: true}
+	a.usual[llm.OutageKey(quick)], a.usual[llm.OutageKey(slow)] = time.Second, 40*time.Second
 	for _, c := range []struct {
 		model doc.Provider
 		since time.Duration
 		late  bool
 	}{{quick, 5 * time.Second, false}, {quick, 7 * time.Second, true}, {slow, 110 * time.Second, false}, {slow, 121 * time.Second, true}, {doc.Provider{Name: "new", LAN: true}, 20 * time.Second, false}} {
-		a.open[llm.NoteName(c.model)] = map[int]time.Time{1: time.Now().Add(-c.since), 2: time.Now()}
-		if _, late := a.late(c.model); late != c.late {
+		a.inFlight[llm.OutageKey(c.model)] = map[int]time.Time{1: time.Now().Add(-c.since), 2: time.Now()}
+		if _, late := a.slowSince(c.model); late != c.late {
 			t.Errorf("%s is late after %v: %v", c.model.Name, c.since, late)
 		}
 	}
@@ -222,7 +222,7 @@ func TestWait_ABatchThatIsRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	for range 10 {
-		s.tend(t.Context())
+		s.runLeaderTask(t.Context())
 		for _, id := range ids {
 			if s.document(id).State == doc.StateQueued {
 				s.read(id)
@@ -250,13 +250,13 @@ func TestWait_DueWhateverTheProviderDoes(t *testing.T) {
 		"cancelling": func(*site) {},
 	} {
 		s, ids := waitingSite(t, 3, standin.Config{BatchTakes: time.Hour, Cancelling: time.Hour}, hours(-time.Hour, 4*time.Hour))
-		s.tend(t.Context())
+		s.runLeaderTask(t.Context())
 		if len(s.state.List(batchKind)) != 1 {
 			t.Fatal("there is no batch")
 		}
 		fail(s)
 		s.change(func(c *doc.CloudSettings) { c.Wait = nil }) // as when their time has come
-		s.tend(t.Context())
+		s.runLeaderTask(t.Context())
 		for _, id := range ids {
 			if got := s.document(id).State; got != doc.StateQueued {
 				t.Errorf("%s: %s is %s", name, id, got)

@@ -20,32 +20,33 @@ import (
 )
 
 const (
-	trialKind = "model-trial" // in the shared state, by the name of the provider
+	trialKind = "model-trial" // shared state, keyed by provider name
 
-	usualDocuments = 50
-	mostDocuments  = 200 // what was answered about them fits into the shared state
-	mostLooked     = 20_000
-	sampled        = 3 // documents by which the price is estimated
-	trialsAtOnce   = 4 // questions
+	defaultEvalDocuments = 50
+	maxEvalDocuments     = 200 // the results must fit into the shared state
+	maxScannedDocuments  = 20_000
+	priceSampleSize      = 3 // documents used to estimate the price
+	evalConcurrency      = 4 // concurrent requests
 
-	beat   = 3 * time.Second // between two notes of how far a trial is
-	silent = time.Minute     // after which its member is taken for gone
+	heartbeatInterval = 3 * time.Second // between progress updates of an evaluation
+	heartbeatTimeout  = time.Minute     // after which the node is presumed dead
 )
 
-// trial is one as the shared state has it.
-type trial struct {
+// evaluation is the shared state record of a model evaluation on reviewed documents.
+type evaluation struct {
 	doc.ModelTrial
-	Answers []answered `json:"answers,omitempty"`
+	Answers []evaluationSample `json:"answers,omitempty"`
 }
 
-// answered is an answer whose worth is known. It holds no value.
-type answered struct {
+// evaluationSample is the score and correctness of one evaluated response, with its document type. It does not
+// contain the field's value.
+type evaluationSample struct {
 	Type string `json:"t"`
 	trust.Sample
 }
 
-// digestOf names what a provider is set to, as far as that changes its answers.
-func digestOf(p doc.Provider) string {
+// providerDigest returns a hash of the settings of p that affect its responses.
+func providerDigest(p doc.Provider) string {
 	raw, err := json.Marshal([]any{p.Kind, p.URL, p.Model, p.LAN, p.Abilities.Schema, p.Abilities.Reasoning})
 	if err != nil {
 		panic("asking: texts do not marshal: " + err.Error())
@@ -54,21 +55,23 @@ func digestOf(p doc.Provider) string {
 	return hex.EncodeToString(sum[:12])
 }
 
-func (s *Service) trialOf(name string) (trial, bool) {
-	var t trial
+// loadEvaluation returns the latest evaluation of the named provider and reports whether there is one.
+func (s *Service) loadEvaluation(name string) (evaluation, bool) {
+	var t evaluation
 	raw, _, ok := s.cfg.Gate.State.Get(trialKind, name)
 	return t, ok && json.Unmarshal(raw, &t) == nil
 }
 
-// Trials gives the last trial of each model, by name.
+// Trials returns the latest evaluation of each model, sorted by provider name. An evaluation whose node has
+// stopped sending heartbeats is reported as ended with an error.
 func (s *Service) Trials() ([]doc.ModelTrial, error) {
 	var out []doc.ModelTrial
 	for _, raw := range s.cfg.Gate.State.List(trialKind) {
-		var t trial
+		var t evaluation
 		if err := json.Unmarshal(raw, &t); err != nil {
 			return nil, err
 		}
-		if !t.Ended && time.Since(t.Seen) > silent {
+		if !t.Ended && time.Since(t.Seen) > heartbeatTimeout {
 			t.Ended, t.Error = true, "the member that asked is gone: begin it again; what was answered costs nothing then"
 		}
 		out = append(out, t.ModelTrial)
@@ -77,7 +80,9 @@ func (s *Service) Trials() ([]doc.ModelTrial, error) {
 	return out, nil
 }
 
-func (s *Service) candidate(name string) (doc.Provider, doc.CloudSettings, error) {
+// candidateProvider returns the named provider, including any change that awaits approval, and the current
+// settings. Errors: NotFound.
+func (s *Service) candidateProvider(name string) (doc.Provider, doc.CloudSettings, error) {
 	settings, err := s.Settings().Get()
 	if err != nil {
 		return doc.Provider{}, settings, err
@@ -89,23 +94,25 @@ func (s *Service) candidate(name string) (doc.Provider, doc.CloudSettings, error
 	return p, settings, nil
 }
 
-// PlanTrial says about how many reviewed documents a model would be asked, and what that may
-// cost. Nothing leaves.
+// PlanTrial returns the number of reviewed documents that an evaluation of the named model would use, and its
+// maximum cost. It sends nothing to the provider.
 func (s *Service) PlanTrial(ctx context.Context, name string, w doc.TrialWish) (doc.TrialPlan, error) {
-	plan, _, err := s.plan(ctx, name, w)
+	plan, _, err := s.planEvaluation(ctx, name, w)
 	return plan, err
 }
 
-func (s *Service) plan(ctx context.Context, name string, w doc.TrialWish) (doc.TrialPlan, []doc.Record, error) {
-	p, settings, err := s.candidate(name)
+// planEvaluation selects the documents for an evaluation and estimates its maximum cost from previews of a few
+// requests. If no document can be used, the plan's Why field gives the reason.
+func (s *Service) planEvaluation(ctx context.Context, name string, w doc.TrialWish) (doc.TrialPlan, []doc.Record, error) {
+	p, settings, err := s.candidateProvider(name)
 	if err != nil {
 		return doc.TrialPlan{}, nil, err
 	}
-	if w.Documents < 0 || w.Documents > mostDocuments {
-		return doc.TrialPlan{}, nil, doc.Errorf(doc.Invalid, "a trial asks about 1 to %d documents", mostDocuments)
+	if w.Documents < 0 || w.Documents > maxEvalDocuments {
+		return doc.TrialPlan{}, nil, doc.Errorf(doc.Invalid, "a trial asks about 1 to %d documents", maxEvalDocuments)
 	}
 	out := doc.TrialPlan{Provider: name, Model: ask.ModelName(p), Currency: settings.Currency}
-	all, err := s.reviewed(ctx, out.Model)
+	all, err := s.evaluationDocuments(ctx, out.Model)
 	if err != nil {
 		return out, nil, err
 	}
@@ -114,13 +121,13 @@ func (s *Service) plan(ctx context.Context, name string, w doc.TrialWish) (doc.T
 		out.Why = "no document was reviewed yet that this model could be tried on: approve it, and its answers are suggestions until reviews prove them"
 		return out, nil, nil
 	}
-	all = all[:min(len(all), cmp.Or(w.Documents, usualDocuments))]
+	all = all[:min(len(all), cmp.Or(w.Documents, defaultEvalDocuments))]
 	seen := 0
 	for i := range all {
-		if seen == sampled {
+		if seen == priceSampleSize {
 			break
 		}
-		bodies, err := egress.Preview(ctx, func(ctx context.Context) error { _, _, err := s.try(ctx, p, all[i], true); return err })
+		bodies, err := egress.Preview(ctx, func(ctx context.Context) error { _, _, err := s.evaluateDocument(ctx, p, all[i], true); return err })
 		if err != nil && doc.CodeOf(err) != doc.Forbidden {
 			return out, nil, err
 		}
@@ -140,13 +147,14 @@ func (s *Service) plan(ctx context.Context, name string, w doc.TrialWish) (doc.T
 	return out, all, nil
 }
 
-// reviewed gives the documents that a model can be tried on, one of each vendor first: those whose
-// right values a person has said, and about which it was not asked before that.
-func (s *Service) reviewed(ctx context.Context, model string) ([]doc.Record, error) {
+// evaluationDocuments returns the reviewed documents on which model can be evaluated: those with confirmed values
+// that the model did not contribute to. They are interleaved by supplier, so that one document of each supplier
+// comes first.
+func (s *Service) evaluationDocuments(ctx context.Context, model string) ([]doc.Record, error) {
 	by := map[string][]doc.Record{}
 	after, looked := doc.ID(""), 0
 	for {
-		found, next, err := s.cfg.Documents.Select(ctx, doc.Query{Reviewed: true}, after, mostDocuments)
+		found, next, err := s.cfg.Documents.Select(ctx, doc.Query{Reviewed: true}, after, maxEvalDocuments)
 		if err != nil {
 			return nil, err
 		}
@@ -156,7 +164,7 @@ func (s *Service) reviewed(ctx context.Context, model string) ([]doc.Record, err
 				by[r.Review.Vendor] = append(by[r.Review.Vendor], r)
 			}
 		}
-		if looked += len(found); next == "" || looked >= mostLooked || ctx.Err() != nil {
+		if looked += len(found); next == "" || looked >= maxScannedDocuments || ctx.Err() != nil {
 			break
 		}
 		after = next
@@ -179,17 +187,18 @@ func (s *Service) reviewed(ctx context.Context, model string) ([]doc.Record, err
 	return out, ctx.Err()
 }
 
-// try asks about one document, read as one of a vendor that nobody knows.
-func (s *Service) try(ctx context.Context, p doc.Provider, r doc.Record, fresh bool) ([]ask.Tried, doc.Cost, error) {
+// evaluateDocument extracts the reviewed document r without supplier memory, as if its supplier were new, and
+// evaluates the model of p on it. If fresh is set, the response cache is bypassed.
+func (s *Service) evaluateDocument(ctx context.Context, p doc.Provider, r doc.Record, fresh bool) ([]ask.FieldEvaluation, doc.Cost, error) {
 	labels := r.Review.Labels
 	r.Type, r.Model, r.Review = r.Review.Type, "", nil
 	t, err := s.cfg.Types.Get(ctx, r.Type)
 	if err != nil {
-		return nil, doc.Cost{}, nil // nobody reads such documents any more
+		return nil, doc.Cost{}, nil // the type has been deleted
 	}
 	words, err := s.cfg.Reader.Words(ctx, r)
 	if err != nil {
-		return nil, doc.Cost{}, nil // its password is forgotten, or it is damaged: others will do
+		return nil, doc.Cost{}, nil // its password is gone or it is damaged; use the others
 	}
 	known, err := s.cfg.Learner.With(ctx, r.Type, doc.AsLive, false)
 	if err != nil {
@@ -199,32 +208,33 @@ func (s *Service) try(ctx context.Context, p doc.Provider, r doc.Record, fresh b
 	if err != nil {
 		return nil, doc.Cost{}, err
 	}
-	return s.asker.Try(ctx, ask.Paper{
+	return s.filler.Evaluate(ctx, ask.Document{
 		Record: r, Type: t, Result: read[0], Fresh: fresh, Words: func(context.Context) (doc.Reading, error) { return words, nil },
 	}, p, labels)
 }
 
-// StartTrial begins to ask a model about reviewed documents, and gives the trial as it begins.
+// StartTrial starts evaluating the named model on reviewed documents in the background and returns the
+// evaluation's initial state. It returns Conflict if an evaluation is already running or no document can be used.
 func (s *Service) StartTrial(ctx context.Context, name, by string, w doc.TrialWish) (doc.ModelTrial, error) {
-	if old, ok := s.trialOf(name); ok && !old.Ended && time.Since(old.Seen) < silent {
+	if old, ok := s.loadEvaluation(name); ok && !old.Ended && time.Since(old.Seen) < heartbeatTimeout {
 		return old.ModelTrial, doc.Errorf(doc.Conflict, "%s is being tried already: %d of %d documents", name, old.Asked, old.Documents)
 	}
-	plan, papers, err := s.plan(ctx, name, w)
+	plan, papers, err := s.planEvaluation(ctx, name, w)
 	if err != nil {
 		return doc.ModelTrial{}, err
 	}
 	if len(papers) == 0 {
 		return doc.ModelTrial{}, doc.Errorf(doc.Conflict, "%s", plan.Why)
 	}
-	p, _, err := s.candidate(name)
+	p, _, err := s.candidateProvider(name)
 	if err != nil {
 		return doc.ModelTrial{}, err
 	}
 	now := time.Now().UTC()
-	t := trial{ModelTrial: doc.ModelTrial{
-		Provider: name, Model: plan.Model, Tried: digestOf(p), Member: s.cfg.Gate.Member, By: by, At: now, Seen: now, Documents: len(papers), Most: plan.Most,
+	t := evaluation{ModelTrial: doc.ModelTrial{
+		Provider: name, Model: plan.Model, Tried: providerDigest(p), Member: s.cfg.Gate.Member, By: by, At: now, Seen: now, Documents: len(papers), Most: plan.Most,
 	}}
-	if err := s.keep(ctx, t, true); err != nil {
+	if err := s.saveEvaluation(ctx, t, true); err != nil {
 		return t.ModelTrial, err
 	}
 	s.work.Go(func(ctx context.Context) {
@@ -233,99 +243,103 @@ func (s *Service) StartTrial(ctx context.Context, name, by string, w doc.TrialWi
 		s.mu.Lock()
 		s.trials[name] = cancel
 		s.mu.Unlock()
-		s.run(ctx, &run{trial: t, provider: p}, papers)
+		s.runEvaluation(ctx, &evaluationRun{trial: t, provider: p}, papers)
 	})
 	return t.ModelTrial, nil
 }
 
-// keep tells all members how a trial stands. Unless it is the first word of it, one that was
-// dropped stays so.
-func (s *Service) keep(ctx context.Context, t trial, first bool) error {
+// saveEvaluation stores t in the shared state. Unless first is set, it returns errDropped instead of recreating an
+// evaluation that has been deleted.
+func (s *Service) saveEvaluation(ctx context.Context, t evaluation, first bool) error {
 	raw, err := json.Marshal(t)
 	if err != nil {
 		return err
 	}
-	return change(ctx, s.cfg.Gate.State, trialKind, t.Provider, func(old []byte) ([]byte, error) {
+	return updateState(ctx, s.cfg.Gate.State, trialKind, t.Provider, func(old []byte) ([]byte, error) {
 		if old == nil && !first {
-			return nil, errGone
+			return nil, errDropped
 		}
 		return raw, nil
 	})
 }
 
-// run is a trial under way.
-type run struct {
-	mu       sync.Mutex
-	trial    trial
-	provider doc.Provider
-	under    int // questions under way, each of which may cost the dearest price
-	usable   []bool
-	kept     time.Time
+// evaluationRun is the in-memory state of a running evaluation.
+type evaluationRun struct {
+	mu        sync.Mutex
+	trial     evaluation
+	provider  doc.Provider
+	inFlight  int // requests in progress, each reserved at the maximum price
+	usable    []bool
+	lastSaved time.Time
 }
 
-// run asks about all papers, as long as no more is spent than was said before.
-func (s *Service) run(ctx context.Context, r *run, papers []doc.Record) {
+// runEvaluation evaluates the model on each of the documents while the cost stays within the estimate, and saves
+// the progress and the final result.
+func (s *Service) runEvaluation(ctx context.Context, r *evaluationRun, papers []doc.Record) {
 	var all sync.WaitGroup
-	slots := make(chan struct{}, trialsAtOnce)
+	slots := make(chan struct{}, evalConcurrency)
 	for _, paper := range papers {
 		slots <- struct{}{}
-		if ctx.Err() != nil || !r.begin() {
+		if ctx.Err() != nil || !r.reserveRequest() {
 			break
 		}
 		all.Go(func() {
 			defer func() { <-slots }()
-			answers, cost, err := s.try(ctx, r.provider, paper, false)
-			r.end(paper, answers, cost, err)
+			answers, cost, err := s.evaluateDocument(ctx, r.provider, paper, false)
+			r.recordResult(paper, answers, cost, err)
 			r.mu.Lock()
-			now, due := r.trial, time.Since(r.kept) > beat
+			now, due := r.trial, time.Since(r.lastSaved) > heartbeatInterval
 			if due {
-				r.kept = time.Now()
+				r.lastSaved = time.Now()
 			}
 			r.mu.Unlock()
 			if now.Answers = nil; due {
-				if err := s.keep(ctx, now, false); err != nil && ctx.Err() == nil {
+				if err := s.saveEvaluation(ctx, now, false); err != nil && ctx.Err() == nil {
 					s.cfg.Logger.Warn("how far the trial of a model is cannot be told", "model", now.Provider, "error", err)
 				}
 			}
 		})
 	}
 	all.Wait()
-	s.judge(r)
+	s.countAccepted(r)
 	if ctx.Err() != nil {
 		r.trial.Error = "it was ended before all documents were asked about"
 	}
 	r.trial.Ended, r.trial.Seen = true, time.Now().UTC()
-	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), beat)
+	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), heartbeatInterval)
 	defer cancel()
-	if err := s.keep(last, r.trial, false); err != nil && !errors.Is(err, errGone) {
+	if err := s.saveEvaluation(last, r.trial, false); err != nil && !errors.Is(err, errDropped) {
 		s.cfg.Logger.Error("the trial of a model is lost", "model", r.provider.Name, "error", err)
 	}
 }
 
-// begin says whether one more question fits into what the trial may cost, and into patience.
-func (r *run) begin() bool {
+// reserveRequest reserves the cost of one more request and reports whether it may start: the evaluation must not
+// have failed or be about to exceed its maximum cost.
+func (r *evaluationRun) reserveRequest() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	each := r.trial.Most / int64(r.trial.Documents)
-	if r.trial.Error != "" || r.trial.Cost.Micros+int64(r.under+1)*each > r.trial.Most {
+	if r.trial.Error != "" || r.trial.Cost.Micros+int64(r.inFlight+1)*each > r.trial.Most {
 		return false
 	}
-	r.under++
+	r.inFlight++
 	return true
 }
 
-func (r *run) end(paper doc.Record, answers []ask.Tried, cost doc.Cost, err error) {
+// recordResult releases the reservation of a finished request and adds its cost and per-field results to the
+// evaluation.
+func (r *evaluationRun) recordResult(paper doc.Record, answers []ask.FieldEvaluation, cost doc.Cost, err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.under--
+	r.inFlight--
 	t := &r.trial
 	t.Asked, t.Seen = t.Asked+1, time.Now().UTC()
 	t.Cost.TokensIn, t.Cost.TokensOut, t.Cost.Micros = t.Cost.TokensIn+cost.TokensIn, t.Cost.TokensOut+cost.TokensOut, t.Cost.Micros+cost.Micros
 	if code := doc.CodeOf(err); code == doc.Forbidden || code == doc.Unavailable {
-		t.Error = err.Error() // the next one would say the same
+		t.Error = err.Error() // the next request would fail too
 	}
 	for _, a := range answers {
-		f := t.field(paper.Review.Type, a.Field)
+		f := t.fieldStats(paper.Review.Type, a.Field)
 		switch {
 		case !a.Said:
 			f.None++
@@ -336,11 +350,12 @@ func (r *run) end(paper doc.Record, answers []ask.Tried, cost doc.Cost, err erro
 			f.Wrong++
 		}
 		a.Group = paper.Review.Vendor
-		t.Answers, r.usable = append(t.Answers, answered{paper.Review.Type, a.Sample}), append(r.usable, a.Usable)
+		t.Answers, r.usable = append(t.Answers, evaluationSample{paper.Review.Type, a.Sample}), append(r.usable, a.Usable)
 	}
 }
 
-func (t *trial) field(docType, name string) *doc.TrialField {
+// fieldStats returns the counters for the named field of a document type, adding them if necessary.
+func (t *evaluation) fieldStats(docType, name string) *doc.TrialField {
 	i := slices.IndexFunc(t.Fields, func(f doc.TrialField) bool { return f.Type == docType && f.Field == name })
 	if i < 0 {
 		i = len(t.Fields)
@@ -349,8 +364,9 @@ func (t *trial) field(docType, name string) *doc.TrialField {
 	return &t.Fields[i]
 }
 
-// judge says which answers would have been used without a look.
-func (s *Service) judge(r *run) {
+// countAccepted counts, per field, the evaluated values that would have been accepted without review, and how many
+// of those were wrong.
+func (s *Service) countAccepted(r *evaluationRun) {
 	t := &r.trial
 	slices.SortFunc(t.Fields, func(a, b doc.TrialField) int {
 		return cmp.Or(strings.Compare(a.Type, b.Type), strings.Compare(a.Field, b.Field))
@@ -360,7 +376,7 @@ func (s *Service) judge(r *run) {
 		types[f.Type] = true
 	}
 	for name := range types {
-		before, targets := s.cfg.Learner.Judged(name, t.Model)
+		before, targets := s.cfg.Learner.ReviewSamples(name, t.Model)
 		var samples []trust.Sample
 		var at []int
 		for i, a := range t.Answers {
@@ -368,11 +384,11 @@ func (s *Service) judge(r *run) {
 				samples, at = append(samples, a.Sample), append(at, i)
 			}
 		}
-		for i, yes := range ask.Accepted(slices.Concat(samples, before), targets)[:len(samples)] {
+		for i, yes := range ask.WouldAccept(slices.Concat(samples, before), targets)[:len(samples)] {
 			if !yes || !r.usable[at[i]] {
 				continue
 			}
-			f := t.field(name, samples[i].Field)
+			f := t.fieldStats(name, samples[i].Field)
 			f.Accepted++
 			if !samples[i].Right {
 				f.Missed++

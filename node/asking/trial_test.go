@@ -13,7 +13,7 @@ import (
 func (s *site) ended(name string) doc.ModelTrial {
 	s.t.Helper()
 	for limit := time.Now().Add(5 * time.Minute); time.Now().Before(limit); time.Sleep(10 * time.Millisecond) {
-		if t, ok := s.trialOf(name); ok && t.Ended {
+		if t, ok := s.loadEvaluation(name); ok && t.Ended {
 			return t.ModelTrial
 		}
 	}

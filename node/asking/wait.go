@@ -12,51 +12,54 @@ import (
 	"github.com/recto-edge/recto/node/spend"
 )
 
-// Documents that wait for an answer are held, with the reason and the time at which they are due.
-// One member looks after them for all: it asks about many together where the provider takes that,
-// or lets a few at a time go on, which are asked about then.
+// Documents with deferred LLM requests are in the held state, with a reason and a deadline. A leader task handles
+// them for the whole cluster: it submits their requests in batches if the provider supports that, and otherwise
+// releases a few documents at a time, which then send their own requests.
 
 const (
-	lookPeriod   = 15 * time.Second
-	mostReleased = 8    // documents that are read again at the same time
-	mostDue      = 200  // documents that go on in one round since they are due, however many are read
-	mostLooks    = 200  // documents whose words are looked at in one round
-	mostWaiting  = 2000 // that are looked at in one round; the next one goes on behind them
+	deferredScanInterval = 15 * time.Second
+	maxReleased          = 8    // documents reprocessed concurrently
+	maxDuePerRound       = 200  // overdue documents released per round, regardless of maxReleased
+	maxInspectedPerRound = 200  // documents whose requests are built per round
+	maxHeldPerRound      = 2000 // documents scanned per round; the next round continues after them
 )
 
-// Start begins to look after models, and after documents that wait, once these are known.
+// Start starts the background tasks that probe models and handle deferred documents. Call it once the documents
+// are available.
 func (s *Service) Start() {
-	s.work.Every(lookPeriod, s.tend)
-	s.work.Every(knockPeriod, s.knock)
+	s.work.Every(deferredScanInterval, s.runLeaderTask)
+	s.work.Every(probeInterval, s.probeLocalServers)
 }
 
-// Waiting says how many documents wait for answers, by what for. Only the member knows that looks after them;
-// the others say nothing.
+// Waiting returns the number of deferred documents by what they wait for: "an answer" or "money". It returns nil
+// on nodes that do not run the leader task.
 func (s *Service) Waiting() map[string]float64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.waiting
 }
 
-// tend looks after all that waits, on the member whose duty it is.
-func (s *Service) tend(ctx context.Context) {
-	duty, done, yes := s.onDuty(ctx)
+// runLeaderTask rechecks failing models and advances deferred documents, if this node holds the leader task.
+func (s *Service) runLeaderTask(ctx context.Context) {
+	duty, done, yes := s.acquireLeadership(ctx)
 	defer done()
 	if !yes {
 		s.setWaiting(nil)
 		return
 	}
-	s.lookFor(duty)
-	waiting, err := s.held(duty)
+	s.recheckFailingModels(duty)
+	waiting, err := s.nextDeferred(duty)
 	if err == nil {
-		err = s.goOn(duty, waiting)
+		err = s.advanceDeferred(duty, waiting)
 	}
-	if err != nil && ctx.Err() == nil && doc.CodeOf(err) != doc.Unavailable { // the list is being made
+	if err != nil && ctx.Err() == nil && doc.CodeOf(err) != doc.Unavailable { // Unavailable: the index is being built
 		s.cfg.Logger.Warn("look after documents that wait for answers; trying again", "error", err)
 	}
 }
 
-func (s *Service) onDuty(ctx context.Context) (context.Context, func(), bool) {
+// acquireLeadership reports whether this node runs the leader task, and returns the task's context and a function
+// that ends it. Without a configured Duty, the node always leads.
+func (s *Service) acquireLeadership(ctx context.Context) (context.Context, func(), bool) {
 	if s.cfg.Gate.Duty == nil {
 		return ctx, func() {}, true
 	}
@@ -69,48 +72,51 @@ func (s *Service) setWaiting(counts map[string]float64) {
 	s.waiting = counts
 }
 
-// look is how far one has got through all documents that are held, in rounds of mostWaiting.
-type look struct {
+// heldScan is the cursor and running counts of a scan over all held documents, which proceeds in rounds of
+// maxHeldPerRound.
+type heldScan struct {
 	cursor string
 	counts map[string]float64
 }
 
-func newLook() look { return look{counts: map[string]float64{"an answer": 0, "money": 0}} }
+func newHeldScan() heldScan { return heldScan{counts: map[string]float64{"an answer": 0, "money": 0}} }
 
-// held gives the next documents that wait for answers. Behind the last one it begins anew.
-func (s *Service) held(ctx context.Context) ([]doc.Record, error) {
+// nextDeferred returns the next documents that are held for an LLM request. After the last document it publishes
+// the counts and restarts the scan.
+func (s *Service) nextDeferred(ctx context.Context) ([]doc.Record, error) {
 	var out []doc.Record
-	for seen := 0; seen < mostWaiting && ctx.Err() == nil; {
-		page, err := s.cfg.Documents.List(ctx, doc.Query{State: doc.StateHeld, Order: doc.Oldest, Cursor: s.looked.cursor, Limit: 500, CountTo: 1})
+	for seen := 0; seen < maxHeldPerRound && ctx.Err() == nil; {
+		page, err := s.cfg.Documents.List(ctx, doc.Query{State: doc.StateHeld, Order: doc.Oldest, Cursor: s.deferredScan.cursor, Limit: 500, CountTo: 1})
 		if err != nil {
-			s.looked = newLook()
+			s.deferredScan = newHeldScan()
 			return nil, err
 		}
 		for _, d := range page.Documents {
 			r, err := s.cfg.Documents.Get(ctx, d.ID)
 			if err != nil || r.State != doc.StateHeld || !r.Reason.Answering() {
-				continue // it went on meanwhile, or waits for a password
+				continue // already released, or held for a password
 			}
 			if r.Reason.Detail == doc.DetailCloudCap {
-				s.looked.counts["money"]++
+				s.deferredScan.counts["money"]++
 			} else {
-				s.looked.counts["an answer"]++
+				s.deferredScan.counts["an answer"]++
 			}
 			out = append(out, r)
 		}
 		seen += len(page.Documents)
-		if s.looked.cursor = page.Next; page.Next == "" {
-			s.setWaiting(s.looked.counts)
-			s.looked = newLook()
+		if s.deferredScan.cursor = page.Next; page.Next == "" {
+			s.setWaiting(s.deferredScan.counts)
+			s.deferredScan = newHeldScan()
 			break
 		}
 	}
 	return out, ctx.Err()
 }
 
-// goOn lets documents go on that are due, or whose hours have come.
-func (s *Service) goOn(ctx context.Context, waiting []doc.Record) error {
-	under, err := s.batches(ctx)
+// advanceDeferred polls the running batches, releases the documents in waiting whose deadline has passed or whose
+// time window has started, and submits new batches for providers that support them.
+func (s *Service) advanceDeferred(ctx context.Context, waiting []doc.Record) error {
+	under, err := s.pollBatches(ctx)
 	if err != nil || len(waiting) == 0 {
 		return err
 	}
@@ -118,112 +124,114 @@ func (s *Service) goOn(ctx context.Context, waiting []doc.Record) error {
 	if err != nil {
 		return err
 	}
-	if st.Settings, err = s.settings(); err != nil {
+	if st.Settings, err = s.effectiveSettings(); err != nil {
 		return err
 	}
-	rd := round{st: st, now: time.Now(), looks: mostLooks, asked: map[string][]question{}}
-	rd.batches = slices.ContainsFunc(st.Settings.Providers, func(p doc.Provider) bool { return p.On && together(p) })
-	free, due := mostReleased-s.reading(ctx), mostDue
+	rd := deferralRound{st: st, now: time.Now(), inspectionsLeft: maxInspectedPerRound, toBatch: map[string][]deferredRequest{}}
+	rd.batches = slices.ContainsFunc(st.Settings.Providers, func(p doc.Provider) bool { return p.On && supportsBatches(p) })
+	free, due := maxReleased-s.countInProgress(ctx), maxDuePerRound
 	for _, r := range waiting {
-		if _, _, may := ask.Hours(st.Settings.Wait, r, rd.now); !may { // whatever a provider does, and whoever stopped what leaves
+		if _, _, may := ask.DeferralWindow(st.Settings.Wait, r, rd.now); !may { // overdue: release even if the provider fails or egress is stopped
 			if due > 0 {
 				due--
-				err = s.release(ctx, r, byModels)
+				err = s.requeueDocument(ctx, r, byModels)
 			}
 		} else if !under[r.ID] && st.Stopped == nil && (free > 0 || rd.batches) {
 			var yes bool
-			if yes, err = s.mayGoOn(ctx, &rd, r); yes && err == nil && free > 0 {
+			if yes, err = s.readyForRelease(ctx, &rd, r); yes && err == nil && free > 0 {
 				free--
-				err = s.release(ctx, r, byModels)
+				err = s.requeueDocument(ctx, r, byModels)
 			}
 		}
 		if err != nil {
 			return err
 		}
 	}
-	for _, qs := range rd.asked {
-		if err := s.askTogether(ctx, qs, st.Settings); err != nil {
+	for _, qs := range rd.toBatch {
+		if err := s.submitBatches(ctx, qs, st.Settings); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// round is one look at documents that wait.
-type round struct {
-	st      doc.CloudStatus
-	now     time.Time
-	batches bool // a provider answers many questions together
-	looks   int  // left
-	asked   map[string][]question
+// deferralRound holds the state of one pass over the deferred documents.
+type deferralRound struct {
+	st              doc.CloudStatus
+	now             time.Time
+	batches         bool // an enabled provider supports batches
+	inspectionsLeft int
+	toBatch         map[string][]deferredRequest
 }
 
-// mayGoOn says whether a document that is not due need not wait any longer. What is to be asked together with
-// others it notes.
-func (s *Service) mayGoOn(ctx context.Context, rd *round, r doc.Record) (bool, error) {
-	from, _, _ := ask.Hours(rd.st.Settings.Wait, r, rd.now)
+// readyForRelease reports whether a deferred document can be released before its deadline. If its request belongs
+// in a batch, it adds the request to rd and returns false.
+func (s *Service) readyForRelease(ctx context.Context, rd *deferralRound, r doc.Record) (bool, error) {
+	from, _, _ := ask.DeferralWindow(rd.st.Settings.Wait, r, rd.now)
 	money := r.Reason.Detail == doc.DetailCloudCap
 	switch {
 	case rd.now.Before(from):
 		return false, nil
 	case !rd.batches && !money:
 		return true, nil
-	case rd.looks == 0:
+	case rd.inspectionsLeft == 0:
 		return false, nil
 	}
-	rd.looks--
-	q, err := s.questionAbout(ctx, r)
+	rd.inspectionsLeft--
+	q, err := s.pendingRequest(ctx, r)
 	if q == nil || err != nil {
 		return err == nil, err
 	}
-	most, err := s.price(*q)
-	if err != nil || !affords(rd.st.Caps, r, most) {
+	most, err := s.maxRequestCost(*q)
+	if err != nil || !withinBudget(rd.st.Caps, r, most) {
 		return false, err
 	}
-	if !together(q.Provider) {
+	if !supportsBatches(q.Provider) {
 		return true, nil
 	}
-	rd.asked[q.Provider.Name] = append(rd.asked[q.Provider.Name], question{*q, r.ID})
+	rd.toBatch[q.Provider.Name] = append(rd.toBatch[q.Provider.Name], deferredRequest{*q, r.ID})
 	return false, nil
 }
 
-// price is what a question costs at most.
-func (s *Service) price(q ask.Question) (int64, error) {
-	body, err := llm.Body(q.Provider, q.ModelQuestion)
+// maxRequestCost returns the maximum cost of q in micros.
+func (s *Service) maxRequestCost(q ask.Question) (int64, error) {
+	body, err := llm.RequestBody(q.Provider, q.ModelQuestion)
 	if err != nil {
 		return 0, err
 	}
-	most, err := spend.Most(q.Provider, body)
+	most, err := spend.MaxCost(q.Provider, body)
 	return most.Micros, err
 }
 
-// affords says whether the caps that a document counts for have money for a question.
-func affords(caps []doc.CapUse, r doc.Record, micros int64) bool {
+// withinBudget reports whether every spending limit that applies to r has at least micros left.
+func withinBudget(caps []doc.CapUse, r doc.Record, micros int64) bool {
 	return !slices.ContainsFunc(caps, func(c doc.CapUse) bool {
 		return (c.Type == "" || c.Type == r.Result.Type) && (c.Source == "" || c.Source == r.Channel) && c.Micros-c.Drawn < micros
 	})
 }
 
-// together says whether a provider answers many questions together.
-func together(p doc.Provider) bool { return p.Abilities.Batch && !p.LAN }
+// supportsBatches reports whether p is an external provider with a batch API.
+func supportsBatches(p doc.Provider) bool { return p.Abilities.Batch && !p.LAN }
 
-// questionAbout gives the first question that a document waits for; nil when its answer is there.
-func (s *Service) questionAbout(ctx context.Context, r doc.Record) (*ask.Question, error) {
-	p, err := s.paper(ctx, r.ID)
+// pendingRequest returns the LLM request that document r is waiting for, or nil if the response is already cached
+// or the document cannot be loaded.
+func (s *Service) pendingRequest(ctx context.Context, r doc.Record) (*ask.Question, error) {
+	p, err := s.loadDocument(ctx, r.ID)
 	if err != nil {
-		return nil, nil // its type was removed, or it was erased: going on says so
+		return nil, nil // the type or document was deleted; processing reports that
 	}
 	var first *ask.Question
 	p.Take = func(q ask.Question) { first = &q }
-	s.asker.Complete(ctx, p)
+	s.filler.Complete(ctx, p)
 	return first, ctx.Err()
 }
 
-// byModels is who lets documents go on that waited for models, in their history.
+// byModels is the actor recorded in a document's history when the service releases it.
 const byModels = "models"
 
-// release lets a document go on: it is read again, which costs nothing, and asked about.
-func (s *Service) release(ctx context.Context, r doc.Record, by string) error {
+// requeueDocument queues r to be processed again: it is extracted again, at no cost, and its LLM requests are
+// sent. A concurrent change to the document is not an error.
+func (s *Service) requeueDocument(ctx context.Context, r doc.Record, by string) error {
 	next, err := r.Next(doc.StateQueued, by, time.Now().UTC())
 	if err != nil {
 		return err
@@ -231,7 +239,7 @@ func (s *Service) release(ctx context.Context, r doc.Record, by string) error {
 	next.Attempts = 0
 	_, err = s.cfg.Documents.Append(ctx, next)
 	if doc.CodeOf(err) == doc.Conflict {
-		return nil // somebody did something else with it
+		return nil // the document was changed concurrently
 	}
 	if err == nil {
 		s.mu.Lock()
@@ -241,8 +249,9 @@ func (s *Service) release(ctx context.Context, r doc.Record, by string) error {
 	return err
 }
 
-// reading counts the documents that were let go on and are not settled yet.
-func (s *Service) reading(ctx context.Context) int {
+// countInProgress returns the number of released documents that are still being processed, and stops tracking the
+// others.
+func (s *Service) countInProgress(ctx context.Context) int {
 	s.mu.Lock()
 	released := maps.Clone(s.released)
 	s.mu.Unlock()
@@ -252,7 +261,7 @@ func (s *Service) reading(ctx context.Context) int {
 	})
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for id := range released { // those are settled, or gone
+	for id := range released { // finished or deleted
 		delete(s.released, id)
 	}
 	return len(s.released)

@@ -37,18 +37,18 @@ func waitingSite(t *testing.T, n int, cfg standin.Config, w doc.CloudWait) (*sit
 func TestWait_AskedTogetherAtNight(t *testing.T) {
 	t.Parallel()
 	day, _ := waitingSite(t, 2, standin.Config{}, hours(2*time.Hour, 4*time.Hour))
-	day.tend(t.Context())
+	day.runLeaderTask(t.Context())
 	if got := len(day.standin.Requests()); got != 0 || day.Waiting()["an answer"] != 2 {
 		t.Errorf("%d questions by day, waiting %v", got, day.Waiting())
 	}
 
 	s, ids := waitingSite(t, 12, standin.Config{Faults: map[standin.Fault]float64{standin.Schema: 0.2}, Seed: 3}, hours(-time.Hour, 4*time.Hour))
-	s.tend(t.Context())
+	s.runLeaderTask(t.Context())
 	if got := len(s.state.List(batchKind)); got != 1 {
 		t.Fatalf("%d batches", got)
 	}
 	for range 3 { // more than a few go on at the same time
-		s.tend(t.Context())
+		s.runLeaderTask(t.Context())
 		for _, id := range ids {
 			if s.document(id).State == doc.StateQueued {
 				s.read(id)
@@ -78,7 +78,7 @@ func TestWait_ABatchThatExpires(t *testing.T) {
 	t.Parallel()
 	s, ids := waitingSite(t, 4, standin.Config{Expires: 0.5}, hours(-time.Hour, 4*time.Hour))
 	for range 8 {
-		s.tend(t.Context())
+		s.runLeaderTask(t.Context())
 		for _, id := range ids {
 			if s.document(id).State == doc.StateQueued {
 				s.read(id)
@@ -97,18 +97,18 @@ func TestWait_ABatchThatExpires(t *testing.T) {
 func TestWait_ABatchOfADeadMember(t *testing.T) {
 	t.Parallel()
 	s, ids := waitingSite(t, 3, standin.Config{BatchTakes: time.Millisecond}, hours(-time.Hour, 4*time.Hour))
-	s.tend(t.Context())
+	s.runLeaderTask(t.Context())
 	for mark := range s.state.List(batchKind) {
 		raw, _, _ := s.state.Get(batchKind, mark)
 		b := decode(t, raw)
 		b.ID, b.Seen, b.At = "", time.Time{}, b.At.Add(-time.Hour)
-		if err := s.keepBatch(t.Context(), mark, b); err != nil {
+		if err := s.saveBatch(t.Context(), mark, b); err != nil {
 			t.Fatal(err)
 		}
 	}
 	s.start("n2")
 	for range 4 {
-		s.tend(t.Context())
+		s.runLeaderTask(t.Context())
 		for _, id := range ids {
 			if s.document(id).State == doc.StateQueued {
 				s.read(id)
@@ -138,10 +138,10 @@ func TestWait_ThrottledWhereThereIsNoBatch(t *testing.T) {
 		s.read(s.add(i, "10.50").ID)
 	}
 	s.change(func(c *doc.CloudSettings) { c.Wait = []doc.CloudWait{hours(-time.Hour, 4*time.Hour)} })
-	s.tend(t.Context())
-	s.tend(t.Context())
+	s.runLeaderTask(t.Context())
+	s.runLeaderTask(t.Context())
 	queued, _, err := documents{s}.Select(t.Context(), doc.Query{State: doc.StateQueued}, "", 100)
-	if err != nil || len(queued) != mostReleased {
+	if err != nil || len(queued) != maxReleased {
 		t.Fatalf("%d go on at the same time, %v", len(queued), err)
 	}
 	if r := s.read(queued[0].ID); r.State == doc.StateHeld || r.Result.Usage.Questions != 1 {
@@ -161,12 +161,12 @@ func TestWait_ForMoney(t *testing.T) {
 	if r.State != doc.StateHeld || r.Reason.Detail != doc.DetailCloudCap {
 		t.Fatalf("%s: %+v", r.State, r.Reason)
 	}
-	s.tend(t.Context())
+	s.runLeaderTask(t.Context())
 	if s.document(r.ID).State != doc.StateHeld || s.Waiting()["money"] != 1 {
 		t.Errorf("%s, waiting %v", s.document(r.ID).State, s.Waiting())
 	}
 	s.change(func(c *doc.CloudSettings) { c.Caps[0].Micros = 100_000_000 })
-	s.tend(t.Context())
+	s.runLeaderTask(t.Context())
 	if got := s.document(r.ID).State; got != doc.StateQueued {
 		t.Errorf("with money it is %s", got)
 	}
@@ -209,7 +209,7 @@ func TestForecast(t *testing.T) {
 	}
 }
 
-func decode(t *testing.T, raw []byte) (b batch) {
+func decode(t *testing.T, raw []byte) (b batchJob) {
 	t.Helper()
 	if err := json.Unmarshal(raw, &b); err != nil {
 		t.Fatal(err)

@@ -14,13 +14,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// later gives the last entry of this member that the store has behind one that its disk knows.
+// findLaterEntry returns this node's last entry in the store if it is newer than behind, the last entry on the
+// node's disk, and nil otherwise.
 //
-// It does not require unreachable members, or a dead member could never be removed: each entry that this member
+// It tolerates unreachable nodes, because otherwise a dead node could never be removed: each entry that this node
 // wrote is on its own disk or on two others.
-func (j *Journal) later(ctx context.Context, behind chain.Last) (*chain.Last, error) {
+func (j *Log) findLaterEntry(ctx context.Context, behind chain.Last) (*chain.Last, error) {
 	ctx, _ = blob.AllowGaps(ctx)
-	days, err := j.days(ctx)
+	days, err := j.listDays(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -29,24 +30,25 @@ func (j *Journal) later(ctx context.Context, behind chain.Last) (*chain.Last, er
 		if err != nil {
 			continue
 		}
-		lines, err := j.lines(ctx, at, j.cfg.Member)
+		lines, err := j.entriesOfDay(ctx, at, j.cfg.Member)
 		if err != nil {
 			return nil, err
 		}
 		if len(lines) == 0 {
 			continue
 		}
-		last := slices.MaxFunc(lines, func(a, b line) int { return cmp.Compare(a.Number, b.Number) })
-		if last.Number <= behind.Number { // also where only members of earlier versions wrote
+		last := slices.MaxFunc(lines, func(a, b storedEntry) int { return cmp.Compare(a.Number, b.Number) })
+		if last.Number <= behind.Number { // also if there are only unchained events
 			return nil, nil
 		}
-		return &chain.Last{Number: last.Number, Key: j.key(last.Deeds[0].At, last.raw), Entry: last.raw}, nil
+		return &chain.Last{Number: last.Number, Key: j.objectKey(last.Deeds[0].At, last.raw), Entry: last.raw}, nil
 	}
 	return nil, nil
 }
 
-// Check reads the whole journal and says whether anything in it is missing, was changed or slipped in.
-func (j *Journal) Check(ctx context.Context) (doc.JournalCheck, error) {
+// Check verifies the hash chains of the whole audit log and reports entries that are missing, modified or
+// inserted.
+func (j *Log) Check(ctx context.Context) (doc.JournalCheck, error) {
 	var out doc.JournalCheck
 	if err := j.chain.Settle(ctx); err != nil {
 		return out, err
@@ -58,75 +60,78 @@ func (j *Journal) Check(ctx context.Context) (doc.JournalCheck, error) {
 	if own := j.chain.End(); own.Number > 0 {
 		told[j.cfg.Member] = own
 	}
-	days, err := j.days(ctx)
+	days, err := j.listDays(ctx)
 	if err != nil {
 		return out, err
 	}
-	c := checker{told: told, out: &out, by: map[string]*reading{}}
+	c := checker{chainEnds: told, out: &out, byNode: map[string]*chainVerifier{}}
 	for member := range told {
-		c.of(member)
+		c.verifierFor(member)
 	}
 	for _, day := range days {
 		at, err := time.Parse(time.DateOnly, day)
 		if err == nil {
-			err = c.day(ctx, j, at)
+			err = c.checkDay(ctx, j, at)
 		}
 		if err != nil {
 			return out, err
 		}
 	}
-	c.end()
+	c.finish()
 	return out, nil
 }
 
-// checker reads the entries of all members day by day.
+// checker verifies the audit log entries of all nodes, one day at a time.
 type checker struct {
-	told map[string]chain.End
-	by   map[string]*reading
-	out  *doc.JournalCheck
+	chainEnds map[string]chain.End
+	byNode    map[string]*chainVerifier
+	out       *doc.JournalCheck
 }
 
-// reading is how far the entries of one member are read. What somebody began before midnight and ended after it
-// stands with the day before: so entries of two days are put in order.
-type reading struct {
-	chain.Follower
-	ahead   []known // of the last day that was read, and of the day before when an entry was missing between them
-	chained bool    // it has written entries: bare deeds of earlier versions may not follow
+// chainVerifier tracks the verification of one node's hash chain. An action that spans midnight is stored under
+// the day on which it began, so the entries of two days are sorted together.
+type chainVerifier struct {
+	chain.Verifier
+	pending []entrySummary // unverified entries of the last day read, and of the day before if there is a gap
+	chained bool           // the node has written chained entries, so no unchained events may follow
 }
 
-type known struct {
+// entrySummary is what verification needs of an entry: its chain link, digest, day and number of events.
+type entrySummary struct {
 	chain.Link
 	digest string
 	day    time.Time
-	deeds  int
+	events int
 }
 
-func (c *checker) of(member string) *reading {
-	r := c.by[member]
+// verifierFor returns the chainVerifier of a node, creating it if necessary.
+func (c *checker) verifierFor(member string) *chainVerifier {
+	r := c.byNode[member]
 	if r == nil {
-		r = &reading{Follower: chain.Follower{Member: member, Told: c.told[member]}}
-		c.by[member] = r
+		r = &chainVerifier{Verifier: chain.Verifier{Member: member, Told: c.chainEnds[member]}}
+		c.byNode[member] = r
 	}
 	return r
 }
 
-// day reads the objects of a day. Where some are brought together with others meanwhile, it begins again.
-func (c *checker) day(ctx context.Context, j *Journal, at time.Time) error {
-	keys, err := j.keys(ctx, at, "")
+// checkDay reads and verifies the objects of one day. It starts again if an object disappears because of
+// concurrent compaction.
+func (c *checker) checkDay(ctx context.Context, j *Log, at time.Time) error {
+	keys, err := j.listKeys(ctx, at, "")
 	if err != nil {
 		return err
 	}
-	var lines []line
+	var lines []storedEntry
 	var changed []string
 	for _, key := range keys {
 		raw, err := blob.ReadAll(ctx, j.cfg.Store, key, maxObject)
 		if doc.CodeOf(err) == doc.NotFound {
-			return c.day(ctx, j, at)
+			return c.checkDay(ctx, j, at)
 		}
 		if err != nil && !errors.Is(err, blob.ErrDamaged) {
 			return err
 		}
-		some, bad := linesOf(key, raw)
+		some, bad := parseEntries(key, raw)
 		if err != nil || bad != nil {
 			changed = append(changed, "changed: "+path.Base(key))
 		}
@@ -134,44 +139,50 @@ func (c *checker) day(ctx context.Context, j *Journal, at time.Time) error {
 	}
 	c.out.Problems = append(c.out.Problems, changed...)
 	for _, l := range lines {
-		c.line(l, at)
+		c.addEntry(l, at)
 	}
-	for _, r := range c.by {
-		r.read(at.AddDate(0, 0, -1), c.out)
+	for _, r := range c.byNode {
+		r.verifyPending(at.AddDate(0, 0, -1), c.out)
 	}
 	return nil
 }
 
-func (c *checker) line(l line, day time.Time) {
+// addEntry queues a chained entry for verification. It counts an unchained event, and reports it as inserted if
+// its node has already written chained entries.
+func (c *checker) addEntry(l storedEntry, day time.Time) {
 	if l.Number > 0 {
-		r := c.of(l.Member)
-		r.ahead, r.chained = append(r.ahead, known{l.Link, chain.Digest(l.raw), day, countOutcomes(l.Deeds)}), true
+		r := c.verifierFor(l.Member)
+		r.pending, r.chained = append(r.pending, entrySummary{l.Link, chain.Digest(l.raw), day, countOutcomes(l.Deeds)}), true
 		return
 	}
 	c.out.Unchained += len(l.Deeds)
-	for member, r := range c.by {
+	for member, r := range c.byNode {
 		if r.chained && strings.Contains(l.key, "-"+member+"-") {
 			c.out.Problems = append(c.out.Problems, "slipped in: "+path.Base(l.key))
 		}
 	}
 }
 
-// read follows what is in order, and all that is older than a day. What stands in two objects counts once.
-func (r *reading) read(old time.Time, out *doc.JournalCheck) {
-	slices.SortStableFunc(r.ahead, func(a, b known) int { return cmp.Or(cmp.Compare(a.Number, b.Number), cmp.Compare(a.digest, b.digest)) })
-	r.ahead = slices.CompactFunc(r.ahead, func(a, b known) bool { return a.Number == b.Number && a.digest == b.digest })
-	for len(r.ahead) > 0 && (r.Expects(r.ahead[0].Number) || !r.ahead[0].day.After(old)) {
-		r.Digested(r.ahead[0].Link, r.ahead[0].digest)
+// verifyPending verifies the pending entries that are next in sequence and, despite any gap, those of the day old
+// or earlier. An entry that is stored in two objects counts once.
+func (r *chainVerifier) verifyPending(old time.Time, out *doc.JournalCheck) {
+	slices.SortStableFunc(r.pending, func(a, b entrySummary) int {
+		return cmp.Or(cmp.Compare(a.Number, b.Number), cmp.Compare(a.digest, b.digest))
+	})
+	r.pending = slices.CompactFunc(r.pending, func(a, b entrySummary) bool { return a.Number == b.Number && a.digest == b.digest })
+	for len(r.pending) > 0 && (r.Expects(r.pending[0].Number) || !r.pending[0].day.After(old)) {
+		r.AddDigest(r.pending[0].Link, r.pending[0].digest)
 		out.Entries++
-		out.Deeds += r.ahead[0].deeds
-		r.ahead = r.ahead[1:]
+		out.Deeds += r.pending[0].events
+		r.pending = r.pending[1:]
 	}
 }
 
-func (c *checker) end() {
-	c.out.Members = len(c.by)
-	for _, r := range c.by {
-		r.read(time.Now().AddDate(1, 0, 0), c.out)
+// finish verifies all remaining entries and the end of each chain, and collects the problems in sorted order.
+func (c *checker) finish() {
+	c.out.Members = len(c.byNode)
+	for _, r := range c.byNode {
+		r.verifyPending(time.Now().AddDate(1, 0, 0), c.out)
 		r.End()
 		c.out.Problems = append(c.out.Problems, r.Problems...)
 	}

@@ -122,7 +122,7 @@ func TestEveryChangeIsFound(t *testing.T) {
 		}
 	}
 	whole()
-	j.tidy(t.Context())
+	j.compactPastDays(t.Context())
 	whole()
 	if len(store) > 4 {
 		t.Errorf("past days stand in %d objects", len(store))

@@ -9,22 +9,22 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Place is how far another system has the journal.
-type Place struct {
-	Since time.Time         `json:"since"` // older deeds are not given
-	Told  map[string]uint64 `json:"told"`  // number of the last entry that was given, by member
+// Cursor is the position up to which the audit log has been delivered to an external system.
+type Cursor struct {
+	Since time.Time         `json:"since"` // older events are skipped
+	Told  map[string]uint64 `json:"told"`  // number of the last delivered entry, by node
 }
 
-// Feed gives the journal to another system, from a place on, each member's entries in their order.
+// Feed streams the audit log to an external system from a Cursor onwards, keeping each node's entries in order.
 type Feed struct {
-	j     *Journal
-	place Place
-	seen  map[string]time.Time // objects that were read, and the day that they are of
-	ahead map[string][]line    // entries that were read before the one in front of them
+	j       *Log
+	cursor  Cursor
+	seen    map[string]time.Time     // keys of the objects already read, and their days
+	pending map[string][]storedEntry // entries read but not yet delivered, by node
 }
 
-// Follow begins behind a place; the zero one is now.
-func (j *Journal) Follow(p Place) *Feed {
+// Follow returns a Feed of the events after p. The zero Cursor starts at the current time.
+func (j *Log) Follow(p Cursor) *Feed {
 	if p.Since.IsZero() {
 		p.Since = time.Now().UTC()
 	}
@@ -32,73 +32,76 @@ func (j *Journal) Follow(p Place) *Feed {
 	for member, n := range p.Told {
 		told[member] = n
 	}
-	return &Feed{j: j, place: Place{p.Since, told}, seen: map[string]time.Time{}, ahead: map[string][]line{}}
+	return &Feed{j: j, cursor: Cursor{p.Since, told}, seen: map[string]time.Time{}, pending: map[string][]storedEntry{}}
 }
 
 const (
-	mostWait = 5 * time.Minute // for an entry behind which there are others
-	longest  = 24 * time.Hour  // that something takes which is written down with the day that it began on
+	maxGapWait        = 5 * time.Minute // for a missing entry that has successors
+	maxActionDuration = 24 * time.Hour  // an action is stored under the day on which it began
 )
 
-// Next returns the new events and the place after them. An intent is among them if its outcome is not.
-func (f *Feed) Next(ctx context.Context) ([]doc.Deed, Place, error) {
+// Next returns the new events and the cursor after them. An intent event is included only if its outcome event is
+// not.
+func (f *Feed) Next(ctx context.Context) ([]doc.Deed, Cursor, error) {
 	now := time.Now().UTC()
-	days, err := f.j.days(ctx)
+	days, err := f.j.listDays(ctx)
 	if err != nil {
-		return nil, f.place, err
+		return nil, f.cursor, err
 	}
-	first := f.place.Since.Add(-longest).Format(time.DateOnly)
+	first := f.cursor.Since.Add(-maxActionDuration).Format(time.DateOnly)
 	for _, day := range days {
 		at, err := time.Parse(time.DateOnly, day)
 		if err != nil || day < first {
 			continue
 		}
-		if err := f.read(ctx, at); err != nil {
-			return nil, f.place, err
+		if err := f.readDay(ctx, at); err != nil {
+			return nil, f.cursor, err
 		}
 	}
 	var out []doc.Deed
-	for member, lines := range f.ahead {
-		slices.SortFunc(lines, func(a, b line) int { return cmp.Compare(a.Number, b.Number) })
+	for member, lines := range f.pending {
+		slices.SortFunc(lines, func(a, b storedEntry) int { return cmp.Compare(a.Number, b.Number) })
 		for len(lines) > 0 {
-			l, told := lines[0], f.place.Told[member]
-			if told > 0 && l.Number > told+1 && now.Sub(l.At) < mostWait {
-				break // the one before comes in a moment
+			l, told := lines[0], f.cursor.Told[member]
+			if told > 0 && l.Number > told+1 && now.Sub(l.At) < maxGapWait {
+				break // wait for the preceding entry
 			}
 			if lines = lines[1:]; l.Number > told {
-				f.place.Told[member] = l.Number
+				f.cursor.Told[member] = l.Number
 				out = append(out, l.Deeds...)
 			}
 		}
-		f.ahead[member] = lines
+		f.pending[member] = lines
 	}
-	f.forget(now)
+	f.advanceWindow(now)
 	out = dropCompletedIntents(out)
 	slices.SortStableFunc(out, func(a, b doc.Deed) int { return a.At.Compare(b.At) })
 	told := map[string]uint64{}
-	for member, n := range f.place.Told {
+	for member, n := range f.cursor.Told {
 		told[member] = n
 	}
-	return out, Place{f.place.Since, told}, nil
+	return out, Cursor{f.cursor.Since, told}, nil
 }
 
-// forget moves the beginning on: what is older has been given.
-func (f *Feed) forget(now time.Time) {
-	for _, lines := range f.ahead {
+// advanceWindow moves the cursor's start time forward and forgets old objects, provided that no entries are
+// pending.
+func (f *Feed) advanceWindow(now time.Time) {
+	for _, lines := range f.pending {
 		if len(lines) > 0 {
 			return
 		}
 	}
-	f.place.Since = now.Add(-mostWait)
+	f.cursor.Since = now.Add(-maxGapWait)
 	for key, day := range f.seen {
-		if day.Add(3 * longest).Before(now) {
+		if day.Add(3 * maxActionDuration).Before(now) {
 			delete(f.seen, key)
 		}
 	}
 }
 
-func (f *Feed) read(ctx context.Context, day time.Time) error {
-	keys, err := f.j.keys(ctx, day, "")
+// readDay reads the objects of a day that the feed has not seen yet and adds their undelivered entries to pending.
+func (f *Feed) readDay(ctx context.Context, day time.Time) error {
+	keys, err := f.j.listKeys(ctx, day, "")
 	if err != nil {
 		return err
 	}
@@ -106,17 +109,17 @@ func (f *Feed) read(ctx context.Context, day time.Time) error {
 		if _, known := f.seen[key]; known {
 			continue
 		}
-		lines, err := f.j.object(ctx, key)
+		lines, err := f.j.readObject(ctx, key)
 		if doc.CodeOf(err) == doc.NotFound {
-			continue // brought together with others: read as that the next time
+			continue // compacted meanwhile; the merged object is read next time
 		}
 		if err != nil {
 			return err
 		}
 		f.seen[key] = day
 		for _, l := range lines {
-			if l.Number > f.place.Told[l.Member] && (f.place.Told[l.Member] > 0 || !l.At.Before(f.place.Since)) {
-				f.ahead[l.Member] = append(f.ahead[l.Member], l)
+			if l.Number > f.cursor.Told[l.Member] && (f.cursor.Told[l.Member] > 0 || !l.At.Before(f.cursor.Since)) {
+				f.pending[l.Member] = append(f.pending[l.Member], l)
 			}
 		}
 	}

@@ -12,7 +12,7 @@ import (
 func TestIntentAndOutcomeAreOneEvent(t *testing.T) {
 	t.Parallel()
 	j := open(t, objects{}, "n1")
-	feed, at := j.Follow(Place{}), time.Now().UTC()
+	feed, at := j.Follow(Cursor{}), time.Now().UTC()
 	event := func(id doc.ID, status int) doc.Deed {
 		return doc.Deed{At: at, By: "user:anna", Action: "document.erase", Document: id, Status: status}
 	}

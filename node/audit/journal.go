@@ -1,8 +1,8 @@
-// Package audit keeps who did what and when.
+// Package audit implements the tamper-evident audit log, which records who did what and when.
 //
-// It guarantees that a deed is durable, on as many members as any object, before who did it is
-// answered, and that one that was changed, removed or slipped in is found. Each member writes its own; every member
-// reads all. It knows nothing of what the deeds mean.
+// It guarantees that an event is durable, on as many nodes as any other object, before the caller gets a response,
+// and that a modified, removed or inserted event is detected. Each node writes its own hash chain, and every node
+// reads all chains. The package does not interpret the events.
 package audit
 
 import (
@@ -19,72 +19,75 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Config says where deeds are kept.
+// Config specifies where the audit log is stored.
 type Config struct {
 	Store  blob.Store
-	Member string // who writes
-	File   string // of this member's own disk: the last entry
+	Member string // name of the writing node
+	File   string // local file that holds the last entry
 	State  chain.State
 	Logger *slog.Logger
 }
 
-// ends is where the members say how many entries each has written.
+// ends is where each node publishes the number of entries it has written.
 var ends = chain.Ends{Kind: "audit"}
 
-// entry is deeds that were written together, as one line of an object. Members of earlier versions wrote bare deeds.
+// entry is a group of audit events that were written together, stored as one line of an object. An object may also
+// contain bare, unchained events in the legacy format.
 type entry struct {
 	chain.Link
 	Deeds []doc.Deed `json:"deeds"`
 }
 
-// Journal is the deeds of all members. Its methods may be called from any goroutine.
-type Journal struct {
+// Log is the audit log of all nodes. It is safe for concurrent use.
+type Log struct {
 	cfg   Config
 	group *background.Group
 	chain *chain.Writer
 
 	mu      sync.Mutex
-	next    *batch // of deeds that wait to be written
+	next    *batch // events waiting to be written
 	writing bool
-	failed  bool // the last batch could not be written everywhere
+	failed  bool // the last batch could not be fully replicated
 }
 
-// batch is deeds that are written together.
+// batch is a group of audit events that are written together.
 type batch struct {
-	deeds []doc.Deed
-	done  chan struct{}
-	err   error
+	events []doc.Deed
+	done   chan struct{}
+	err    error
 }
 
 const (
-	tidyPeriod = time.Hour   // how often the deeds of past days are looked at
-	endPeriod  = time.Minute // how often the other members hear where this one's deeds end
+	compactInterval    = time.Hour   // how often past days are compacted
+	publishEndInterval = time.Minute // how often this node publishes the end of its chain
 )
 
-// Open makes a journal, and brings the deeds of each past day together from time to time.
-func Open(cfg Config) *Journal {
-	j := &Journal{cfg: cfg, group: background.New()}
+// Open returns the audit log and starts the background tasks that compact past days and publish the end of this
+// node's chain.
+func Open(cfg Config) *Log {
+	j := &Log{cfg: cfg, group: background.New()}
 	j.chain = chain.New(chain.Config{
-		Member: cfg.Member, File: cfg.File, Store: cfg.Store, State: cfg.State, Ends: ends, Name: "the journal", Later: j.later, Logger: cfg.Logger,
+		Member: cfg.Member, File: cfg.File, Store: cfg.Store, State: cfg.State, Ends: ends, Name: "the journal", Later: j.findLaterEntry, Logger: cfg.Logger,
 	})
-	j.group.Every(tidyPeriod, j.tidy)
-	j.group.Every(endPeriod, j.chain.TellEnd)
+	j.group.Every(compactInterval, j.compactPastDays)
+	j.group.Every(publishEndInterval, j.chain.PublishEnd)
 	return j
 }
 
-// Close waits for what is being written.
-func (j *Journal) Close() {
+// Close waits for pending writes and publishes the end of this node's chain.
+func (j *Log) Close() {
 	j.group.Stop()
-	ctx, cancel := context.WithTimeout(context.Background(), endTime)
+	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
-	j.chain.TellEnd(ctx)
+	j.chain.PublishEnd(ctx)
 }
 
-// endTime bounds what is told at the end.
-const endTime = 2 * time.Second
+// closeTimeout limits how long Close spends publishing the end of the chain.
+const closeTimeout = 2 * time.Second
 
-// Ready says whether deeds can be written: nil, or why not. Once one could not, it tries again.
-func (j *Journal) Ready(ctx context.Context) error {
+// Ready returns nil if events can be written, and an Unavailable error otherwise. After a failed write, it retries
+// that write first.
+func (j *Log) Ready(ctx context.Context) error {
 	j.mu.Lock()
 	failed := j.failed
 	j.mu.Unlock()
@@ -100,22 +103,24 @@ func (j *Journal) Ready(ctx context.Context) error {
 	return nil
 }
 
-// prefix is where deeds are kept, in a folder for each day.
+// prefix is the key prefix of the audit log. Each day has a folder below it.
 const prefix = "audit/"
 
-func folder(day time.Time) string { return prefix + day.UTC().Format(time.DateOnly) + "/" }
+// dayPrefix returns the key prefix of the audit objects for the UTC date of day.
+func dayPrefix(day time.Time) string { return prefix + day.UTC().Format(time.DateOnly) + "/" }
 
-// Write makes a deed durable. Deeds that come while others are being written are written together.
-func (j *Journal) Write(ctx context.Context, d doc.Deed) error {
+// Write stores an audit event and returns once it is durable. Events that arrive during a write are committed
+// together in the next batch.
+func (j *Log) Write(ctx context.Context, d doc.Deed) error {
 	j.mu.Lock()
 	if j.next == nil {
 		j.next = &batch{done: make(chan struct{})}
 	}
 	b := j.next
-	b.deeds = append(b.deeds, d)
+	b.events = append(b.events, d)
 	if !j.writing {
 		j.writing = true
-		j.group.Go(func(context.Context) { j.write() })
+		j.group.Go(func(context.Context) { j.flushBatches() })
 	}
 	j.mu.Unlock()
 	select {
@@ -126,11 +131,11 @@ func (j *Journal) Write(ctx context.Context, d doc.Deed) error {
 	}
 }
 
-// writeTime bounds the writing of one batch.
-const writeTime = 20 * time.Second
+// writeTimeout limits the write of one batch.
+const writeTimeout = 20 * time.Second
 
-// write writes batch after batch until none waits.
-func (j *Journal) write() {
+// flushBatches writes pending batches until none is left.
+func (j *Log) flushBatches() {
 	for {
 		j.mu.Lock()
 		b := j.next
@@ -139,8 +144,8 @@ func (j *Journal) write() {
 		if b == nil {
 			return
 		}
-		ctx, cancel := context.WithTimeout(context.Background(), writeTime)
-		b.err = j.put(ctx, b.deeds)
+		ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
+		b.err = j.appendEntry(ctx, b.events)
 		cancel()
 		j.mu.Lock()
 		j.failed = b.err != nil
@@ -149,11 +154,11 @@ func (j *Journal) write() {
 	}
 }
 
-// put writes deeds as the next entry, an object of its own.
-func (j *Journal) put(ctx context.Context, deeds []doc.Deed) error {
+// appendEntry appends the events to this node's hash chain as one entry, stored in an object of its own.
+func (j *Log) appendEntry(ctx context.Context, deeds []doc.Deed) error {
 	_, err := j.chain.Append(ctx, func(l chain.Link) (string, []byte, error) {
 		raw, err := json.Marshal(entry{l, deeds})
-		return j.key(deeds[0].At, raw), raw, err
+		return j.objectKey(deeds[0].At, raw), raw, err
 	})
 	if err != nil {
 		return fmt.Errorf("write down who did what: %w", err)
@@ -161,7 +166,8 @@ func (j *Journal) put(ctx context.Context, deeds []doc.Deed) error {
 	return nil
 }
 
-// key names an object, which begins with a time.
-func (j *Journal) key(at time.Time, body []byte) string {
-	return fmt.Sprintf("%s%020d-%s-%.24s.jsonl", folder(at), at.UnixNano(), j.cfg.Member, chain.Digest(body))
+// objectKey returns the key for an audit object: the day's prefix, the timestamp, the node name and a digest of
+// body.
+func (j *Log) objectKey(at time.Time, body []byte) string {
+	return fmt.Sprintf("%s%020d-%s-%.24s.jsonl", dayPrefix(at), at.UnixNano(), j.cfg.Member, chain.Digest(body))
 }

@@ -13,11 +13,11 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-func open(t *testing.T, store blob.Store, member string) *Journal {
+func open(t *testing.T, store blob.Store, member string) *Log {
 	return openIn(t, store, &state{}, member)
 }
 
-func openIn(t *testing.T, store blob.Store, s chain.State, member string) *Journal {
+func openIn(t *testing.T, store blob.Store, s chain.State, member string) *Log {
 	t.Helper()
 	j := Open(Config{Store: store, Member: member, File: filepath.Join(t.TempDir(), "last.json"), State: s, Logger: slog.New(slog.DiscardHandler)})
 	t.Cleanup(j.Close)
@@ -72,8 +72,8 @@ func TestJournal_KeepsWhatWasDone(t *testing.T) {
 		}
 	}
 	look()
-	one.tidy(t.Context())
-	if keys, err := one.keys(t.Context(), yesterday, "n1"); err != nil || len(keys) != 1 {
+	one.compactPastDays(t.Context())
+	if keys, err := one.listKeys(t.Context(), yesterday, "n1"); err != nil || len(keys) != 1 {
 		t.Errorf("%v: a past day of one member stands in %d objects", err, len(keys))
 	}
 	look()

@@ -15,11 +15,11 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// maxObject bounds an object of deeds in bytes: the deeds of a day of one member.
+// maxObject is the maximum size in bytes of an audit object, which holds at most one node's events for one day.
 const maxObject = 256 << 20
 
-// Read gives the deeds that q asks for, the latest first, and says whether there are more.
-func (j *Journal) Read(ctx context.Context, q doc.DeedQuery) (deeds []doc.Deed, more bool, err error) {
+// Read returns up to q.Limit events that match q, newest first, and reports whether there are more.
+func (j *Log) Read(ctx context.Context, q doc.DeedQuery) (deeds []doc.Deed, more bool, err error) {
 	for d, err := range j.All(ctx, q) {
 		if err != nil {
 			return nil, false, err
@@ -32,10 +32,11 @@ func (j *Journal) Read(ctx context.Context, q doc.DeedQuery) (deeds []doc.Deed, 
 	return deeds, false, nil
 }
 
-// All is Read without a limit: it holds one day at a time. An error ends it.
-func (j *Journal) All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, error] {
+// All iterates over all events that match q, newest first, holding one day in memory at a time. The iteration ends
+// after an error.
+func (j *Log) All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, error] {
 	return func(yield func(doc.Deed, error) bool) {
-		days, err := j.days(ctx)
+		days, err := j.listDays(ctx)
 		if err != nil {
 			yield(doc.Deed{}, err)
 			return
@@ -45,7 +46,7 @@ func (j *Journal) All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, 
 			if err != nil || at.Add(24*time.Hour).Before(q.From) || !q.To.IsZero() && !at.Before(q.To) {
 				continue
 			}
-			all, err := j.day(ctx, at)
+			all, err := j.eventsOfDay(ctx, at)
 			if err != nil {
 				yield(doc.Deed{}, err)
 				return
@@ -59,8 +60,8 @@ func (j *Journal) All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, 
 	}
 }
 
-// days names the days of which there are deeds, oldest first.
-func (j *Journal) days(ctx context.Context) ([]string, error) {
+// listDays returns the dates (YYYY-MM-DD) that have audit events, oldest first.
+func (j *Log) listDays(ctx context.Context) ([]string, error) {
 	var out []string
 	for after := ""; ; {
 		next := ""
@@ -75,14 +76,14 @@ func (j *Journal) days(ctx context.Context) ([]string, error) {
 			return out, nil
 		}
 		out = append(out, next)
-		after = prefix + next + "/z" // behind all of that day: their names begin with digits
+		after = prefix + next + "/z" // skips the rest of that day, whose keys begin with digits
 	}
 }
 
-// day gives the deeds of a day, oldest first, of all members. What stands in two objects, because one was not removed
-// yet, is given once.
-func (j *Journal) day(ctx context.Context, at time.Time) ([]doc.Deed, error) {
-	lines, err := j.lines(ctx, at, "")
+// eventsOfDay returns the events of all nodes for one day, oldest first. An event that is stored twice because
+// compaction is incomplete is returned once.
+func (j *Log) eventsOfDay(ctx context.Context, at time.Time) ([]doc.Deed, error) {
+	lines, err := j.entriesOfDay(ctx, at, "")
 	if err != nil {
 		return nil, err
 	}
@@ -94,24 +95,24 @@ func (j *Journal) day(ctx context.Context, at time.Time) ([]doc.Deed, error) {
 	return slices.Compact(dropCompletedIntents(out)), nil
 }
 
-// line is an entry as it stands in an object.
-type line struct {
+// storedEntry is a parsed entry together with its raw line and the key of the object that contains it.
+type storedEntry struct {
 	entry
 	raw []byte
-	key string // of the object
+	key string
 }
 
-// lines gives the entries of a day, of all members or of one.
-func (j *Journal) lines(ctx context.Context, at time.Time, member string) ([]line, error) {
-	keys, err := j.keys(ctx, at, member)
+// entriesOfDay returns the entries that a node wrote for one day, or those of all nodes if member is empty.
+func (j *Log) entriesOfDay(ctx context.Context, at time.Time, member string) ([]storedEntry, error) {
+	keys, err := j.listKeys(ctx, at, member)
 	if err != nil {
 		return nil, err
 	}
-	var out []line
+	var out []storedEntry
 	for _, key := range keys {
-		some, err := j.object(ctx, key)
+		some, err := j.readObject(ctx, key)
 		if doc.CodeOf(err) == doc.NotFound {
-			return j.lines(ctx, at, member) // brought together with others meanwhile
+			return j.entriesOfDay(ctx, at, member) // compacted meanwhile
 		}
 		if err != nil {
 			return nil, err
@@ -121,18 +122,20 @@ func (j *Journal) lines(ctx context.Context, at time.Time, member string) ([]lin
 	return out, nil
 }
 
-func (j *Journal) object(ctx context.Context, key string) ([]line, error) {
+// readObject reads the audit object with the given key and returns its entries.
+func (j *Log) readObject(ctx context.Context, key string) ([]storedEntry, error) {
 	raw, err := blob.ReadAll(ctx, j.cfg.Store, key, maxObject)
 	if err != nil {
 		return nil, fmt.Errorf("read who did what: %w", err)
 	}
-	return linesOf(key, raw)
+	return parseEntries(key, raw)
 }
 
-func linesOf(key string, raw []byte) ([]line, error) {
-	var out []line
+// parseEntries parses the JSON lines of an audit object. A bare, unchained event becomes an entry with number 0.
+func parseEntries(key string, raw []byte) ([]storedEntry, error) {
+	var out []storedEntry
 	for text := range bytes.Lines(raw) {
-		l := line{raw: bytes.TrimSuffix(text, []byte("\n")), key: key}
+		l := storedEntry{raw: bytes.TrimSuffix(text, []byte("\n")), key: key}
 		err := json.Unmarshal(l.raw, &l.entry)
 		if err == nil && l.Number == 0 {
 			l.Deeds = make([]doc.Deed, 1)
@@ -146,10 +149,10 @@ func linesOf(key string, raw []byte) ([]line, error) {
 	return out, nil
 }
 
-// keys names the objects of a day, of all members or of one.
-func (j *Journal) keys(ctx context.Context, at time.Time, member string) ([]string, error) {
+// listKeys returns the keys of a node's audit objects for one day, or those of all nodes if member is empty.
+func (j *Log) listKeys(ctx context.Context, at time.Time, member string) ([]string, error) {
 	var keys []string
-	err := j.cfg.Store.List(ctx, folder(at), "", func(i blob.Info) error {
+	err := j.cfg.Store.List(ctx, dayPrefix(at), "", func(i blob.Info) error {
 		if member == "" || strings.Contains(i.Key, "-"+member+"-") {
 			keys = append(keys, i.Key)
 		}
@@ -161,38 +164,41 @@ func (j *Journal) keys(ctx context.Context, at time.Time, member string) ([]stri
 	return keys, nil
 }
 
-// tidy brings the deeds that this member wrote on each past day together in one object.
-func (j *Journal) tidy(ctx context.Context) {
-	days, err := j.days(ctx)
+// compactPastDays merges this node's audit objects for each past day into one object.
+func (j *Log) compactPastDays(ctx context.Context) {
+	days, err := j.listDays(ctx)
 	today := time.Now().UTC().Format(time.DateOnly)
 	for _, day := range days {
 		at, bad := time.Parse(time.DateOnly, day)
 		if err != nil || bad != nil || day >= today {
 			continue
 		}
-		err = j.join(ctx, at)
+		err = j.compactDay(ctx, at)
 	}
 	if err != nil && ctx.Err() == nil {
 		j.cfg.Logger.Warn("the journal of past days is not tidied up; it is complete all the same", "error", err)
 	}
 }
 
-func (j *Journal) join(ctx context.Context, day time.Time) error {
-	keys, err := j.keys(ctx, day, j.cfg.Member)
+// compactDay merges this node's audit objects for one day into a single object and then deletes the originals.
+func (j *Log) compactDay(ctx context.Context, day time.Time) error {
+	keys, err := j.listKeys(ctx, day, j.cfg.Member)
 	if err != nil || len(keys) < 2 {
 		return err
 	}
-	lines, err := j.lines(ctx, day, j.cfg.Member)
+	lines, err := j.entriesOfDay(ctx, day, j.cfg.Member)
 	if err != nil || len(lines) == 0 {
 		return err
 	}
-	slices.SortStableFunc(lines, func(a, b line) int { return cmp.Or(cmp.Compare(a.Number, b.Number), bytes.Compare(a.raw, b.raw)) })
-	lines = slices.CompactFunc(lines, func(a, b line) bool { return bytes.Equal(a.raw, b.raw) })
+	slices.SortStableFunc(lines, func(a, b storedEntry) int {
+		return cmp.Or(cmp.Compare(a.Number, b.Number), bytes.Compare(a.raw, b.raw))
+	})
+	lines = slices.CompactFunc(lines, func(a, b storedEntry) bool { return bytes.Equal(a.raw, b.raw) })
 	var body bytes.Buffer
 	for _, l := range lines {
 		body.Write(append(l.raw, '\n'))
 	}
-	joined := j.key(lines[0].Deeds[0].At, body.Bytes())
+	joined := j.objectKey(lines[0].Deeds[0].At, body.Bytes())
 	if err := j.cfg.Store.Put(ctx, joined, bytes.NewReader(body.Bytes()), int64(body.Len())); err != nil {
 		return fmt.Errorf("bring together who did what: %w", err)
 	}

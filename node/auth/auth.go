@@ -95,8 +95,8 @@ type Auth struct {
 	store    Store
 	hasher   *hasher
 	throttle *throttle
-	outside  []Outside // set before anybody signs in
-	sealed   Store     // of second factors; nil: nobody has one
+	outside  []ExternalAuthenticator // set before anybody signs in
+	sealed   Store                   // of second factors; nil: nobody has one
 
 	admins sync.Mutex // held while an admin is demoted or removed, so that one is left
 

@@ -26,7 +26,7 @@ func (g Groups) RoleGroups() []string {
 
 // ScopeGroups returns the groups that restrict the access scope, without the wildcard.
 func (g Groups) ScopeGroups() []string {
-	scopes, _ := g.shares() // Check refuses a setting that cannot be parsed
+	scopes, _ := g.parseScopes() // Check refuses a setting that cannot be parsed
 	delete(scopes, everybody)
 	return slices.Sorted(maps.Keys(scopes))
 }

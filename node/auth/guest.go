@@ -12,11 +12,12 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
-// Guest is somebody whom another system proved: a directory, or a provider of sign-ons. There is no password of theirs here.
-type Guest struct {
+// ExternalUser is a user authenticated by an LDAP directory or a single sign-on provider. Recto stores no password
+// for such a user.
+type ExternalUser struct {
 	Name string
 	Role Role
-	From string // that system, by kind and name: ldap:house
+	From string // the identity provider as kind:name, such as ldap:house
 	Sees sight.Sight
 
 	// Issuer and Subject identify the user whatever the name. If Subject is empty, the name does.
@@ -25,19 +26,19 @@ type Guest struct {
 	LegacyName string
 }
 
-// Outside is the way to other systems that prove people.
-type Outside struct {
-	// Password proves somebody by name and password. Errors: NotFound for who is not known there, Unauthorized for a
+// ExternalAuthenticator connects Auth to external identity providers. Either function may be nil.
+type ExternalAuthenticator struct {
+	// Password authenticates a user by name and password. Errors: NotFound for an unknown user, Unauthorized for a
 	// wrong password, Unavailable.
-	Password func(ctx context.Context, name, password string) (Guest, error)
-	// Providers gives the names of those that have a page of their own to sign in on.
+	Password func(ctx context.Context, name, password string) (ExternalUser, error)
+	// Providers returns the names of the single sign-on providers, which have their own sign-in pages.
 	Providers func() []string
 }
 
-// Ask adds a way to prove people whom this site has no password of. It is called before anybody signs in.
-func (a *Auth) Ask(o Outside) { a.outside = append(a.outside, o) }
+// Ask registers an authenticator for users without a local password. It must be called before the first sign-in.
+func (a *Auth) Ask(o ExternalAuthenticator) { a.outside = append(a.outside, o) }
 
-// Providers gives the names of those that have a page of their own to sign in on.
+// Providers returns the sorted names of all single sign-on providers.
 func (a *Auth) Providers() (names []string) {
 	for _, o := range a.outside {
 		if o.Providers != nil {
@@ -48,8 +49,9 @@ func (a *Auth) Providers() (names []string) {
 	return names
 }
 
-// checkOutside proves somebody by a password that other systems have. known says that they signed in with one before.
-func (a *Auth) checkOutside(ctx context.Context, name, password, addr string) (account, error) {
+// checkExternalPassword tries name and password with each external authenticator and returns the user's local
+// account, creating it if necessary. It updates the sign-in throttle for addr.
+func (a *Auth) checkExternalPassword(ctx context.Context, name, password, addr string) (account, error) {
 	var away error
 	for _, o := range a.outside {
 		if o.Password == nil || password == "" {
@@ -67,30 +69,32 @@ func (a *Auth) checkOutside(ctx context.Context, name, password, addr string) (a
 			continue
 		}
 		a.throttle.forgive(name, addr)
-		return a.admit(ctx, g)
+		return a.provisionAccount(ctx, g)
 	}
 	if away != nil {
 		a.throttle.undo(name, addr)
 		return account{}, away
 	}
-	if _, _, err := a.hasher.verify(ctx, a.hasher.dummy(), password); err != nil { // as long as for who is known here
+	if _, _, err := a.hasher.verify(ctx, a.hasher.dummy(), password); err != nil { // take as long as for a local user
 		a.throttle.undo(name, addr)
 		return account{}, err
 	}
 	return account{}, errSignIn
 }
 
-// Enter opens a session for somebody whom another system proved. Errors: Conflict when a user of the site has the name.
-func (a *Auth) Enter(ctx context.Context, g Guest) (Session, error) {
-	acc, err := a.admit(ctx, g)
+// LoginExternal opens a session for a user whom an identity provider has authenticated. Errors: Conflict if a
+// local user has the same name.
+func (a *Auth) LoginExternal(ctx context.Context, g ExternalUser) (Session, error) {
+	acc, err := a.provisionAccount(ctx, g)
 	if err != nil {
 		return Session{}, err
 	}
 	return a.open(ctx, acc)
 }
 
-// admit gives the account of a guest, and makes it the first time. A role that has changed ends their sessions.
-func (a *Auth) admit(ctx context.Context, g Guest) (account, error) {
+// provisionAccount returns the account of an external user, creating it at the first sign-in and updating its role
+// and access scope. A change of role ends the user's existing sessions.
+func (a *Auth) provisionAccount(ctx context.Context, g ExternalUser) (account, error) {
 	if err := g.Role.Validate(); err != nil {
 		return account{}, err
 	}
@@ -102,16 +106,16 @@ func (a *Auth) admit(ctx context.Context, g Guest) (account, error) {
 		acc, version, err := a.account(name)
 		switch {
 		case doc.CodeOf(err) == doc.NotFound:
-			if err := a.canLimit(g.Sees); err != nil {
+			if err := a.checkScopeSupported(g.Sees); err != nil {
 				return account{}, err
 			}
 			_, err = a.insert(ctx, User{Name: name, Role: g.Role, From: g.From}, "")
 		case err != nil:
 			return account{}, err
-		case acc.From == "": // created in this moment
+		case acc.From == "": // a local user was created concurrently
 			return account{}, doc.Errorf(doc.Conflict, "there is another user %q here: an admin has to remove that one first", name)
 		case acc.Role == g.Role && acc.From == g.From:
-			return acc, a.keepSight(ctx, string(ByPassword)+":"+name, g.Sees)
+			return acc, a.saveScope(ctx, string(ByPassword)+":"+name, g.Sees)
 		default:
 			acc.Role, acc.From, acc.ChangedAt = g.Role, g.From, a.cfg.Clock().UTC()
 			acc.Epoch++
@@ -123,15 +127,15 @@ func (a *Auth) admit(ctx context.Context, g Guest) (account, error) {
 	}
 }
 
-// Guests gives those whom a system proved.
-func (a *Auth) Guests(from string) ([]User, error) {
+// ExternalUsers returns the users who sign in through the identity provider from.
+func (a *Auth) ExternalUsers(from string) ([]User, error) {
 	users, err := a.ListUsers()
 	return slices.DeleteFunc(users, func(u User) bool { return u.From != from }), err
 }
 
-// Expel ends the sessions of an external user and removes the account. The user
-// name and the saved views stay reserved for the user's next sign-in.
-func (a *Auth) Expel(ctx context.Context, g Guest) error {
+// Deprovision ends the sessions of an external user and removes the account. The user name and the saved views
+// stay reserved for the user's next sign-in.
+func (a *Auth) Deprovision(ctx context.Context, g ExternalUser) error {
 	acc, _, err := a.account(g.Name)
 	if doc.CodeOf(err) == doc.NotFound || err == nil && acc.From != g.From {
 		return nil
@@ -143,7 +147,7 @@ func (a *Auth) Expel(ctx context.Context, g Guest) error {
 		err = a.store.Delete(ctx, KindUser, acc.Name)
 	}
 	if err == nil { // only now, or a remaining session would see everything
-		err = errors.Join(a.DropSecond(ctx, acc.Name), a.forget(ctx, KindSight, string(ByPassword)+":"+acc.Name))
+		err = errors.Join(a.RemoveTOTP(ctx, acc.Name), a.deleteIfExists(ctx, KindSight, string(ByPassword)+":"+acc.Name))
 	}
 	if err != nil {
 		return fmt.Errorf("end the sessions of %q: %w", g.Name, err)
@@ -151,31 +155,33 @@ func (a *Auth) Expel(ctx context.Context, g Guest) error {
 	return nil
 }
 
-// What a guest's own system keeps.
+// Error message formats for settings that an external user's identity provider manages.
 const (
-	thePassword = "%s signs in through %s: change the password there"
-	theGroups   = "%s signs in through %s: change the groups there"
+	msgExternalPassword = "%s signs in through %s: change the password there"
+	msgExternalGroups   = "%s signs in through %s: change the groups there"
 )
 
-// elsewhere refuses to change here what a guest's own system keeps.
-func elsewhere(acc account, what string) error {
+// rejectIfExternal returns a Conflict error with the message format what if acc is an external user, and nil for a
+// local user.
+func rejectIfExternal(acc account, what string) error {
 	if acc.From == "" {
 		return nil
 	}
 	return doc.Errorf(doc.Conflict, what, acc.Name, acc.From)
 }
 
-// Groups say which role the groups of another system give: names with semicolons between; * is everybody.
+// Groups maps the groups of an identity provider to roles and access scopes. Each role field lists group names
+// separated by semicolons; * matches every user.
 type Groups struct {
 	Admins    string `json:"admins,omitempty"`
 	Operators string `json:"operators,omitempty"`
 	Reviewers string `json:"reviewers,omitempty"`
 	Auditors  string `json:"auditors,omitempty"`
 	Readers   string `json:"readers,omitempty"`
-	Sees      string `json:"sees,omitempty"` // which documents groups see: Personnel = contract, identity; Mail room = key:4k2m
+	Sees      string `json:"sees,omitempty"` // access scopes by group: Personnel = contract, identity; Mail room = key:4k2m
 }
 
-// Role gives the mightiest role that somebody's groups give; false: none.
+// Role returns the most privileged role that the given groups grant, and false if they grant none.
 func (g Groups) Role(of []string) (Role, bool) {
 	for _, x := range []struct {
 		role  Role
@@ -191,17 +197,18 @@ func (g Groups) Role(of []string) (Role, bool) {
 	return "", false
 }
 
-// Check says what is wrong.
+// Check validates the mapping: at least one role must have a group, and the access scopes must be well formed.
 func (g Groups) Check() error {
 	if strings.Trim(g.Admins+g.Operators+g.Reviewers+g.Auditors+g.Readers, "; ") == "" {
 		return doc.Errorf(doc.Invalid, "name a group for at least one role, or * for everybody")
 	}
-	_, err := g.shares()
+	_, err := g.parseScopes()
 	return err
 }
 
-// sameGroup compares a group with a name that an admin typed: the whole of it, or the first part of a directory's
-// name: cn=clerks,ou=groups,dc=site. Keycloak begins each name with a slash.
+// sameGroup reports whether group matches a name that an admin entered, ignoring case: either in full, or by the
+// first component of a distinguished name such as cn=clerks,ou=groups,dc=site. A leading slash, which Keycloak
+// adds, is ignored.
 func sameGroup(group, name string) bool {
 	group, name = strings.TrimPrefix(group, "/"), strings.TrimPrefix(name, "/")
 	first, _, _ := strings.Cut(group, ",")

@@ -29,7 +29,7 @@ type owner struct {
 }
 
 // identity returns a digest of issuer and subject, or "" if there is no subject.
-func (g Guest) identity() string {
+func (g ExternalUser) identity() string {
 	if g.Subject == "" {
 		return ""
 	}
@@ -38,7 +38,7 @@ func (g Guest) identity() string {
 
 // admits reports whether g may use the name. A name without an identity, as
 // earlier releases stored it, goes to the first user of the same connection.
-func (o owner) admits(g Guest) bool {
+func (o owner) admits(g ExternalUser) bool {
 	if o.Identity != "" {
 		return o.Identity == g.identity()
 	}
@@ -63,7 +63,7 @@ func (a *Auth) ownerOf(name string) (o owner, version uint64, found bool, err er
 
 // nameFor returns the user name of an external user: the name of the first
 // sign-in, however the provider has renamed the user since.
-func (a *Auth) nameFor(g Guest) (name string, known bool, err error) {
+func (a *Auth) nameFor(g ExternalUser) (name string, known bool, err error) {
 	if _, known, err = a.load(KindIdentity, g.identity(), &name); known || err != nil {
 		return name, known, err
 	}
@@ -96,7 +96,7 @@ var errNameTaken = errors.New("user name is taken")
 
 // reserveName returns the user name of an external user and reserves the name
 // for that user. It returns Conflict if the name belongs to somebody else.
-func (a *Auth) reserveName(ctx context.Context, g Guest) (string, error) {
+func (a *Auth) reserveName(ctx context.Context, g ExternalUser) (string, error) {
 	for {
 		name, known, err := a.nameFor(g)
 		if err == nil {
@@ -108,7 +108,7 @@ func (a *Auth) reserveName(ctx context.Context, g Guest) (string, error) {
 	}
 }
 
-func (a *Auth) reserve(ctx context.Context, name string, known bool, g Guest) error {
+func (a *Auth) reserve(ctx context.Context, name string, known bool, g ExternalUser) error {
 	old, version, found, err := a.ownerOf(name)
 	if err != nil {
 		return err
@@ -129,7 +129,7 @@ func (a *Auth) reserve(ctx context.Context, name string, known bool, g Guest) er
 	if err := a.save(ctx, KindOwner, name, next, version); err != nil || found {
 		return err
 	}
-	return errors.Join(a.forget(ctx, KindPasskey, name), a.forget(ctx, KindView, name)) // left by an earlier user of this name
+	return errors.Join(a.deleteIfExists(ctx, KindPasskey, name), a.deleteIfExists(ctx, KindView, name)) // left by an earlier user of this name
 }
 
 // ExternalLogin returns the name under which the provider last reported a user,
@@ -142,7 +142,7 @@ func (a *Auth) ExternalLogin(name string) (login string, identified bool) {
 // Reconfirm reports whether g, as the provider reports the user now, is still
 // the owner of the account u with the same role and scope. It ties an account
 // of an earlier release to g's identity.
-func (a *Auth) Reconfirm(ctx context.Context, u User, g Guest) (bool, error) {
+func (a *Auth) Reconfirm(ctx context.Context, u User, g ExternalUser) (bool, error) {
 	g.From, g.LegacyName = u.From, u.Name
 	name, known, err := a.nameFor(g)
 	if doc.CodeOf(err) == doc.Invalid || err == nil && name != u.Name {

@@ -13,13 +13,13 @@ func newIdentityAuth() *Auth {
 	return New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, authtest.New())
 }
 
-func externalUser(name, subject string) Guest {
-	return Guest{Name: name, Role: Reviewer, From: "oidc:sso", Issuer: "https://login.example", Subject: subject}
+func externalUser(name, subject string) ExternalUser {
+	return ExternalUser{Name: name, Role: Reviewer, From: "oidc:sso", Issuer: "https://login.example", Subject: subject}
 }
 
-func wantSignInAs(t *testing.T, a *Auth, g Guest, name string) Session {
+func wantSignInAs(t *testing.T, a *Auth, g ExternalUser, name string) Session {
 	t.Helper()
-	s, err := a.Enter(t.Context(), g)
+	s, err := a.LoginExternal(t.Context(), g)
 	if err != nil || s.Principal.String() != "user:"+name {
 		t.Fatalf("%s (subject %s) signs in as %s, want user:%s: %v", g.Name, g.Subject, s.Principal, name, err)
 	}
@@ -31,7 +31,7 @@ func TestRenamedExternalUserStaysOneApprover(t *testing.T) {
 	a := newIdentityAuth()
 	wantSignInAs(t, a, externalUser("carla", "1"), "carla")
 	wantSignInAs(t, a, externalUser("carla.meier", "1"), "carla")
-	if err := a.Expel(t.Context(), externalUser("carla", "1")); err != nil {
+	if err := a.Deprovision(t.Context(), externalUser("carla", "1")); err != nil {
 		t.Fatal(err)
 	}
 	wantSignInAs(t, a, externalUser("c.meier", "1"), "carla")
@@ -48,17 +48,17 @@ func TestAnotherSubjectDoesNotGetTheAccount(t *testing.T) {
 	ctx, a := t.Context(), newIdentityAuth()
 	first := externalUser("carla", "1")
 	session := wantSignInAs(t, a, first, "carla")
-	if err := a.KeepView(ctx, "carla", View{Name: "open", Query: "state=review"}); err != nil {
+	if err := a.SaveView(ctx, "carla", View{Name: "open", Query: "state=review"}); err != nil {
 		t.Fatal(err)
 	}
 	otherIssuer := first
 	otherIssuer.Issuer = "https://other.example"
 	for _, state := range []string{"signed in", "signed out"} {
-		for _, g := range []Guest{externalUser("carla", "2"), externalUser("Carla", ""), otherIssuer} {
-			_, err := a.Enter(ctx, g)
+		for _, g := range []ExternalUser{externalUser("carla", "2"), externalUser("Carla", ""), otherIssuer} {
+			_, err := a.LoginExternal(ctx, g)
 			wantCode(t, state, err, doc.Conflict)
 		}
-		if err := a.Expel(ctx, first); err != nil {
+		if err := a.Deprovision(ctx, first); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -66,20 +66,20 @@ func TestAnotherSubjectDoesNotGetTheAccount(t *testing.T) {
 	if _, err := a.Resume(ctx, session.Token); err == nil || len(a.Views("carla")) != 1 {
 		t.Errorf("after a sign-out: the old session gives %v, views are %v", err, a.Views("carla"))
 	}
-	if err := a.Expel(ctx, first); err != nil {
+	if err := a.Deprovision(ctx, first); err != nil {
 		t.Fatal(err)
 	}
 	if err := a.DeleteUser(ctx, "carla"); err != nil {
 		t.Fatalf("release the name: %v", err)
 	}
 	wantSignInAs(t, a, externalUser("carla", "2"), "carla")
-	_, err := a.Enter(ctx, first)
+	_, err := a.LoginExternal(ctx, first)
 	wantCode(t, "the first owner", err, doc.Conflict)
 	if views := a.Views("carla"); len(views) != 0 {
 		t.Errorf("the new owner inherits %v", views)
 	}
 	mustUser(t, a, "anna", Admin)
-	_, err = a.Enter(ctx, externalUser("anna", "3"))
+	_, err = a.LoginExternal(ctx, externalUser("anna", "3"))
 	wantCode(t, "a local user's name", err, doc.Conflict)
 }
 
@@ -91,13 +91,13 @@ func TestAccountsOfEarlierReleasesAreMigrated(t *testing.T) {
 		if err := a.store.Put(ctx, KindUser, name, []byte(stored), 0); err != nil {
 			t.Fatal(err)
 		}
-		if err := a.KeepView(ctx, name, View{Name: "open"}); err != nil {
+		if err := a.SaveView(ctx, name, View{Name: "open"}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	otherConnection := externalUser("carla", "9")
 	otherConnection.From = "oidc:other"
-	_, err := a.Enter(ctx, otherConnection)
+	_, err := a.LoginExternal(ctx, otherConnection)
 	wantCode(t, "another connection", err, doc.Conflict)
 	wantSignInAs(t, a, externalUser("carla", "1"), "carla")
 
@@ -112,7 +112,7 @@ func TestAccountsOfEarlierReleasesAreMigrated(t *testing.T) {
 	wantSignInAs(t, a, renamed, "dora")
 
 	for _, name := range []string{"carla", "4711", "dora"} {
-		_, err := a.Enter(ctx, externalUser(name, "stranger"))
+		_, err := a.LoginExternal(ctx, externalUser(name, "stranger"))
 		wantCode(t, name, err, doc.Conflict)
 		if len(a.Views(name)) != 1 {
 			t.Errorf("%s lost the saved view", name)
@@ -128,7 +128,7 @@ func TestExternalUserNames(t *testing.T) {
 	}
 	seen := map[string]bool{}
 	for _, name := range []string{`SITE\carla`, "site/carla", "auth0|17", "Carla Meier", "///", "a\x1b[2J", strings.Repeat("ü", 90) + "1", strings.Repeat("ü", 90) + "2"} {
-		s, err := a.Enter(t.Context(), externalUser(name, name))
+		s, err := a.LoginExternal(t.Context(), externalUser(name, name))
 		if err != nil || checkName(s.Principal.Name) != nil || seen[s.Principal.Name] {
 			t.Errorf("%q signs in as %q: %v", name, s.Principal.Name, err)
 		}
@@ -140,12 +140,12 @@ func TestAddingATakenNameKeepsTheScope(t *testing.T) {
 	t.Parallel()
 	a := newIdentityAuth()
 	mustUser(t, a, "carla", Reviewer)
-	if err := a.LimitUser(t.Context(), "carla", sight.Sight{Types: []string{"contract"}}); err != nil {
+	if err := a.SetUserScope(t.Context(), "carla", sight.Sight{Types: []string{"contract"}}); err != nil {
 		t.Fatal(err)
 	}
 	_, err := a.AddUser(t.Context(), "carla", Reader)
 	wantCode(t, "a taken name", err, doc.Conflict)
-	if !a.Sight(Principal{Kind: ByPassword, ID: "carla", Role: Reviewer}).Limited() {
+	if !a.AccessScope(Principal{Kind: ByPassword, ID: "carla", Role: Reviewer}).Limited() {
 		t.Error("the refused request removed the user's scope")
 	}
 }

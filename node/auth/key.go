@@ -100,7 +100,7 @@ func (a *Auth) CheckKey(secret string) (Principal, error) {
 		return Principal{}, errKey
 	}
 	p := Principal{Kind: ByKey, Name: key.Name, ID: key.ID, Role: key.Role}
-	a.note(p.String())
+	a.recordUse(p.String())
 	return p, nil
 }
 
@@ -114,7 +114,7 @@ func (a *Auth) ListKeys() ([]Key, error) {
 			return nil, err
 		}
 		if ok {
-			key.UsedAt, key.Sees = a.lastUse(string(ByKey)+":"+id), a.shown(ByKey, id)
+			key.UsedAt, key.Sees = a.lastUse(string(ByKey)+":"+id), a.scopeForListing(ByKey, id)
 			out = append(out, key.Key)
 		}
 	}
@@ -140,5 +140,5 @@ func (a *Auth) DeleteKey(ctx context.Context, id string) error {
 	if err := a.store.Delete(ctx, KindKey, id); err != nil {
 		return fmt.Errorf("delete API key: %w", err)
 	}
-	return errors.Join(a.closeStation(ctx, id), a.forget(ctx, KindSight, string(ByKey)+":"+id))
+	return errors.Join(a.deleteStationLogin(ctx, id), a.deleteIfExists(ctx, KindSight, string(ByKey)+":"+id))
 }

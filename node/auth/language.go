@@ -2,7 +2,7 @@ package auth
 
 import "context"
 
-// Language gives the language that a user chose for the pages, or "".
+// Language returns the user's chosen UI language, or "" if there is none.
 func (a *Auth) Language(name string) string {
 	acc, _, err := a.account(name)
 	if err != nil {
@@ -11,7 +11,7 @@ func (a *Auth) Language(name string) string {
 	return acc.Language
 }
 
-// SetLanguage keeps the language that a user chose; "" leaves it to the browser.
+// SetLanguage stores the user's UI language. An empty language selects the browser's preference.
 func (a *Auth) SetLanguage(ctx context.Context, name, language string) error {
 	acc, version, err := a.account(name)
 	if err != nil {

@@ -10,15 +10,15 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Link lets a user choose a password, once. Whoever adds a colleague hands it on
-// and never learns the password.
+// Link is a single-use invitation link with which a user chooses a password. The admin who passes it on never
+// learns the password.
 type Link struct {
 	User    string    `json:"user"`
 	Token   string    `json:"token"`
 	Expires time.Time `json:"expires"`
 }
 
-// Path is where the link leads on any member.
+// Path returns the path and query of the link, which are valid on every node.
 func (l Link) Path() string {
 	return "/welcome?" + url.Values{"user": {l.User}, "token": {l.Token}}.Encode()
 }
@@ -38,16 +38,15 @@ func (a *Auth) AddUser(ctx context.Context, name string, role Role) (User, error
 	if err := role.Validate(); err != nil {
 		return User{}, err
 	}
-	nothing, err := a.random(saltBytes + hashBytes) // as a hash: no password has it
+	nothing, err := a.random(saltBytes + hashBytes) // a random hash that matches no password
 	if err != nil {
 		return User{}, err
 	}
 	return a.add(ctx, User{Name: name, Role: role, Invited: true}, a.hasher.encode(nothing[:saltBytes], nothing[saltBytes:]))
 }
 
-// NewLink makes the link with which a user chooses a password, and puts an earlier
-// one out of use. A password that the user has stays good until the link is used.
-// Errors: NotFound.
+// NewLink creates the link with which a user chooses a password, and invalidates any earlier link. An existing
+// password stays valid until the link is used. Errors: NotFound.
 func (a *Auth) NewLink(ctx context.Context, name string) (Link, error) {
 	raw, err := a.random(24)
 	if err != nil {
@@ -58,49 +57,50 @@ func (a *Auth) NewLink(ctx context.Context, name string) (Link, error) {
 	if err != nil {
 		return Link{}, err
 	}
-	if err := elsewhere(acc, thePassword); err != nil {
+	if err := rejectIfExternal(acc, msgExternalPassword); err != nil {
 		return Link{}, err
 	}
 	out.User, acc.Link = acc.Name, &invitation{Hash: digest(out.Token), Expires: out.Expires}
 	return out, a.save(ctx, KindUser, acc.Name, acc, version)
 }
 
-// CheckLink says whether UseLink would take a link: a page asks before it asks for
-// a password. Errors: Forbidden.
+// CheckLink returns nil if UseLink would accept the link, so that a page can check it before prompting for a
+// password. Errors: Forbidden.
 func (a *Auth) CheckLink(name, token string) error {
 	acc, _, err := a.account(name)
 	if doc.CodeOf(err) == doc.NotFound {
-		return errLink // who exists is not to be learned here
+		return errLink // do not reveal which users exist
 	}
 	if err != nil {
 		return err
 	}
-	return a.opens(acc, token)
+	return a.verifyLinkToken(acc, token)
 }
 
-func (a *Auth) opens(acc account, token string) error {
+// verifyLinkToken returns errLink unless token matches the unexpired invitation link of acc.
+func (a *Auth) verifyLinkToken(acc account, token string) error {
 	if acc.Link == nil || !acc.Link.Expires.After(a.cfg.Clock()) || subtle.ConstantTimeCompare([]byte(digest(token)), []byte(acc.Link.Hash)) != 1 {
 		return errLink
 	}
 	return nil
 }
 
-// UseLink gives a user the password they chose and signs them in. A link works once;
-// a refused password does not use it up. Errors: Forbidden, Invalid.
+// UseLink sets the password that the user chose and signs the user in. A link works once, but a rejected password
+// does not consume it. Errors: Forbidden, Invalid.
 func (a *Auth) UseLink(ctx context.Context, name, token, password string) (Session, error) {
 	if err := a.CheckLink(name, token); err != nil { // before the costly hash
 		return Session{}, err
 	}
-	err := a.setPassword(ctx, name, password, func(acc account) error { return a.opens(acc, token) })
+	err := a.setPassword(ctx, name, password, func(acc account) error { return a.verifyLinkToken(acc, token) })
 	if doc.CodeOf(err) == doc.Conflict {
-		return Session{}, errLink // used in this moment
+		return Session{}, errLink // used concurrently
 	}
 	if err != nil {
 		return Session{}, err
 	}
 	acc, _, err := a.account(name)
 	if err == nil {
-		err = a.needsCode(ctx, acc)
+		err = a.requireSecondFactor(ctx, acc)
 	}
 	if err != nil {
 		return Session{}, err

@@ -17,48 +17,48 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// The second factor is a code of six digits that an app on a phone shows, another one every half minute (RFC 6238).
-
-// KindSecond is the kind of the keys of second factors, by user, among the sealed settings.
+// KindSecond is the store kind of the encrypted TOTP secrets, keyed by user name. The second factor is a six-digit
+// code from an authenticator app that changes every 30 seconds (RFC 6238).
 const KindSecond = "second_factor"
 
 const (
-	codeStep = 30 * time.Second
-	codeTime = 5 * time.Minute // to enter a code after the password
+	totpPeriod   = 30 * time.Second
+	challengeTTL = 5 * time.Minute // time allowed to enter a code after the password
 )
 
-// DetailCode is the Detail word of an error that asks for the code, too.
+// DetailCode is the Detail of an error that requires a second factor in addition to the password.
 const DetailCode = "code_needed"
 
-// CodeNeeded says that the password was right, and that the code of the person's phone is needed, too. Its cause is a
+// MFARequiredError indicates that the password was correct but a TOTP code or passkey is also required. It wraps a
 // *doc.Error with code Unauthorized and DetailCode.
-type CodeNeeded struct {
-	Token   string // for Confirm
-	Passkey bool   // there is no code: a passkey is needed
+type MFARequiredError struct {
+	Token   string // for ConfirmTOTP
+	Passkey bool   // the user has no TOTP secret and must use a passkey
 }
 
 // Error implements error.
-func (c *CodeNeeded) Error() string { return c.Unwrap().Error() }
+func (c *MFARequiredError) Error() string { return c.Unwrap().Error() }
 
-// Unwrap gives the coded error.
-func (c *CodeNeeded) Unwrap() error {
+// Unwrap returns the underlying *doc.Error.
+func (c *MFARequiredError) Unwrap() error {
 	if c.Passkey {
 		return &doc.Error{Code: doc.Unauthorized, Detail: DetailCode, Message: "sign in with your passkey: the password alone is not enough here"}
 	}
 	return &doc.Error{Code: doc.Unauthorized, Detail: DetailCode, Message: "enter the code that your phone shows, too"}
 }
 
-// second is the stored factor of a user.
-type second struct {
+// storedTOTP is the stored TOTP state of a user.
+type storedTOTP struct {
 	Key  string `json:"key"`
-	Last uint64 `json:"last"` // step of the last code that was used: none works twice
+	Last uint64 `json:"last"` // time step of the last code used, to prevent replay
 }
 
-// Seal has second factors kept where values are sealed. It is called before anybody signs in; without it there are none.
+// Seal sets the encrypted store for TOTP secrets. It must be called before the first sign-in; without it, TOTP is
+// unavailable.
 func (a *Auth) Seal(s Store) { a.sealed = s }
 
-// HasSecond says whether a user has a second factor.
-func (a *Auth) HasSecond(name string) bool {
+// HasTOTP reports whether the named user has set up TOTP.
+func (a *Auth) HasTOTP(name string) bool {
 	if a.sealed == nil {
 		return false
 	}
@@ -66,23 +66,24 @@ func (a *Auth) HasSecond(name string) bool {
 	return ok
 }
 
-// Second is a new factor, which counts once SetSecond has seen a code of it.
+// Second is a new TOTP secret to show to a user. It takes effect once SetTOTP has verified a code for it.
 type Second struct {
-	Key     string // to type into an app by hand
+	Key     string // for manual entry in an authenticator app
 	Picture []byte // QR code for an app, as PNG
 }
 
-// NewSecond proposes a factor.
-func (a *Auth) NewSecond(name string) (Second, error) {
+// NewTOTP generates a TOTP secret and its QR code for the named user, without storing them.
+func (a *Auth) NewTOTP(name string) (Second, error) {
 	key, err := totp.Generate(totp.GenerateOpts{Issuer: "Recto", AccountName: cleanName(name), Rand: a.cfg.Rand})
 	if err != nil {
 		return Second{}, fmt.Errorf("make a second factor: %w", err)
 	}
-	return picture(key)
+	return renderTOTPSetup(key)
 }
 
-// ShowSecond gives the picture of a factor that was proposed before.
-func (a *Auth) ShowSecond(name, secret string) (Second, error) {
+// ShowTOTP rebuilds the QR code for a secret that NewTOTP generated earlier. It returns Invalid for a malformed
+// secret.
+func (a *Auth) ShowTOTP(name, secret string) (Second, error) {
 	raw, err := totp.GenerateCodeCustom(secret, time.Unix(0, 0), totp.ValidateOpts{Digits: otp.DigitsSix})
 	if err != nil || raw == "" {
 		return Second{}, doc.Errorf(doc.Invalid, "this is no key of a second factor: begin again")
@@ -91,10 +92,11 @@ func (a *Auth) ShowSecond(name, secret string) (Second, error) {
 	if err != nil {
 		return Second{}, fmt.Errorf("show a second factor: %w", err)
 	}
-	return picture(key)
+	return renderTOTPSetup(key)
 }
 
-func picture(key *otp.Key) (Second, error) {
+// renderTOTPSetup returns the secret of key together with its QR code.
+func renderTOTPSetup(key *otp.Key) (Second, error) {
 	img, err := key.Image(240, 240)
 	if err != nil {
 		return Second{}, fmt.Errorf("draw a second factor: %w", err)
@@ -106,9 +108,10 @@ func picture(key *otp.Key) (Second, error) {
 	return Second{Key: key.Secret(), Picture: out.Bytes()}, nil
 }
 
-// step gives the step that a code is of: this one, or a neighbour for clocks that differ.
-func (a *Auth) step(key, code string) (uint64, bool) {
-	now := uint64(a.cfg.Clock().Unix()) / uint64(codeStep.Seconds())
+// matchTOTPStep returns the time step for which code is valid under the secret key. It accepts the current step
+// and, to allow for clock skew, the adjacent steps.
+func (a *Auth) matchTOTPStep(key, code string) (uint64, bool) {
+	now := uint64(a.cfg.Clock().Unix()) / uint64(totpPeriod.Seconds())
 	for _, s := range []uint64{now, now - 1, now + 1} {
 		ok, err := hotp.ValidateCustom(strings.ReplaceAll(code, " ", ""), s, key, hotp.ValidateOpts{Digits: otp.DigitsSix})
 		if err == nil && ok {
@@ -120,9 +123,9 @@ func (a *Auth) step(key, code string) (uint64, bool) {
 
 var errCode = &doc.Error{Code: doc.Invalid, Message: "this code is wrong or was used: enter the one that your phone shows now"}
 
-// SetSecond gives a user the factor of a key, proven by a code of it.
-func (a *Auth) SetSecond(ctx context.Context, name, key, code string) error {
-	at, ok := a.step(key, code)
+// SetTOTP stores the TOTP secret key for the named user, provided that code is currently valid for it.
+func (a *Auth) SetTOTP(ctx context.Context, name, key, code string) error {
+	at, ok := a.matchTOTPStep(key, code)
 	if !ok || a.sealed == nil {
 		return errCode
 	}
@@ -130,10 +133,11 @@ func (a *Auth) SetSecond(ctx context.Context, name, key, code string) error {
 		return err
 	}
 	_, version, _ := a.sealed.Get(KindSecond, cleanName(name))
-	return a.keepSecond(ctx, name, second{Key: key, Last: at}, version)
+	return a.saveTOTP(ctx, name, storedTOTP{Key: key, Last: at}, version)
 }
 
-func (a *Auth) keepSecond(ctx context.Context, name string, s second, version uint64) error {
+// saveTOTP writes a user's TOTP state to the encrypted store if the stored version still equals version.
+func (a *Auth) saveTOTP(ctx context.Context, name string, s storedTOTP, version uint64) error {
 	raw, err := json.Marshal(s)
 	if err != nil {
 		return err
@@ -141,36 +145,38 @@ func (a *Auth) keepSecond(ctx context.Context, name string, s second, version ui
 	return a.sealed.Put(ctx, KindSecond, cleanName(name), raw, version)
 }
 
-// DropSecond takes a user's factor away: by themselves, or by an admin when the phone is lost.
-func (a *Auth) DropSecond(ctx context.Context, name string) error {
+// RemoveTOTP deletes a user's TOTP secret, at the user's request or by an admin after the phone is lost.
+func (a *Auth) RemoveTOTP(ctx context.Context, name string) error {
 	if a.sealed == nil {
 		return nil
 	}
 	return a.sealed.Delete(ctx, KindSecond, cleanName(name))
 }
 
-// codeMark begins what is signed for Confirm, so that it is no session.
-const codeMark = "recto code 1\n"
+// mfaTokenPrefix is the domain separator of the signed tokens that ConfirmTOTP accepts. It prevents their use as
+// session tokens.
+const mfaTokenPrefix = "recto code 1\n"
 
-// needsCode gives the error that asks a user for their second factor, or to set one up where that is demanded; nil when
-// the password is enough.
-func (a *Auth) needsCode(ctx context.Context, acc account) error {
-	code, passkey := a.HasSecond(acc.Name), a.HasPasskey(acc.Name)
+// requireSecondFactor returns an *MFARequiredError if acc must present a second factor, an *EnrolmentRequiredError
+// if the policy requires setting one up, and nil if the password is sufficient.
+func (a *Auth) requireSecondFactor(ctx context.Context, acc account) error {
+	code, passkey := a.HasTOTP(acc.Name), a.HasPasskey(acc.Name)
 	switch {
-	case !code && !a.demands(acc):
+	case !code && !a.requiresMFA(acc):
 		return nil
 	case !code && !passkey:
-		return a.secondMissing(ctx, acc)
+		return a.newEnrolmentError(ctx, acc)
 	}
-	token, err := a.proved(ctx, codeMark, acc)
+	token, err := a.signChallenge(ctx, mfaTokenPrefix, acc)
 	if err != nil {
 		return err
 	}
-	return &CodeNeeded{Token: token, Passkey: !code}
+	return &MFARequiredError{Token: token, Passkey: !code}
 }
 
-// proved signs that somebody's password was right, for a next step.
-func (a *Auth) proved(ctx context.Context, mark string, acc account) (string, error) {
+// signChallenge returns a signed token stating that the password of acc was verified. The prefix mark binds the
+// token to one next step of the sign-in.
+func (a *Auth) signChallenge(ctx context.Context, mark string, acc account) (string, error) {
 	key, err := a.sessionKey(ctx)
 	if err != nil {
 		return "", err
@@ -183,10 +189,11 @@ func (a *Auth) proved(ctx context.Context, mark string, acc account) (string, er
 	return b64.EncodeToString(body) + "." + b64.EncodeToString(mac(key, append([]byte(mark), body...))), nil
 }
 
-// proving gives the account of proved, for five minutes. Errors: Unauthorized.
-func (a *Auth) proving(mark, token string) (account, error) {
+// verifyChallenge verifies a token from signChallenge, which is valid for five minutes, and returns its account.
+// Errors: Unauthorized.
+func (a *Auth) verifyChallenge(mark, token string) (account, error) {
 	c, err := a.signed(mark, token)
-	if err != nil || a.cfg.Clock().Sub(time.Unix(c.Start, 0)) > codeTime {
+	if err != nil || a.cfg.Clock().Sub(time.Unix(c.Start, 0)) > challengeTTL {
 		return account{}, errSession
 	}
 	acc, _, err := a.account(c.User)
@@ -196,10 +203,10 @@ func (a *Auth) proving(mark, token string) (account, error) {
 	return acc, nil
 }
 
-// Confirm opens the session of somebody whose password was right, with the token of CodeNeeded. Errors: Unauthorized,
-// Invalid for a wrong code, *Throttled.
-func (a *Auth) Confirm(ctx context.Context, token, code, addr string) (Session, error) {
-	acc, err := a.proving(codeMark, token)
+// ConfirmTOTP completes a sign-in: it verifies the token of an MFARequiredError and the TOTP code, and opens a
+// session. Errors: Unauthorized, Invalid for a wrong code, *Throttled.
+func (a *Auth) ConfirmTOTP(ctx context.Context, token, code, addr string) (Session, error) {
+	acc, err := a.verifyChallenge(mfaTokenPrefix, token)
 	if err != nil {
 		return Session{}, err
 	}
@@ -210,17 +217,17 @@ func (a *Auth) Confirm(ctx context.Context, token, code, addr string) (Session, 
 		return Session{}, errSession
 	}
 	raw, version, ok := a.sealed.Get(KindSecond, acc.Name)
-	var s second
+	var s storedTOTP
 	if !ok || json.Unmarshal(raw, &s) != nil {
 		return Session{}, errSession
 	}
-	at, ok := a.step(s.Key, code)
+	at, ok := a.matchTOTPStep(s.Key, code)
 	if !ok || at <= s.Last {
 		return Session{}, errCode
 	}
 	s.Last = at
-	if err := a.keepSecond(ctx, acc.Name, s, version); err != nil {
-		if doc.CodeOf(err) == doc.Conflict { // somebody used the same code in this moment
+	if err := a.saveTOTP(ctx, acc.Name, s, version); err != nil {
+		if doc.CodeOf(err) == doc.Conflict { // the same code was used concurrently
 			return Session{}, errCode
 		}
 		return Session{}, err
@@ -229,8 +236,9 @@ func (a *Auth) Confirm(ctx context.Context, token, code, addr string) (Session, 
 	return a.open(ctx, acc)
 }
 
-// Renew opens a new session for somebody who has just changed their own password, which ended all others.
-func (a *Auth) Renew(ctx context.Context, name string) (Session, error) {
+// OpenSession opens a session for the named user without checking credentials. The caller must have authenticated
+// the user, for example by a passkey or by a password change that ended the user's other sessions.
+func (a *Auth) OpenSession(ctx context.Context, name string) (Session, error) {
 	acc, _, err := a.account(name)
 	if err != nil {
 		return Session{}, err

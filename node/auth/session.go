@@ -43,14 +43,14 @@ const settingSessionKey = "session_key"
 var errSession = &doc.Error{Code: doc.Unauthorized, Message: "the session has ended: sign in again"}
 
 // Login checks a password and opens a session. addr is where the guess comes
-// from. Errors: Unauthorized, *CodeNeeded, *Throttled, Unavailable.
+// from. Errors: Unauthorized, *MFARequiredError, *Throttled, Unavailable.
 func (a *Auth) Login(ctx context.Context, name, password, addr string) (Session, error) {
-	if sess, ok := a.tablet(ctx, name, password, addr); ok {
+	if sess, ok := a.loginTablet(ctx, name, password, addr); ok {
 		return sess, nil
 	}
 	acc, err := a.check(ctx, name, password, addr)
 	if err == nil {
-		err = a.needsCode(ctx, acc)
+		err = a.requireSecondFactor(ctx, acc)
 	}
 	if err != nil {
 		return Session{}, err
@@ -70,7 +70,7 @@ func (a *Auth) check(ctx context.Context, name, password, addr string) (account,
 	}
 	acc, version, err := a.account(name)
 	if known := err == nil && acc.From == ""; !known && len(a.outside) > 0 && (err == nil || doc.CodeOf(err) == doc.NotFound) {
-		return a.checkOutside(ctx, name, password, addr)
+		return a.checkExternalPassword(ctx, name, password, addr)
 	}
 	phc := acc.Hash
 	if err != nil {
@@ -168,7 +168,7 @@ func (a *Auth) Resume(ctx context.Context, token string) (Session, error) {
 	if err != nil || acc.Epoch != c.Epoch {
 		return Session{}, errSession
 	}
-	a.note(string(ByPassword) + ":" + acc.Name)
+	a.recordUse(string(ByPassword) + ":" + acc.Name)
 	if now.Sub(seen) >= renewEvery {
 		c.Seen = now.Unix()
 		return a.sign(ctx, c, acc.Role)

@@ -11,13 +11,14 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
-// KindSight keeps which documents somebody sees, by principal: user:anna, key:4k2m. Who has no entry sees all. It stands
-// beside users and keys, so that a member of an earlier version that changes one of these leaves it alone.
+// KindSight is the store kind of access scopes, keyed by principal: user:anna, key:4k2m. A principal without an
+// entry sees all documents. Scopes are stored separately from users and keys, so that a node with an earlier
+// version cannot drop them when it rewrites those records.
 const KindSight = "sight"
 
-// Sight says which documents a principal sees. Admins see all: they could let themselves. Others see what they
-// delivered themselves besides what was set.
-func (a *Auth) Sight(p Principal) sight.Sight {
+// AccessScope returns the set of documents that p may see. Admins see all documents, since they could grant
+// themselves access. A restricted principal sees its own uploads in addition to its configured scope.
+func (a *Auth) AccessScope(p Principal) sight.Sight {
 	if p.Kind == Anonymous {
 		return sight.Nobody
 	}
@@ -25,9 +26,9 @@ func (a *Auth) Sight(p Principal) sight.Sight {
 		return sight.Sight{}
 	}
 	own := string(p.Kind) + ":" + p.ID
-	s, err := a.sightOf(own)
+	s, err := a.loadScope(own)
 	if err != nil {
-		return sight.Nobody // damaged: nothing is shown that may be forbidden
+		return sight.Nobody // corrupt entry: fail closed
 	}
 	if s.Limited() {
 		s.Sources = append(s.Sources, own)
@@ -35,52 +36,57 @@ func (a *Auth) Sight(p Principal) sight.Sight {
 	return s
 }
 
-func (a *Auth) sightOf(who string) (s sight.Sight, err error) {
+// loadScope returns the stored access scope of a principal such as user:anna, or the unrestricted zero value if
+// there is none.
+func (a *Auth) loadScope(who string) (s sight.Sight, err error) {
 	_, _, err = a.load(KindSight, who, &s)
 	return s, err
 }
 
-// shown is sightOf for lists of users and keys: nil for who sees all.
-func (a *Auth) shown(kind Kind, id string) *sight.Sight {
-	if s, err := a.sightOf(string(kind) + ":" + id); err == nil && s.Limited() {
+// scopeForListing returns a principal's access scope for display in lists of users and keys, or nil if it is
+// unrestricted.
+func (a *Auth) scopeForListing(kind Kind, id string) *sight.Sight {
+	if s, err := a.loadScope(string(kind) + ":" + id); err == nil && s.Limited() {
 		return &s
 	}
 	return nil
 }
 
-// LimitUser sets which documents a user sees; the zero value: all. Errors: NotFound, Invalid, Conflict for who is proved
-// by another system: their groups say it.
-func (a *Auth) LimitUser(ctx context.Context, name string, s sight.Sight) error {
+// SetUserScope sets which documents a user may see; the zero value allows all. Errors: NotFound, Invalid, Conflict
+// for an external user, whose groups determine the scope.
+func (a *Auth) SetUserScope(ctx context.Context, name string, s sight.Sight) error {
 	acc, _, err := a.account(name)
 	if err != nil {
 		return err
 	}
-	if err := elsewhere(acc, theGroups); err != nil {
+	if err := rejectIfExternal(acc, msgExternalGroups); err != nil {
 		return err
 	}
-	return a.limit(ctx, string(ByPassword)+":"+acc.Name, acc.Role, s)
+	return a.setScope(ctx, string(ByPassword)+":"+acc.Name, acc.Role, s)
 }
 
-// LimitKey sets which documents the holder of an API key sees; the zero value: all. Errors: NotFound, Invalid.
-func (a *Auth) LimitKey(ctx context.Context, id string, s sight.Sight) error {
+// SetKeyScope sets which documents an API key may access; the zero value allows all. Errors: NotFound, Invalid.
+func (a *Auth) SetKeyScope(ctx context.Context, id string, s sight.Sight) error {
 	var key Key
 	if _, ok, err := a.load(KindKey, id, &key); err != nil || !ok {
 		return doc.Errorf(doc.NotFound, "there is no API key %q", id)
 	}
-	return a.limit(ctx, string(ByKey)+":"+id, key.Role, s)
+	return a.setScope(ctx, string(ByKey)+":"+id, key.Role, s)
 }
 
-func (a *Auth) limit(ctx context.Context, who string, role Role, s sight.Sight) error {
+// setScope validates and stores the access scope of a principal. It refuses to restrict an admin.
+func (a *Auth) setScope(ctx context.Context, who string, role Role, s sight.Sight) error {
 	if s = s.Clean(); s.Limited() && role == Admin {
 		return doc.Errorf(doc.Invalid, "admins see all documents: choose another role first")
 	}
-	if err := checkSight(s); err != nil {
+	if err := validateScope(s); err != nil {
 		return err
 	}
-	return a.keepSight(ctx, who, s)
+	return a.saveScope(ctx, who, s)
 }
 
-func (a *Auth) keepSight(ctx context.Context, who string, s sight.Sight) error {
+// saveScope stores the access scope of a principal if it has changed, and deletes the entry if s is unrestricted.
+func (a *Auth) saveScope(ctx context.Context, who string, s sight.Sight) error {
 	var old sight.Sight
 	version, found, err := a.load(KindSight, who, &old)
 	switch {
@@ -91,14 +97,14 @@ func (a *Auth) keepSight(ctx context.Context, who string, s sight.Sight) error {
 	case err == nil && old.Equal(s):
 		return nil
 	}
-	if err := a.canLimit(s); err != nil {
+	if err := a.checkScopeSupported(s); err != nil {
 		return err
 	}
 	return a.save(ctx, KindSight, who, s, version)
 }
 
-// canLimit refuses a limit that would not hold on every member.
-func (a *Auth) canLimit(s sight.Sight) error {
+// checkScopeSupported returns Conflict if s is restricted and some node runs a version that would not enforce it.
+func (a *Auth) checkScopeSupported(s sight.Sight) error {
 	if !s.Limited() || a.cfg.Unlimiting == nil {
 		return nil
 	}
@@ -109,33 +115,34 @@ func (a *Auth) canLimit(s sight.Sight) error {
 }
 
 var (
-	typeForm   = regexp.MustCompile(`^[a-z][a-z0-9_-]{0,62}$`)
-	sourceForm = regexp.MustCompile(`^[a-z]+:[^\s,;=][^,;=]*$`)
+	typeNamePattern = regexp.MustCompile(`^[a-z][a-z0-9_-]{0,62}$`)
+	sourcePattern   = regexp.MustCompile(`^[a-z]+:[^\s,;=][^,;=]*$`)
 )
 
-func checkSight(s sight.Sight) error {
+// validateScope returns Invalid if s contains a malformed document type name or source.
+func validateScope(s sight.Sight) error {
 	for _, t := range s.Types {
-		if !typeForm.MatchString(t) {
+		if !typeNamePattern.MatchString(t) {
 			return doc.Errorf(doc.Invalid, "%q is not a document type: recto types lists them", t)
 		}
 	}
 	for _, from := range s.Sources {
-		if !sourceForm.MatchString(from) {
+		if !sourcePattern.MatchString(from) {
 			return doc.Errorf(doc.Invalid, "%q is not a source: use the form key:ID, user:NAME, folder:PATH, bucket:NAME or mailbox:NAME", from)
 		}
 	}
 	return nil
 }
 
-// shares reads which groups see which documents: "Personnel = contract, identity; Mail room = key:4k2m". What has a colon is
-// a source, the rest are types.
-func (g Groups) shares() (map[string]sight.Sight, error) {
+// parseScopes parses g.Sees into access scopes by group: "Personnel = contract, identity; Mail room = key:4k2m".
+// An item with a colon is a source; any other item is a document type.
+func (g Groups) parseScopes() (map[string]sight.Sight, error) {
 	out := map[string]sight.Sight{}
 	for part := range strings.SplitSeq(g.Sees, ";") {
 		if part = strings.TrimSpace(part); part == "" {
 			continue
 		}
-		at := strings.LastIndex(part, "=") // the name of a group in a directory has some, too
+		at := strings.LastIndex(part, "=") // a distinguished name contains "=" too
 		group := strings.TrimSpace(part[:max(at, 0)])
 		var s sight.Sight
 		for x := range strings.SplitSeq(part[at+1:], ",") {
@@ -148,7 +155,7 @@ func (g Groups) shares() (map[string]sight.Sight, error) {
 		if s = s.Clean(); group == "" || !s.Limited() {
 			return nil, doc.Errorf(doc.Invalid, "%q does not say which documents a group sees: use the form Personnel = contract, identity; Mail room = key:4k2m", part)
 		}
-		if err := checkSight(s); err != nil {
+		if err := validateScope(s); err != nil {
 			return nil, err
 		}
 		out[group] = s
@@ -156,12 +163,12 @@ func (g Groups) shares() (map[string]sight.Sight, error) {
 	return out, nil
 }
 
-// Sight gives what somebody's groups let them see: what all of these see together. Who is in no group that is named sees
-// what * does or, without that, everything.
-func (g Groups) Sight(of []string) sight.Sight {
-	all, err := g.shares()
+// AccessScope returns the union of the access scopes of the given groups. If none of the groups has a scope, it
+// returns the scope of * or, without that, an unrestricted scope.
+func (g Groups) AccessScope(of []string) sight.Sight {
+	all, err := g.parseScopes()
 	if err != nil {
-		return sight.Nobody // it was checked when it was set
+		return sight.Nobody // cannot happen: validated when it was set
 	}
 	var out sight.Sight
 	for name, s := range all {
@@ -175,8 +182,8 @@ func (g Groups) Sight(of []string) sight.Sight {
 	return out.Clean()
 }
 
-// Same says whether a guest still has the role and the sight with which they signed in.
-func (u User) Same(g Guest) bool {
+// Same reports whether external user g still has the role and access scope that were stored for u at sign-in.
+func (u User) Same(g ExternalUser) bool {
 	var s sight.Sight
 	if u.Sees != nil {
 		s = *u.Sees
@@ -184,7 +191,7 @@ func (u User) Same(g Guest) bool {
 	return u.Role == g.Role && (s.Equal(g.Sees) || u.Role == Admin)
 }
 
-// forgetUser removes what stands beside the account of somebody who is not there any more.
-func (a *Auth) forgetUser(ctx context.Context, name string) error {
-	return errors.Join(a.forget(ctx, KindSight, string(ByPassword)+":"+name), a.forget(ctx, KindPasskey, name), a.forget(ctx, KindView, name), a.forget(ctx, KindOwner, name))
+// deleteUserData deletes the access scope, passkeys, saved views and name reservation of a removed user.
+func (a *Auth) deleteUserData(ctx context.Context, name string) error {
+	return errors.Join(a.deleteIfExists(ctx, KindSight, string(ByPassword)+":"+name), a.deleteIfExists(ctx, KindPasskey, name), a.deleteIfExists(ctx, KindView, name), a.deleteIfExists(ctx, KindOwner, name))
 }

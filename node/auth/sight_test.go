@@ -21,19 +21,19 @@ func TestSight(t *testing.T) {
 		}
 	}
 	carla, contracts := Principal{Kind: ByPassword, ID: "carla", Role: Reviewer}, sight.Sight{Types: []string{"contract"}}
-	if a.Sight(carla).Limited() || a.Sight(Principal{}).Sees("contract", "user:carla") {
+	if a.AccessScope(carla).Limited() || a.AccessScope(Principal{}).Sees("contract", "user:carla") {
 		t.Error("who has no limit is limited, or nobody sees something")
 	}
-	if err := a.LimitUser(ctx, "anna", contracts); doc.CodeOf(err) != doc.Invalid {
+	if err := a.SetUserScope(ctx, "anna", contracts); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("an admin is limited: %v", err)
 	}
-	if err := a.LimitUser(ctx, "carla", sight.Sight{Sources: []string{"copier"}}); doc.CodeOf(err) != doc.Invalid {
+	if err := a.SetUserScope(ctx, "carla", sight.Sight{Sources: []string{"copier"}}); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("a source of no kind: %v", err)
 	}
-	if err := a.LimitUser(ctx, "carla", contracts); err != nil {
+	if err := a.SetUserScope(ctx, "carla", contracts); err != nil {
 		t.Fatal(err)
 	}
-	if s := a.Sight(carla); !s.Sees("contract", "") || s.Sees("invoice", "user:anna") || !s.Sees("invoice", "user:carla") {
+	if s := a.AccessScope(carla); !s.Sees("contract", "") || s.Sees("invoice", "user:anna") || !s.Sees("invoice", "user:carla") {
 		t.Errorf("carla sees %+v", s)
 	}
 	users, err := a.ListUsers()
@@ -43,14 +43,14 @@ func TestSight(t *testing.T) {
 	if err := a.DeleteUser(ctx, "carla"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := a.CreateUser(ctx, "carla", "correct horse battery", Reviewer); err != nil || a.Sight(carla).Limited() {
+	if _, err := a.CreateUser(ctx, "carla", "correct horse battery", Reviewer); err != nil || a.AccessScope(carla).Limited() {
 		t.Errorf("a later carla has the limits of the first: %v", err)
 	}
 	key, _, err := a.CreateKey(ctx, "user:anna", "erp", Reader, time.Time{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := a.LimitKey(ctx, key.ID, contracts); err != nil || a.Sight(Principal{Kind: ByKey, ID: key.ID, Role: Reader}).Sees("invoice", "") {
+	if err := a.SetKeyScope(ctx, key.ID, contracts); err != nil || a.AccessScope(Principal{Kind: ByKey, ID: key.ID, Role: Reader}).Sees("invoice", "") {
 		t.Errorf("the key sees everything: %v", err)
 	}
 }
@@ -69,12 +69,12 @@ func TestGroupsSee(t *testing.T) {
 		{[]string{"cn=personnel,ou=groups"}, sight.Sight{Types: []string{"contract", "letter"}}},
 		{[]string{"mail room", "cn=personnel,ou=groups"}, sight.Sight{Types: []string{"contract", "letter"}, Sources: []string{"folder:/srv/a b", "key:4k2m"}}},
 	} {
-		if got := g.Sight(c.groups); !got.Equal(c.want) {
+		if got := g.AccessScope(c.groups); !got.Equal(c.want) {
 			t.Errorf("%q see %+v, want %+v", c.groups, got, c.want)
 		}
 	}
 	g.Sees += "; * = invoice"
-	if got := g.Sight([]string{"staff"}); !got.Equal(sight.Sight{Types: []string{"invoice"}}) {
+	if got := g.AccessScope([]string{"staff"}); !got.Equal(sight.Sight{Types: []string{"invoice"}}) {
 		t.Errorf("others see %+v", got)
 	}
 	for _, wrong := range []string{"Personnel", "= contract", "Personnel =", "Personnel = Contract of work"} {
@@ -95,37 +95,37 @@ func TestDemand(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := a.SetDemand(ctx, "some"); doc.CodeOf(err) != doc.Invalid {
+	if err := a.SetMFAPolicy(ctx, "some"); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("an unknown demand: %v", err)
 	}
-	if err := a.SetDemand(ctx, DemandAdmins); err != nil {
+	if err := a.SetMFAPolicy(ctx, MFAForAdmins); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := a.Login(ctx, "carla", "correct horse battery", "10.0.0.9"); err != nil {
 		t.Errorf("it is for admins: %v", err)
 	}
 	_, err := a.Login(ctx, "anna", "correct horse battery", "10.0.0.9")
-	var missing *SecondMissing
+	var missing *EnrolmentRequiredError
 	if !errors.As(err, &missing) || doc.CodeOf(err) != doc.Unauthorized {
 		t.Fatalf("the password alone: %v", err)
 	}
-	if _, err := a.Confirm(ctx, missing.Token, "000000", "10.0.0.9"); doc.CodeOf(err) != doc.Unauthorized {
+	if _, err := a.ConfirmTOTP(ctx, missing.Token, "000000", "10.0.0.9"); doc.CodeOf(err) != doc.Unauthorized {
 		t.Errorf("the token serves for another step: %v", err)
 	}
-	if _, err := a.Enrol(ctx, missing.Token, missing.Key, "000000", "10.0.0.9"); doc.CodeOf(err) != doc.Invalid || a.HasSecond("anna") {
+	if _, err := a.Enrol(ctx, missing.Token, missing.Key, "000000", "10.0.0.9"); doc.CodeOf(err) != doc.Invalid || a.HasTOTP("anna") {
 		t.Errorf("a wrong code: %v", err)
 	}
 	code, err := totp.GenerateCode(missing.Key, now)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := a.Enrol(ctx, missing.Token, missing.Key, code, "10.0.0.9"); err != nil || !a.HasSecond("anna") {
+	if _, err := a.Enrol(ctx, missing.Token, missing.Key, code, "10.0.0.9"); err != nil || !a.HasTOTP("anna") {
 		t.Errorf("the right code: %v", err)
 	}
 	if _, err := a.Enrol(ctx, missing.Token, missing.Key, code, "10.0.0.9"); doc.CodeOf(err) != doc.Unauthorized {
 		t.Errorf("the password alone replaces a second factor: %v", err)
 	}
-	if err := a.MayDrop("anna", 0); doc.CodeOf(err) != doc.Conflict {
+	if err := a.CheckFactorRemoval("anna", 0); doc.CodeOf(err) != doc.Conflict {
 		t.Errorf("it can be switched off: %v", err)
 	}
 }
@@ -138,18 +138,18 @@ func TestTickets(t *testing.T) {
 	var got string
 	ticket := func() string {
 		t.Helper()
-		text, err := a.Ticket(ctx, "one", "said")
+		text, err := a.IssueTicket(ctx, "one", "said")
 		if err != nil {
 			t.Fatal(err)
 		}
 		return text
 	}
 	first := ticket()
-	if _, err := a.Redeem("two", first, &got); doc.CodeOf(err) != doc.Unauthorized {
+	if _, err := a.RedeemTicket("two", first, &got); doc.CodeOf(err) != doc.Unauthorized {
 		t.Errorf("for another purpose: %v", err)
 	}
 	for _, want := range []doc.Code{"", doc.Unauthorized} {
-		use, err := a.Redeem("one", first, &got)
+		use, err := a.RedeemTicket("one", first, &got)
 		if err != nil || got != "said" {
 			t.Fatalf("%q, %v", got, err)
 		}
@@ -159,7 +159,7 @@ func TestTickets(t *testing.T) {
 	}
 	late := ticket()
 	now = now.Add(6 * time.Minute)
-	if _, err := a.Redeem("one", late, &got); doc.CodeOf(err) != doc.Unauthorized {
+	if _, err := a.RedeemTicket("one", late, &got); doc.CodeOf(err) != doc.Unauthorized {
 		t.Errorf("too late: %v", err)
 	}
 }
@@ -169,25 +169,25 @@ func TestGuestsSeeByTheirGroups(t *testing.T) {
 	t.Parallel()
 	ctx, a := t.Context(), New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, authtest.New())
 	contracts := sight.Sight{Types: []string{"contract"}}
-	g := Guest{Name: "carla", Role: Reviewer, From: "ldap:house", Sees: contracts}
+	g := ExternalUser{Name: "carla", Role: Reviewer, From: "ldap:house", Sees: contracts}
 	for _, sees := range []sight.Sight{contracts, {Types: []string{"letter"}}, {}} {
 		g.Sees = sees
-		s, err := a.Enter(ctx, g)
+		s, err := a.LoginExternal(ctx, g)
 		if err != nil {
 			t.Fatal(err)
 		}
-		users, err := a.Guests("ldap:house")
-		if err != nil || len(users) != 1 || !users[0].Same(g) || a.Sight(s.Principal).Limited() != sees.Limited() || a.Sight(s.Principal).Sees("contract", "") != sees.Sees("contract", "") {
+		users, err := a.ExternalUsers("ldap:house")
+		if err != nil || len(users) != 1 || !users[0].Same(g) || a.AccessScope(s.Principal).Limited() != sees.Limited() || a.AccessScope(s.Principal).Sees("contract", "") != sees.Sees("contract", "") {
 			t.Errorf("with %+v: %+v, %v", sees, users, err)
 		}
-		if users[0].Same(Guest{Role: Reviewer, Sees: sight.Sight{Types: []string{"invoice"}}}) {
+		if users[0].Same(ExternalUser{Role: Reviewer, Sees: sight.Sight{Types: []string{"invoice"}}}) {
 			t.Error("other rights are the same")
 		}
 	}
-	if err := a.LimitUser(ctx, "carla", contracts); doc.CodeOf(err) != doc.Conflict {
+	if err := a.SetUserScope(ctx, "carla", contracts); doc.CodeOf(err) != doc.Conflict {
 		t.Errorf("an admin limits a guest: %v", err)
 	}
-	if err := a.Expel(ctx, g); err != nil {
+	if err := a.Deprovision(ctx, g); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -199,22 +199,22 @@ func TestNoLimitBesideAnEarlierVersion(t *testing.T) {
 	ctx, a := t.Context(), New(Config{Cost: Cost{MemoryKiB: 64, Passes: 1, Threads: 1}, Unlimiting: func() []string { return earlier }}, authtest.New())
 	mustUser(t, a, "carla", Reviewer)
 	contracts := sight.Sight{Types: []string{"contract"}}
-	guest := Guest{Name: "dora", Role: Reader, From: "ldap:house", Sees: contracts}
-	wantCode(t, "a user", a.LimitUser(ctx, "carla", contracts), doc.Conflict)
-	_, err := a.Enter(ctx, guest)
+	guest := ExternalUser{Name: "dora", Role: Reader, From: "ldap:house", Sees: contracts}
+	wantCode(t, "a user", a.SetUserScope(ctx, "carla", contracts), doc.Conflict)
+	_, err := a.LoginExternal(ctx, guest)
 	wantCode(t, "a guest", err, doc.Conflict)
 	if users, err := a.ListUsers(); err != nil || len(users) != 1 || users[0].Sees != nil {
 		t.Errorf("%+v, %v", users, err)
 	}
 	earlier = nil
-	if err := a.LimitUser(ctx, "carla", contracts); err != nil {
+	if err := a.SetUserScope(ctx, "carla", contracts); err != nil {
 		t.Errorf("all are upgraded: %v", err)
 	}
-	if _, err := a.Enter(ctx, guest); err != nil {
+	if _, err := a.LoginExternal(ctx, guest); err != nil {
 		t.Errorf("all are upgraded: %v", err)
 	}
 	earlier = []string{"attic"}
-	if err := a.LimitUser(ctx, "carla", sight.Sight{}); err != nil {
+	if err := a.SetUserScope(ctx, "carla", sight.Sight{}); err != nil {
 		t.Errorf("a limit is lifted: %v", err)
 	}
 }

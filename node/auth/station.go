@@ -17,25 +17,27 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// KindStation keeps how stations sign in, by their user name.
+// KindStation is the store kind of the credentials of stations (scanners and copiers), keyed by login name.
 const KindStation = "station_login"
 
-// StationLogin is how a device signs in that has only fields for a user name and a short password.
+// StationLogin holds the credentials of a scanner or copier that can only sign in with a user name and a short
+// password.
 type StationLogin struct {
-	Key  string   `json:"key"` // whose it is: without that key it is worth nothing
+	Key  string   `json:"key"` // ID of the station's API key; the login is void without it
 	Hash string   `json:"hash"`
-	From []string `json:"from,omitempty"` // addresses of the site that deliver without a password
+	From []string `json:"from,omitempty"` // local addresses that may upload without a password
 }
 
 const (
-	shortPassword = 10 // characters of 5 random bits each, typed on the panel of a copier
-	longestLogin  = 20 // characters: some panels take no more
-	mostNamesakes = 1000
+	stationPasswordLength = 10 // characters of 5 random bits each, typed on the panel of a copier
+	maxLoginLength        = 20 // characters: the limit of some panels
+	maxLoginSuffix        = 1000
 )
 
-// OpenStation gives the holder of a station's key a user name, and a new password in place of the old one.
-// From are addresses of the site from which it delivers without; nil leaves them as they are.
-func (a *Auth) OpenStation(ctx context.Context, key string, from []string) (login, password string, err error) {
+// IssueStationLogin creates a login name for the station with the given API key ID if it has none, and replaces
+// its password with a new one. From lists the local addresses that may upload without a password; nil leaves them
+// unchanged.
+func (a *Auth) IssueStationLogin(ctx context.Context, key string, from []string) (login, password string, err error) {
 	var owner storedKey
 	if _, ok, err := a.load(KindKey, key, &owner); err != nil || !ok {
 		return "", "", doc.Errorf(doc.NotFound, "there is no API key %q", key)
@@ -44,27 +46,27 @@ func (a *Auth) OpenStation(ctx context.Context, key string, from []string) (logi
 		return "", "", doc.Errorf(doc.Invalid, "short passwords are for the role station only")
 	}
 	for _, f := range from {
-		if _, err := siteNetwork(f); err != nil {
+		if _, err := parsePrivatePrefix(f); err != nil {
 			return "", "", err
 		}
 	}
-	raw, err := a.random(shortPassword)
+	raw, err := a.random(stationPasswordLength)
 	if err != nil {
 		return "", "", err
 	}
-	password = keyEncoding.EncodeToString(raw)[:shortPassword]
+	password = keyEncoding.EncodeToString(raw)[:stationPasswordLength]
 	hash, err := a.hasher.hash(ctx, password)
 	if err != nil {
 		return "", "", err
 	}
-	if login, old, version := a.loginOf(key); login != "" {
+	if login, old, version := a.findStationLogin(key); login != "" {
 		if from == nil {
 			from = old.From
 		}
 		return login, password, a.save(ctx, KindStation, login, StationLogin{Key: key, Hash: hash, From: from}, version)
 	}
-	name := loginFor(owner.Name)
-	for n := 1; n < mostNamesakes; n++ {
+	name := deriveLoginName(owner.Name)
+	for n := 1; n < maxLoginSuffix; n++ {
 		login := name
 		if n > 1 {
 			login = fmt.Sprintf("%s%d", name, n)
@@ -79,8 +81,9 @@ func (a *Auth) OpenStation(ctx context.Context, key string, from []string) (logi
 
 var notInLogin = regexp.MustCompile(`[^a-z0-9]+`)
 
-// loginFor makes a user name that can be typed on any panel: Empfang, 2. Stock becomes empfang2stock.
-func loginFor(name string) string {
+// deriveLoginName converts a station's name to a login name that can be typed on any panel: "Empfang, 2. Stock"
+// becomes "empfang2stock".
+func deriveLoginName(name string) string {
 	plain := strings.Map(func(r rune) rune {
 		if unicode.Is(unicode.Mn, r) {
 			return -1
@@ -90,11 +93,12 @@ func loginFor(name string) string {
 	if plain = notInLogin.ReplaceAllString(plain, ""); plain == "" {
 		return "station"
 	}
-	return plain[:min(len(plain), longestLogin)]
+	return plain[:min(len(plain), maxLoginLength)]
 }
 
-// loginOf finds the user name that belongs to a key; empty when it has none.
-func (a *Auth) loginOf(key string) (login string, s StationLogin, version uint64) {
+// findStationLogin returns the login name, credentials and entry version for an API key ID. The name is empty if
+// the key has no login.
+func (a *Auth) findStationLogin(key string) (login string, s StationLogin, version uint64) {
 	for login, raw := range a.store.List(KindStation) {
 		if json.Unmarshal(raw, &s) == nil && s.Key == key {
 			version, _, err := a.load(KindStation, login, &s)
@@ -106,26 +110,26 @@ func (a *Auth) loginOf(key string) (login string, s StationLogin, version uint64
 	return "", StationLogin{}, 0
 }
 
-// CheckStation gives the principal that signs in with a station's user name and password, or with a whole API
-// key in place of the password. Errors: Unauthorized, *Throttled, Unavailable.
+// CheckStation authenticates a scanner or copier by its login name and password, or by a full API key in place of
+// the password. Errors: Unauthorized, *Throttled, Unavailable.
 func (a *Auth) CheckStation(ctx context.Context, name, password, addr string) (Principal, error) {
 	if strings.HasPrefix(password, keyPrefix) {
 		return a.CheckKey(password)
 	}
-	name, _, _ = strings.Cut(cleanName(name), "@") // some devices want an address there
-	name, password = name[:min(len(name), maxPassword)], asShown(password)
+	name, _, _ = strings.Cut(cleanName(name), "@") // some devices require an e-mail address as the name
+	name, password = name[:min(len(name), maxPassword)], normaliseStationPassword(password)
 	var s StationLogin
 	_, found, err := a.load(KindStation, name, &s)
 	if err != nil {
 		return Principal{}, err
 	}
-	if found && a.proven(s, password) {
-		return a.holder(s)
+	if found && a.isCachedPassword(s, password) {
+		return a.stationPrincipal(s)
 	}
-	a.guessing.Lock() // all stations may come from one address: their sign-ins at the same moment must not look like guesses
+	a.guessing.Lock() // stations may share an address: concurrent sign-ins must not trip the throttle
 	defer a.guessing.Unlock()
-	if found && a.proven(s, password) { // while this one waited
-		return a.holder(s)
+	if found && a.isCachedPassword(s, password) { // verified while waiting for the lock
+		return a.stationPrincipal(s)
 	}
 	if err := a.throttle.enter("station "+name, addr); err != nil {
 		return Principal{}, err
@@ -142,32 +146,35 @@ func (a *Auth) CheckStation(ctx context.Context, name, password, addr string) (P
 		return Principal{}, errSignIn
 	}
 	a.throttle.forgive("station "+name, addr)
-	a.proofs.Store(s.Key, proof(s, password))
-	return a.holder(s)
+	a.proofs.Store(s.Key, passwordCacheDigest(s, password))
+	return a.stationPrincipal(s)
 }
 
-// asShown undoes what panels and people make of a password: capitals, and letters that look like digits.
-func asShown(password string) string {
+// normaliseStationPassword undoes common typing errors: it converts to lower case, maps o to 0 and i and l to 1,
+// and removes spaces and hyphens.
+func normaliseStationPassword(password string) string {
 	return strings.NewReplacer("o", "0", "i", "1", "l", "1", " ", "", "-", "").Replace(strings.ToLower(password))
 }
 
-// proven says whether this password was right before: a device that delivers each page by itself signs in each
-// time, and shall not cost a slow hash each time.
-func (a *Auth) proven(s StationLogin, password string) bool {
+// isCachedPassword reports whether password has already been verified for s. A device that uploads each page
+// separately signs in every time, which must not cost a slow hash every time.
+func (a *Auth) isCachedPassword(s StationLogin, password string) bool {
 	known, ok := a.proofs.Load(s.Key)
 	if !ok {
 		return false
 	}
-	was, now := known.([sha256.Size]byte), proof(s, password)
+	was, now := known.([sha256.Size]byte), passwordCacheDigest(s, password)
 	return subtle.ConstantTimeCompare(was[:], now[:]) == 1
 }
 
-// proof ends with the password that it was made for, as that has another hash.
-func proof(s StationLogin, password string) [sha256.Size]byte {
+// passwordCacheDigest returns the fast digest under which a verified password is cached. It covers the stored
+// hash, so a password change invalidates it.
+func passwordCacheDigest(s StationLogin, password string) [sha256.Size]byte {
 	return sha256.Sum256([]byte(s.Hash + "\n" + password))
 }
 
-// StationAt gives the station that delivers from an address without a password.
+// StationAt returns the station that may upload from IP address addr without a password, and reports whether there
+// is one.
 func (a *Auth) StationAt(addr string) (Principal, bool) {
 	at, err := netip.ParseAddr(addr)
 	if err != nil {
@@ -179,8 +186,8 @@ func (a *Auth) StationAt(addr string) (Principal, bool) {
 			continue
 		}
 		for _, f := range s.From {
-			if n, err := siteNetwork(f); err == nil && n.Contains(at.Unmap().WithZone("")) {
-				if p, err := a.holder(s); err == nil {
+			if n, err := parsePrivatePrefix(f); err == nil && n.Contains(at.Unmap().WithZone("")) {
+				if p, err := a.stationPrincipal(s); err == nil {
 					return p, true
 				}
 			}
@@ -189,8 +196,9 @@ func (a *Auth) StationAt(addr string) (Principal, bool) {
 	return Principal{}, false
 }
 
-// siteNetwork reads an address, or a network, that only machines of the site can have.
-func siteNetwork(s string) (netip.Prefix, error) {
+// parsePrivatePrefix parses an IP address or CIDR network. It returns Invalid unless the address is private or
+// loopback and the prefix has at least 8 bits.
+func parsePrivatePrefix(s string) (netip.Prefix, error) {
 	p, err := netip.ParsePrefix(s)
 	if at, wrong := netip.ParseAddr(s); wrong == nil {
 		p, err = netip.PrefixFrom(at, at.BitLen()), nil
@@ -201,8 +209,9 @@ func siteNetwork(s string) (netip.Prefix, error) {
 	return p.Masked(), nil
 }
 
-// holder gives who holds the key of a station.
-func (a *Auth) holder(s StationLogin) (Principal, error) {
+// stationPrincipal returns the principal for the API key of s and records its use. It returns errSignIn if the key
+// is deleted or expired.
+func (a *Auth) stationPrincipal(s StationLogin) (Principal, error) {
 	var key storedKey
 	_, found, err := a.load(KindKey, s.Key, &key)
 	if err != nil {
@@ -212,42 +221,43 @@ func (a *Auth) holder(s StationLogin) (Principal, error) {
 		return Principal{}, errSignIn
 	}
 	p := Principal{Kind: ByKey, Name: key.Name, ID: key.ID, Role: key.Role}
-	a.note(p.String())
+	a.recordUse(p.String())
 	return p, nil
 }
 
-// StationView is a station as people see it.
+// StationView describes a scanner or copier in listings, without its secrets.
 type StationView struct {
 	Key    string     `json:"key"`
 	Name   string     `json:"name"`
 	Login  string     `json:"login,omitempty"` // empty: it has only its API key
 	From   []string   `json:"from,omitempty"`
-	UsedAt *time.Time `json:"used_at,omitempty"` // last, to some minutes
+	UsedAt *time.Time `json:"used_at,omitempty"` // last use, accurate to a few minutes
 }
 
-// Stations gives all keys of the role station, oldest first, with how their devices sign in.
+// Stations returns all API keys with the station role, oldest first, with their login details.
 func (a *Auth) Stations() ([]StationView, error) {
 	keys, err := a.ListKeys()
 	out := []StationView{}
 	for _, k := range keys {
 		if k.Role == Station {
-			login, s, _ := a.loginOf(k.ID)
+			login, s, _ := a.findStationLogin(k.ID)
 			out = append(out, StationView{Key: k.ID, Name: k.Name, Login: login, From: s.From, UsedAt: k.UsedAt})
 		}
 	}
 	return out, err
 }
 
-// closeStation ends the sign-in that belongs to a key.
-func (a *Auth) closeStation(ctx context.Context, key string) error {
-	if login, _, _ := a.loginOf(key); login != "" {
+// deleteStationLogin deletes the station login of an API key ID, if there is one.
+func (a *Auth) deleteStationLogin(ctx context.Context, key string) error {
+	if login, _, _ := a.findStationLogin(key); login != "" {
 		return a.store.Delete(ctx, KindStation, login)
 	}
 	return nil
 }
 
-// Still says whether what a principal signed in with holds by now: connections of devices stay open.
-func (a *Auth) Still(p Principal) bool {
-	_, err := a.holder(StationLogin{Key: p.ID})
+// KeyStillValid reports whether p authenticated with an API key that still exists and has not expired. Devices
+// keep their connections open, so the key must be rechecked.
+func (a *Auth) KeyStillValid(p Principal) bool {
+	_, err := a.stationPrincipal(StationLogin{Key: p.ID})
 	return p.Kind == ByKey && err == nil
 }

@@ -18,7 +18,7 @@ func TestStation_SignsInWithWhatAPanelCanType(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		login, password, err = a.OpenStation(t.Context(), k.ID, from)
+		login, password, err = a.IssueStationLogin(t.Context(), k.ID, from)
 		if (err == nil) != (role == Station) {
 			t.Fatalf("%s: %v", role, err)
 		}
@@ -39,7 +39,7 @@ func TestStation_SignsInWithWhatAPanelCanType(t *testing.T) {
 		_, err := a.CheckStation(t.Context(), wrong[0], wrong[1], "10.0.0.8")
 		wantCode(t, "wrong sign-in", err, doc.Unauthorized)
 	}
-	_, renewed, err := a.OpenStation(t.Context(), key, nil)
+	_, renewed, err := a.IssueStationLogin(t.Context(), key, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,10 +60,10 @@ func TestStation_AddressesAreOfTheSite(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, from := range []string{"0.0.0.0/0", "8.8.8.8", "copier", "10.0.0.0/4"} {
-		_, _, err := a.OpenStation(t.Context(), k.ID, []string{from})
+		_, _, err := a.IssueStationLogin(t.Context(), k.ID, []string{from})
 		wantCode(t, from, err, doc.Invalid)
 	}
-	if _, _, err := a.OpenStation(t.Context(), k.ID, []string{"10.0.0.7", "192.168.4.0/24"}); err != nil {
+	if _, _, err := a.IssueStationLogin(t.Context(), k.ID, []string{"10.0.0.7", "192.168.4.0/24"}); err != nil {
 		t.Fatal(err)
 	}
 	for addr, want := range map[string]bool{"10.0.0.7": true, "::ffff:10.0.0.7": true, "192.168.4.200": true, "10.0.0.8": false, "": false} {
@@ -85,7 +85,7 @@ func TestStation_ManyAreNoGuesses(t *testing.T) {
 				t.Error(err)
 				return
 			}
-			login, password, err := a.OpenStation(t.Context(), k.ID, nil)
+			login, password, err := a.IssueStationLogin(t.Context(), k.ID, nil)
 			if err != nil {
 				t.Error(err)
 				return

@@ -15,7 +15,7 @@ func TestTablet(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	login, password, err := a.OpenStation(t.Context(), k.ID, nil)
+	login, password, err := a.IssueStationLogin(t.Context(), k.ID, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +38,7 @@ func TestTablet(t *testing.T) {
 	if person := mustLogin(t, a, login); person.Principal.Role != Admin {
 		t.Errorf("a person of the same name: %+v", person)
 	}
-	if _, _, err := a.OpenStation(t.Context(), k.ID, nil); err != nil {
+	if _, _, err := a.IssueStationLogin(t.Context(), k.ID, nil); err != nil {
 		t.Fatal(err)
 	}
 	_, err = a.Resume(t.Context(), s.Token)

@@ -12,57 +12,60 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// KindPasskey keeps the passkeys of users, by name. Package passkey knows what is in it.
+// KindPasskey is the store kind of passkeys, keyed by user name. Package passkey defines the format.
 const KindPasskey = "passkey"
 
-// HasPasskey says whether a user has one.
+// HasPasskey reports whether the named user has a passkey.
 func (a *Auth) HasPasskey(name string) bool {
 	_, _, ok := a.store.Get(KindPasskey, cleanName(name))
 	return ok
 }
 
-// AnyPasskey says whether anybody has one.
+// AnyPasskey reports whether any user has a passkey.
 func (a *Auth) AnyPasskey() bool { return len(a.store.List(KindPasskey)) > 0 }
 
-// Local refuses somebody whom another system proves: whoever is let in there is let in here.
+// Local returns Conflict if the named user is an external user, whose sign-in only the identity provider controls.
 func (a *Auth) Local(name string) error {
 	acc, _, err := a.account(name)
 	if err != nil {
 		return err
 	}
-	return elsewhere(acc, thePassword)
+	return rejectIfExternal(acc, msgExternalPassword)
 }
 
-// Lost takes away everything by which a user signs in beside the password: the phone is lost.
-func (a *Auth) Lost(ctx context.Context, name string) error {
+// ResetSecondFactors deletes the user's TOTP secret and passkeys, for example after the phone is lost.
+func (a *Auth) ResetSecondFactors(ctx context.Context, name string) error {
 	if _, _, err := a.account(name); err != nil {
 		return err
 	}
-	if err := a.DropSecond(ctx, name); err != nil {
+	if err := a.RemoveTOTP(ctx, name); err != nil {
 		return err
 	}
-	return a.forget(ctx, KindPasskey, cleanName(name))
+	return a.deleteIfExists(ctx, KindPasskey, cleanName(name))
 }
 
-// forget removes an entry that may not be there.
-func (a *Auth) forget(ctx context.Context, kind, key string) error {
+// deleteIfExists deletes a store entry. A missing entry is not an error.
+func (a *Auth) deleteIfExists(ctx context.Context, kind, key string) error {
 	if _, _, ok := a.store.Get(kind, key); !ok {
 		return nil
 	}
 	return a.store.Delete(ctx, kind, key)
 }
 
-// ticket is what the site hands out in the middle of something, to get it back unchanged.
+// ticket is the signed, expiring state that a client carries between the steps of a flow and must return
+// unchanged.
 type ticket struct {
 	ID   string          `json:"i"`
 	Ends int64           `json:"e"` // Unix seconds
 	Of   json.RawMessage `json:"v"`
 }
 
-func ticketMark(purpose string) []byte { return []byte("recto ticket " + purpose + "\n") }
+// ticketPrefix returns the domain separator that binds a ticket's signature to its purpose.
+func ticketPrefix(purpose string) []byte { return []byte("recto ticket " + purpose + "\n") }
 
-// Ticket signs v for a purpose. Whoever has it can read v, and change nothing.
-func (a *Auth) Ticket(ctx context.Context, purpose string, v any) (string, error) {
+// IssueTicket returns v as a signed token for the given purpose, valid for five minutes. The holder can read v but
+// not modify it.
+func (a *Auth) IssueTicket(ctx context.Context, purpose string, v any) (string, error) {
 	id, err := a.random(12)
 	if err != nil {
 		return "", err
@@ -76,23 +79,23 @@ func (a *Auth) Ticket(ctx context.Context, purpose string, v any) (string, error
 		return "", fmt.Errorf("encode a ticket: %w", err)
 	}
 	b64 := base64.RawURLEncoding
-	body, err := json.Marshal(ticket{ID: b64.EncodeToString(id), Ends: a.cfg.Clock().Add(codeTime).Unix(), Of: raw})
+	body, err := json.Marshal(ticket{ID: b64.EncodeToString(id), Ends: a.cfg.Clock().Add(challengeTTL).Unix(), Of: raw})
 	if err != nil {
 		return "", fmt.Errorf("encode a ticket: %w", err)
 	}
-	return b64.EncodeToString(body) + "." + b64.EncodeToString(mac(key, append(ticketMark(purpose), body...))), nil
+	return b64.EncodeToString(body) + "." + b64.EncodeToString(mac(key, append(ticketPrefix(purpose), body...))), nil
 }
 
-// Redeem reads a ticket for its purpose into v, within five minutes. Whoever has proven the rest calls use, which works
-// once, on whichever member: only then anything is written down, so that strangers cannot fill the shared state. Errors of
-// both: Unauthorized.
-func (a *Auth) Redeem(purpose, text string, v any) (use func(context.Context) error, err error) {
+// RedeemTicket verifies an unexpired ticket for the given purpose and decodes it into v. After authenticating the
+// rest of the request, the caller calls use, which succeeds only once across all nodes. Nothing is stored before
+// that, so anonymous clients cannot fill the shared state. Errors of both: Unauthorized.
+func (a *Auth) RedeemTicket(purpose, text string, v any) (use func(context.Context) error, err error) {
 	head, tail, ok := strings.Cut(text, ".")
 	b64 := base64.RawURLEncoding
 	body, err := b64.DecodeString(head)
 	sum, wrong := b64.DecodeString(tail)
 	key, _, found := a.store.Get(KindSetting, settingSessionKey)
-	if !ok || err != nil || wrong != nil || !found || !hmac.Equal(sum, mac(key, append(ticketMark(purpose), body...))) {
+	if !ok || err != nil || wrong != nil || !found || !hmac.Equal(sum, mac(key, append(ticketPrefix(purpose), body...))) {
 		return nil, errSession
 	}
 	var t ticket
@@ -107,7 +110,7 @@ func (a *Auth) Redeem(purpose, text string, v any) (use func(context.Context) er
 		a.tidyRevoked(ctx)
 		err := a.save(ctx, KindRevoked, t.ID, ends.UTC(), 0)
 		if doc.CodeOf(err) == doc.Conflict {
-			return errSession // used
+			return errSession // already used
 		}
 		return err
 	}, nil

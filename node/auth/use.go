@@ -9,20 +9,20 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// usePeriod is how much older than the truth a stored last use may be.
-const usePeriod = 5 * time.Minute
+// lastUseResolution is how far a stored last-use time may lag behind the actual last use.
+const lastUseResolution = 5 * time.Minute
 
-// note remembers that a principal was here. Only SaveUses writes it down: a request
+// recordUse records in memory that a principal was just active. Only SaveUses persists the time, because a request
 // must not wait for the control state.
-func (a *Auth) note(id string) {
+func (a *Auth) recordUse(id string) {
 	now := a.cfg.Clock().UTC()
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.uses[id] = now
 }
 
-// SaveUses tells the other members who was here, so that lists say when a key or a
-// user was last used. It is to be called every few minutes.
+// SaveUses writes the recorded last-use times of users and keys to the shared state, so that all nodes can list
+// them. Call it every few minutes.
 func (a *Auth) SaveUses(ctx context.Context) error {
 	a.mu.Lock()
 	uses := a.uses
@@ -31,7 +31,7 @@ func (a *Auth) SaveUses(ctx context.Context) error {
 	for id, at := range uses {
 		var known time.Time
 		version, _, err := a.load(KindUse, id, &known)
-		if err != nil || at.Sub(known) < usePeriod {
+		if err != nil || at.Sub(known) < lastUseResolution {
 			continue
 		}
 		if err := a.save(ctx, KindUse, id, at, version); err != nil && doc.CodeOf(err) != doc.Conflict {
@@ -41,7 +41,7 @@ func (a *Auth) SaveUses(ctx context.Context) error {
 	return nil
 }
 
-// lastUse gives when a principal was last here, or nil.
+// lastUse returns the time at which a principal was last active, or nil if that is unknown.
 func (a *Auth) lastUse(id string) *time.Time {
 	a.mu.Lock()
 	at, ok := a.uses[id]
@@ -55,9 +55,8 @@ func (a *Auth) lastUse(id string) *time.Time {
 	return nil
 }
 
-// Named gives the name that people know a principal by, as records and logs hold
-// it: anna for user:anna, and for a key the name it was given, also after it was
-// removed. What is no principal stays as it is.
+// Named returns the display name for a principal as stored in records and logs: anna for user:anna, and for an API
+// key its name, even after the key is deleted. Any other string is returned unchanged.
 func (a *Auth) Named(by string) string {
 	if name, ok := strings.CutPrefix(by, string(ByPassword)+":"); ok {
 		return name

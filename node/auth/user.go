@@ -70,7 +70,7 @@ func (a *Auth) ListUsers() ([]User, error) {
 		if err != nil {
 			return nil, err
 		}
-		acc.SeenAt, acc.Sees = a.lastUse(string(ByPassword)+":"+name), a.shown(ByPassword, name)
+		acc.SeenAt, acc.Sees = a.lastUse(string(ByPassword)+":"+name), a.scopeForListing(ByPassword, name)
 		out = append(out, acc.User)
 	}
 	slices.SortFunc(out, func(x, y User) int { return strings.Compare(x.Name, y.Name) })
@@ -108,7 +108,7 @@ func (a *Auth) CreateUser(ctx context.Context, name, password string, role Role)
 // add stores a new local user, who inherits nothing from an earlier user of the same name.
 func (a *Auth) add(ctx context.Context, u User, hash string) (User, error) {
 	if _, _, taken := a.store.Get(KindUser, u.Name); !taken {
-		if err := a.forgetUser(ctx, u.Name); err != nil {
+		if err := a.deleteUserData(ctx, u.Name); err != nil {
 			return User{}, err
 		}
 	}
@@ -158,7 +158,7 @@ func (a *Auth) setPassword(ctx context.Context, name, password string, may func(
 		return err
 	}
 	return a.change(ctx, name, func(acc *account) error {
-		if err := cmp.Or(may(*acc), elsewhere(*acc, thePassword)); err != nil {
+		if err := cmp.Or(may(*acc), rejectIfExternal(*acc, msgExternalPassword)); err != nil {
 			return err
 		}
 		acc.Hash, acc.Link, acc.Invited = hash, nil, false
@@ -184,7 +184,7 @@ func (a *Auth) SetRole(ctx context.Context, name string, role Role) error {
 	a.admins.Lock()
 	defer a.admins.Unlock()
 	return a.change(ctx, name, func(acc *account) error {
-		if err := elsewhere(*acc, theGroups); err != nil {
+		if err := rejectIfExternal(*acc, msgExternalGroups); err != nil {
 			return err
 		}
 		if acc.Role == Admin && role != Admin {
@@ -213,7 +213,7 @@ func (a *Auth) DeleteUser(ctx context.Context, name string) error {
 	defer a.admins.Unlock()
 	acc, _, err := a.account(name)
 	if _, _, reserved := a.store.Get(KindOwner, cleanName(name)); reserved && doc.CodeOf(err) == doc.NotFound {
-		return a.forgetUser(ctx, cleanName(name)) // of an external user who was signed out
+		return a.deleteUserData(ctx, cleanName(name)) // of an external user who was signed out
 	}
 	if err != nil {
 		return err
@@ -223,10 +223,10 @@ func (a *Auth) DeleteUser(ctx context.Context, name string) error {
 			return err
 		}
 	}
-	if err := errors.Join(a.DropSecond(ctx, acc.Name), a.store.Delete(ctx, KindUser, acc.Name)); err != nil {
+	if err := errors.Join(a.RemoveTOTP(ctx, acc.Name), a.store.Delete(ctx, KindUser, acc.Name)); err != nil {
 		return fmt.Errorf("delete user %q: %w", acc.Name, err)
 	}
-	_ = a.forgetUser(ctx, acc.Name)                                   // else when a later user of this name is added
+	_ = a.deleteUserData(ctx, acc.Name)                               // else when a later user of this name is added
 	_ = a.store.Delete(ctx, KindUse, string(ByPassword)+":"+acc.Name) // left over, it would only be shown of a later user of this name
 	return nil
 }

@@ -13,7 +13,7 @@ func TestViews(t *testing.T) {
 	t.Parallel()
 	a, ctx := New(Config{}, authtest.New()), t.Context()
 	for _, v := range []View{{"to pay", "type=invoice"}, {" Müller  Dach ", "vendor=m%C3%BCller"}, {"to pay", "type=invoice&state=done"}} {
-		if err := a.KeepView(ctx, "anna", v); err != nil {
+		if err := a.SaveView(ctx, "anna", v); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -24,11 +24,11 @@ func TestViews(t *testing.T) {
 		t.Errorf("ben has anna's: %v", got)
 	}
 	for _, v := range []View{{"", "type=invoice"}, {strings.Repeat("x", 61), ""}, {"long", strings.Repeat("x", 1001)}} {
-		if err := a.KeepView(ctx, "anna", v); doc.CodeOf(err) != doc.Invalid {
+		if err := a.SaveView(ctx, "anna", v); doc.CodeOf(err) != doc.Invalid {
 			t.Errorf("%.20q is kept: %v", v.Name, err)
 		}
 	}
-	if err := a.DropView(ctx, "anna", "to pay"); err != nil || len(a.Views("anna")) != 1 {
+	if err := a.DeleteView(ctx, "anna", "to pay"); err != nil || len(a.Views("anna")) != 1 {
 		t.Errorf("%v: left are %v", err, a.Views("anna"))
 	}
 }

@@ -1,5 +1,5 @@
-// Package background runs the goroutines of one part of the node: they end
-// together, and whoever closes the part waits for them first.
+// Package background manages the goroutines of one component of a node. They are cancelled together, and closing
+// the component waits for them.
 package background
 
 import (
@@ -8,26 +8,27 @@ import (
 	"time"
 )
 
-// Group is the goroutines of one part. The zero value is not ready; use New.
+// Group is a set of goroutines that are stopped together. The zero value is not usable; use New.
 type Group struct {
 	ctx    context.Context
 	cancel context.CancelFunc
 	wg     sync.WaitGroup
 }
 
-// New makes an empty group.
+// New returns an empty Group.
 func New() *Group {
 	g := &Group{}
 	g.ctx, g.cancel = context.WithCancel(context.Background())
 	return g
 }
 
-// Go starts fn, which returns soon after its context ends.
+// Go runs fn in a new goroutine. fn must return promptly once its context is cancelled.
 func (g *Group) Go(fn func(context.Context)) {
 	g.wg.Go(func() { fn(g.ctx) })
 }
 
-// Every runs fn at once and again after each period.
+// Every runs fn in a goroutine, immediately and then again one period after each return, until the group is
+// stopped.
 func (g *Group) Every(period time.Duration, fn func(context.Context)) {
 	g.Go(func(ctx context.Context) {
 		for {
@@ -39,7 +40,8 @@ func (g *Group) Every(period time.Duration, fn func(context.Context)) {
 	})
 }
 
-// Retry runs fn, and again a second after each failure, which onError is told.
+// Retry runs fn in a goroutine until it succeeds or the group is stopped. After each failure it calls onError and
+// waits one second.
 func (g *Group) Retry(fn func(context.Context) error, onError func(error)) {
 	g.Go(func(ctx context.Context) {
 		for {
@@ -55,13 +57,13 @@ func (g *Group) Retry(fn func(context.Context) error, onError func(error)) {
 	})
 }
 
-// Stop ends all goroutines and waits for them.
+// Stop cancels all goroutines and waits for them to return.
 func (g *Group) Stop() {
 	g.cancel()
 	g.wg.Wait()
 }
 
-// Pause waits for d and says whether ctx is still alive.
+// Pause sleeps for d and returns true, or returns false as soon as ctx is cancelled.
 func Pause(ctx context.Context, d time.Duration) bool {
 	t := time.NewTimer(d)
 	defer t.Stop()

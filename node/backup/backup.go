@@ -1,7 +1,7 @@
-// Package backup writes and reads backups: a tar stream of every object of the blob
-// store, or of those that came since an earlier backup, then the control state, then an end mark with the counts, so that one that was
-// cut is noticed. Objects are immutable, so a backup of a running node is whole: what
-// arrives while it runs may or may not be in it, nothing is ever half in it.
+// Package backup writes and reads backups. A backup is a tar stream of all objects in the blob store, or those
+// added since an earlier backup, followed by the control state and an end marker with the counts, so that
+// truncation is detected. Objects are immutable, so a backup of a running node is consistent: an object that
+// arrives during the backup is either included completely or not at all.
 package backup
 
 import (
@@ -29,32 +29,31 @@ const (
 	maxControl    = 256 << 20 // bytes; the control state is kilobytes
 )
 
-// clocks is by how much the clocks of members may differ: what a backup from then on holds
-// begins so much earlier, and what is in both does no harm.
-const clocks = time.Hour
+// maxClockSkew is how far the clocks of nodes may differ. An incremental backup starts that much earlier; objects
+// that end up in both backups do no harm.
+const maxClockSkew = time.Hour
 
-// Source says whose backup it is and what writes its control state.
+// Source identifies the node that is backed up and provides the function that writes its control state.
 type Source struct {
 	Version string // of the program
 	Node    string
 	Control func(io.Writer) error
 }
 
-// Write writes all objects of store and the control state to w; with after, only those
-// objects that came since a backup that was begun then.
+// Write writes all objects of store and the control state to w. If after is not zero, the backup is incremental:
+// it contains only the objects added since a backup that started at that time.
 //
-// If ctx was made by blob.AllowGaps, Write leaves out damaged objects and those that only
-// unreachable nodes hold. It then finishes the backup, marks it as incomplete, and returns
-// ErrIncomplete.
+// If ctx was made by blob.AllowGaps, Write leaves out damaged objects and those that only unreachable nodes hold.
+// It then finishes the backup, marks it as incomplete, and returns ErrIncomplete.
 func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, after time.Time) error {
 	tw := tar.NewWriter(w)
 	mark := Manifest{Format: 1, Version: from.Version, Node: from.Node, At: time.Now().UTC(), After: after}
 	since := after
 	if !after.IsZero() {
-		since = after.Add(-clocks)
+		since = after.Add(-maxClockSkew)
 	}
 	err := blob.Since(ctx, store, since, func(i blob.Info) error {
-		if strings.HasPrefix(i.Key, "check/") { // a probe under way
+		if strings.HasPrefix(i.Key, "check/") { // a temporary health check object
 			return nil
 		}
 		f, err := store.Open(ctx, i.Key)
@@ -105,13 +104,13 @@ func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, afte
 // ErrIncomplete reports a backup that was written to its end but may lack objects.
 var ErrIncomplete = errors.New("the backup may be incomplete")
 
-// Objects is where a backup is brought: a blob.Store, as far as it takes part.
+// Objects is the subset of blob.Store that is needed to restore a backup.
 type Objects interface {
 	Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sha256.Size]byte, size int64, existed bool, err error)
 	Put(ctx context.Context, key string, r io.Reader, size int64) error
 }
 
-// Check says whether a backup could be restored: it does all that Read does, and keeps nothing.
+// Check returns nil if the backup in r could be restored. It performs all the checks of Read but stores nothing.
 func Check(ctx context.Context, r io.Reader) error {
 	_, err := Verify(ctx, r)
 	return err
@@ -119,20 +118,20 @@ func Check(ctx context.Context, r io.Reader) error {
 
 // Verify reads a whole backup and checks its objects against their digests without storing them.
 func Verify(ctx context.Context, r io.Reader) (Contents, error) {
-	return Scan(ctx, r, into(nothing{}))
+	return Scan(ctx, r, restoreInto(discardStore{}))
 }
 
-// nothing are objects that are compared with their names, and dropped.
-type nothing struct{}
+// discardStore implements Objects by checking each object against the digest in its key and then discarding it.
+type discardStore struct{}
 
 // Ingest implements Objects.
-func (nothing) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sha256.Size]byte, size int64, existed bool, err error) {
+func (discardStore) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sha256.Size]byte, size int64, existed bool, err error) {
 	sum, size, err = blob.Spool(ctx, io.Discard, r, limit)
 	return sum, size, false, err
 }
 
 // Put implements Objects.
-func (nothing) Put(ctx context.Context, key string, r io.Reader, size int64) error {
+func (discardStore) Put(ctx context.Context, key string, r io.Reader, size int64) error {
 	body, err := blob.ReadExactly(ctx, key, r, size)
 	if err != nil {
 		return err
@@ -140,11 +139,11 @@ func (nothing) Put(ctx context.Context, key string, r io.Reader, size int64) err
 	return blob.CheckName(key, sha256.Sum256(body))
 }
 
-// Read brings the objects of a backup into store, where those that are there already
-// stay, and gives the control state. A backup that was cut is refused at its end;
-// objects it brought by then stay and do no harm.
+// Read restores the objects of a backup into store, leaving existing objects unchanged, and returns their number
+// and the control state. A truncated backup is rejected only at its end; the objects restored until then remain
+// and do no harm.
 func Read(ctx context.Context, r io.Reader, store Objects) (objects int, control []byte, err error) {
-	contents, err := Scan(ctx, r, into(store))
+	contents, err := Scan(ctx, r, restoreInto(store))
 	return contents.Objects, contents.Control, err
 }
 
@@ -157,7 +156,8 @@ type Contents struct {
 // ObjectFunc receives one object of a backup. It need not read r.
 type ObjectFunc func(ctx context.Context, key string, size int64, r io.Reader) error
 
-func into(store Objects) ObjectFunc {
+// restoreInto returns an ObjectFunc that stores each object in store.
+func restoreInto(store Objects) ObjectFunc {
 	return func(ctx context.Context, key string, size int64, r io.Reader) error {
 		return StoreObject(ctx, store, key, size, r)
 	}

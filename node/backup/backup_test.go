@@ -40,7 +40,7 @@ func TestWrite_WhatCameAfter(t *testing.T) {
 	if err := Write(t.Context(), &first, from, control, time.Time{}); err != nil {
 		t.Fatal(err)
 	}
-	began := time.Now().Add(2 * clocks) // as if the second one were of the next day
+	began := time.Now().Add(2 * maxClockSkew) // as if the second one were of the next day
 	put(t, from, "records/b/1-x.json")
 	if err := os.Chtimes(filepath.Join(dir, "records/b/1-x.json"), began, began); err != nil {
 		t.Fatal(err)

@@ -57,7 +57,7 @@ func (m Manifest) CheckBase(restoredUntil time.Time) error {
 	if needed.Nanosecond() == 0 {
 		// A script chose this time, so no backup began exactly then. Any base
 		// within the overlap that Write adds leaves no gap.
-		needed = needed.Add(-clocks)
+		needed = needed.Add(-maxClockSkew)
 	}
 	if !m.Incremental() || !restoredUntil.IsZero() && !restoredUntil.Before(needed) {
 		return nil

@@ -11,26 +11,26 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Bucket is a Store at a server elsewhere, which may be away. Where a method takes moved, it calls that whenever bytes
-// went or came, so that the caller sees a conversation that hangs.
+// Bucket is a Store on a remote object storage server, which may be unreachable. Methods that take the callback
+// moved call it whenever bytes are transferred, so that the caller can detect a stalled transfer.
 type Bucket interface {
 	Store
-	// Prepare looks for the bucket and makes it when it is missing and that was allowed.
+	// Prepare checks that the bucket exists, and creates it if it is missing and the configuration allows that.
 	Prepare(ctx context.Context) error
-	// Keep keeps an original whose hash is known.
+	// Keep stores an original file whose SHA-256 hash is already known.
 	Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, moved func()) (existed bool, err error)
-	// PutBytes is Put of bytes that fit their key.
+	// PutBytes is like Put for a body that has already been checked against its key.
 	PutBytes(ctx context.Context, key string, body []byte, moved func()) error
-	// Fetch is Open.
+	// Fetch is like Open but reports progress.
 	Fetch(ctx context.Context, key string, moved func()) (File, error)
-	// Spool is the folder of this machine for bytes on their way.
+	// Spool returns the local directory for temporary files of transfers.
 	Spool() string
-	// Gone is the error of a server that does not answer.
+	// Gone wraps err in the error that reports an unresponsive server.
 	Gone(err error) error
 }
 
-// IngestInto is Ingest of a bucket. The bytes wait in a file of this machine until their
-// hash, and so their key, is known.
+// IngestInto implements Store.Ingest for a Bucket. It spools the data to a local file until its hash, and thus its
+// key, is known.
 func IngestInto(ctx context.Context, b Bucket, r io.Reader, limit int64) (sum [sha256.Size]byte, size int64, existed bool, err error) {
 	tmp, err := NewSpoolFile(b.Spool())
 	if err != nil {
@@ -48,7 +48,8 @@ func IngestInto(ctx context.Context, b Bucket, r io.Reader, limit int64) (sum [s
 	return sum, size, existed, nil
 }
 
-// PutInto is Put of a bucket.
+// PutInto implements Store.Put for a Bucket: it validates the key, reads the body, checks it against any digest in
+// the key and uploads it.
 func PutInto(ctx context.Context, b Bucket, key string, r io.Reader, size int64) error {
 	if err := CheckKey(key); err != nil {
 		return err
@@ -63,9 +64,10 @@ func PutInto(ctx context.Context, b Bucket, key string, r io.Reader, size int64)
 	return b.PutBytes(ctx, key, body, func() {})
 }
 
-// Land brings an object that comes from a bucket into a file in dir, since what reads it jumps about in it, and compares
-// it with its key. explain says what an error of r means.
-func Land(dir, key string, r io.Reader, moved func(), explain func(error) error) (File, error) {
+// DownloadToSpool copies an object from r to a temporary file in dir, because readers need random access, and
+// verifies it against any digest in its key. It calls moved on progress and translates errors of the copy with
+// explain.
+func DownloadToSpool(dir, key string, r io.Reader, moved func(), explain func(error) error) (File, error) {
 	tmp, err := NewSpoolFile(dir)
 	if err != nil {
 		return nil, fmt.Errorf("open object %s: %w", key, err)
@@ -87,8 +89,9 @@ func Land(dir, key string, r io.Reader, moved func(), explain func(error) error)
 	return tmp, nil
 }
 
-// Same says whether an object is there already with the same bytes. With others it is a Conflict.
-func Same(ctx context.Context, s Store, key string, body []byte) (bool, error) {
+// MatchesExisting reports whether the existing object at key has the content body. It returns Conflict if the
+// content differs.
+func MatchesExisting(ctx context.Context, s Store, key string, body []byte) (bool, error) {
 	old, err := ReadAll(ctx, s, key, max(int64(len(body)), 1<<20))
 	if err != nil {
 		return false, fmt.Errorf("compare with what is there: %w", err)
@@ -99,14 +102,16 @@ func Same(ctx context.Context, s Store, key string, body []byte) (bool, error) {
 	return true, nil
 }
 
-// Kept is the error of a server that kept fewer bytes than it was sent, and nil when it has all.
-func Kept(got, want int64) error {
+// CheckStoredSize returns an Unavailable error if the number of bytes that a server stored (got) differs from the
+// number sent (want).
+func CheckStoredSize(got, want int64) error {
 	if got == want {
 		return nil
 	}
 	return doc.Errorf(doc.Unavailable, "the object store kept %d of %d bytes; repeat the delivery", got, want)
 }
 
+// readerFunc adapts a function to io.Reader.
 type readerFunc func([]byte) (int, error)
 
 func (f readerFunc) Read(b []byte) (int, error) { return f(b) }

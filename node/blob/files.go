@@ -33,7 +33,7 @@ type Files struct {
 	ready map[string]bool // folders whose entry in their parent is known to be durable
 
 	shared syncs.Journal
-	lately lately.Book
+	lately lately.Index
 	puts   [1024]sync.Mutex // by hash of the key: two writers of one key see each other
 	seed   maphash.Seed
 }
@@ -49,15 +49,15 @@ func OpenFiles(root string) (*Files, error) { return OpenFilesOn(root, durable.O
 
 // OpenFilesOn is OpenFiles through another file system than the operating system's.
 func OpenFilesOn(root string, fsys durable.FS) (*Files, error) {
-	s := &Files{root: filepath.Clean(root), fsys: fsys, write: durable.Store{FS: fsys}, readDir: walk.Folder, ready: map[string]bool{}, seed: maphash.MakeSeed()}
-	s.lately.Dir, s.lately.FS, s.lately.Valid = filepath.Join(s.root, latelyDir), fsys, CheckKey
+	s := &Files{root: filepath.Clean(root), fsys: fsys, write: durable.Store{FS: fsys}, readDir: walk.OSReadDir, ready: map[string]bool{}, seed: maphash.MakeSeed()}
+	s.lately.Dir, s.lately.FS, s.lately.Valid = filepath.Join(s.root, recentDir), fsys, CheckKey
 	if err := s.write.MkdirAll(s.Temp()); err != nil {
 		return nil, fmt.Errorf("open blob store: %w", FileError(err))
 	}
 	if err := errors.Join(s.empty(s.Temp()), s.empty(s.path(probes))); err != nil {
 		return nil, fmt.Errorf("open blob store: remove an unfinished write: %w", err)
 	}
-	if err := syncs.Recover(s.sharing()); err != nil {
+	if err := syncs.Recover(s.journalConfig()); err != nil {
 		return nil, fmt.Errorf("open blob store: %w", FileError(err))
 	}
 	return s, nil

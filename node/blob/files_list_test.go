@@ -24,7 +24,7 @@ func TestListReadsOnlyTheFolderOfThePrefix(t *testing.T) {
 	}
 	read := 0 // names
 	s.readDir = func(dir string, fn func(fs.DirEntry)) error {
-		return walk.Folder(dir, func(e fs.DirEntry) { read++; fn(e) })
+		return walk.OSReadDir(dir, func(e fs.DirEntry) { read++; fn(e) })
 	}
 	for _, tc := range []struct {
 		prefix      string

@@ -10,16 +10,17 @@ import (
 
 const journalDir = ".journal"
 
-// ShareSyncs has small objects that come at the same time share their syncs from now on.
-// Settle is to be called now and then, and before the process ends.
-func (s *Files) ShareSyncs() error {
-	if err := s.shared.Open(s.sharing()); err != nil {
+// EnableGroupCommit makes concurrent writes of small objects share their fsyncs through a write-ahead journal.
+// Call FlushJournal periodically and before the process exits.
+func (s *Files) EnableGroupCommit() error {
+	if err := s.shared.Open(s.journalConfig()); err != nil {
 		return fmt.Errorf("open blob store: %w", FileError(err))
 	}
 	return nil
 }
 
-func (s *Files) sharing() syncs.Config {
+// journalConfig returns the configuration of the store's group commit journal.
+func (s *Files) journalConfig() syncs.Config {
 	return syncs.Config{
 		Dir: filepath.Join(s.root, journalDir), Temp: s.Temp(), FS: s.fsys, Path: s.path,
 		Came: func(key string) error { return s.lately.Came(key, false) },
@@ -30,8 +31,8 @@ func (s *Files) sharing() syncs.Config {
 	}
 }
 
-// Settle makes durable where they belong the objects that are in the journal.
-func (s *Files) Settle() error {
+// FlushJournal makes the objects in the journal durable at their final paths.
+func (s *Files) FlushJournal() error {
 	if err := s.shared.Settle(); err != nil {
 		return fmt.Errorf("settle objects: %w", FileError(err))
 	}

@@ -35,7 +35,7 @@ func TestSharedObjectsSurviveAPowerCut(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := s.ShareSyncs(); err != nil {
+	if err := s.EnableGroupCommit(); err != nil {
 		t.Fatal(err)
 	}
 	ctx := context.Background()
@@ -87,7 +87,7 @@ func TestDeletedWhileTheJournalIsSettled(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := s.ShareSyncs(); err != nil {
+	if err := s.EnableGroupCommit(); err != nil {
 		t.Fatal(err)
 	}
 	const note = "notes/one.json"
@@ -95,7 +95,7 @@ func TestDeletedWhileTheJournalIsSettled(t *testing.T) {
 		t.Fatal(err)
 	}
 	settled, deleted := make(chan error, 1), make(chan error, 1)
-	go func() { settled <- s.Settle() }()
+	go func() { settled <- s.FlushJournal() }()
 	<-disk.begun
 	go func() { deleted <- s.Delete(t.Context(), note) }()
 	for {
@@ -126,7 +126,7 @@ func TestSinceKnowsWhatCameLately(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := s.ShareSyncs(); err != nil {
+	if err := s.EnableGroupCommit(); err != nil {
 		t.Fatal(err)
 	}
 	put := func(key, body string) {
@@ -160,7 +160,7 @@ func TestSinceKnowsWhatCameLately(t *testing.T) {
 		t.Errorf("the first day is called complete, or %v", err)
 	}
 	came("notes/large", "notes/small") // found by looking at all
-	if err := os.WriteFile(filepath.Join(root, latelyDir, "2020-01-01"), nil, 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(root, recentDir, "2020-01-01"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	keys, complete, err := s.CameSince(t.Context(), then)

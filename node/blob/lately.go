@@ -8,11 +8,13 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// latelyDir is where it stands what came lately. Settling syncs it with the objects, and what a
-// power cut left in the journal is written down again; so none is missing that is there.
-const latelyDir = ".lately"
+// recentDir is the directory of the index of recently added keys. The index is synced with the objects when the
+// journal is flushed, and journal recovery after a power failure adds the keys again, so no stored object is
+// missing from it.
+const recentDir = ".lately"
 
-// Since calls fn with each object that came at then or later, in order of keys.
+// Since calls fn, in key order, for each object that was stored at or after then. It uses the store's index of
+// recent keys if that is complete, and otherwise lists all objects.
 func Since(ctx context.Context, s Store, then time.Time, fn func(Info) error) error {
 	if quick, ok := s.(interface {
 		CameSince(ctx context.Context, then time.Time) ([]string, bool, error)
@@ -22,7 +24,7 @@ func Since(ctx context.Context, s Store, then time.Time, fn func(Info) error) er
 			return err
 		}
 		if complete {
-			return each(ctx, s, keys, then, fn)
+			return visitKeysSince(ctx, s, keys, then, fn)
 		}
 	}
 	return s.List(ctx, "", "", func(i Info) error {
@@ -33,8 +35,8 @@ func Since(ctx context.Context, s Store, then time.Time, fn func(Info) error) er
 	})
 }
 
-// each calls fn with those of keys that are there, and came at then or later.
-func each(ctx context.Context, s Store, keys []string, then time.Time, fn func(Info) error) error {
+// visitKeysSince calls fn for each of keys whose object exists and was stored at or after then.
+func visitKeysSince(ctx context.Context, s Store, keys []string, then time.Time, fn func(Info) error) error {
 	for _, key := range keys {
 		i, err := s.Stat(ctx, key)
 		if doc.CodeOf(err) == doc.NotFound || err == nil && i.Modified.Before(then) {
@@ -53,7 +55,8 @@ func each(ctx context.Context, s Store, keys []string, then time.Time, fn func(I
 	return nil
 }
 
-// CameSince gives the keys of what came at then or later, and whether they are complete.
+// CameSince returns the keys of the objects stored at or after then, and whether the index covers that whole
+// period.
 func (s *Files) CameSince(_ context.Context, then time.Time) (keys []string, complete bool, err error) {
 	return s.lately.Since(then)
 }

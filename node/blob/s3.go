@@ -84,7 +84,7 @@ func NewS3(cfg S3Config) (*S3, error) {
 func (s *S3) Spool() string { return s.cfg.Spool }
 
 // Gone is the error of a server that does not answer.
-func (s *S3) Gone(err error) error { return s.codes.Gone(err) }
+func (s *S3) Gone(err error) error { return s.codes.Unreachable(err) }
 
 // Prepare looks for the bucket and makes it when it is missing and Create is set.
 func (s *S3) Prepare(ctx context.Context) error {
@@ -99,7 +99,7 @@ func (s *S3) Prepare(ctx context.Context) error {
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("prepare bucket: %w", s.codes.Of("", s.reason(ctx, err)))
+		return fmt.Errorf("prepare bucket: %w", s.codes.Of("", s.explainHeadError(ctx, err)))
 	}
 	return nil
 }
@@ -134,7 +134,7 @@ func (s *S3) Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, 
 	if err != nil {
 		return false, s.codes.Of(key, err)
 	}
-	if err := Kept(up.Size, size); err != nil {
+	if err := CheckStoredSize(up.Size, size); err != nil {
 		return false, err
 	}
 	return false, nil
@@ -148,19 +148,19 @@ func (s *S3) Put(ctx context.Context, key string, r io.Reader, size int64) error
 // PutBytes is Put of bytes that fit their key. It calls moved whenever bytes went.
 func (s *S3) PutBytes(ctx context.Context, key string, body []byte, moved func()) error {
 	if _, named := DigestOf(key); !named { // not all servers keep an object from being replaced
-		if there, err := Same(ctx, s, key, body); there || doc.CodeOf(err) == doc.Conflict {
+		if there, err := MatchesExisting(ctx, s, key, body); there || doc.CodeOf(err) == doc.Conflict {
 			return err
 		}
 	}
 	err := s.write(ctx, key, body, moved, true)
-	for try := 0; answers.AtOnce(err) && try < s3Retries; try++ {
+	for try := 0; answers.IsWriteConflict(err) && try < s3Retries; try++ {
 		err = s.write(ctx, key, body, moved, true)
 	}
-	if answers.Unconditional(err) {
+	if answers.IsNotImplemented(err) {
 		err = s.write(ctx, key, body, moved, false)
 	}
 	if minio.ToErrorResponse(err).Code == minio.PreconditionFailed {
-		_, err = Same(ctx, s, key, body)
+		_, err = MatchesExisting(ctx, s, key, body)
 		if errors.Is(err, ErrDamaged) { // and these bytes are those of the key
 			err = s.write(ctx, key, body, moved, false)
 		}
@@ -197,7 +197,7 @@ func (s *S3) Fetch(ctx context.Context, key string, moved func()) (File, error) 
 		return nil, s.codes.Of(key, err)
 	}
 	defer obj.Close()
-	return Land(s.cfg.Spool, key, obj, moved, func(err error) error { return s.codes.Of(key, err) })
+	return DownloadToSpool(s.cfg.Spool, key, obj, moved, func(err error) error { return s.codes.Of(key, err) })
 }
 
 // Stat implements Store.
@@ -207,7 +207,7 @@ func (s *S3) Stat(ctx context.Context, key string) (Info, error) {
 	}
 	info, err := s.c.StatObject(ctx, s.bucket, s.cfg.Prefix+key, minio.StatObjectOptions{})
 	if err != nil {
-		return Info{}, s.codes.Of(key, s.absent(ctx, s.reason(ctx, err)))
+		return Info{}, s.codes.Of(key, s.explainNotFound(ctx, s.explainHeadError(ctx, err)))
 	}
 	return Info{Key: key, Size: info.Size, Modified: info.LastModified}, nil
 }

@@ -12,22 +12,22 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// errLocked is in the chain of the error of an object that the bucket lets nobody remove yet.
+// errLocked is wrapped in the error for an object that the bucket's object lock still protects from deletion.
 var errLocked = errors.New("blob: locked by the bucket")
 
-// Delete implements Store. A bucket that keeps versions would only hide the object:
-// there each of its versions is removed.
+// Delete implements Store. In a versioned bucket, where a plain delete would only hide the object, it deletes
+// every version.
 func (s *S3) Delete(ctx context.Context, key string) error {
 	if err := CheckKey(key); err != nil {
 		return err
 	}
 	var kept bool
-	err := s.codes.Of(key, s.c.RemoveObject(answers.Keeps(ctx, &kept), s.bucket, s.cfg.Prefix+key, minio.RemoveObjectOptions{}))
+	err := s.codes.Of(key, s.c.RemoveObject(answers.WithVersionedFlag(ctx, &kept), s.bucket, s.cfg.Prefix+key, minio.RemoveObjectOptions{}))
 	if doc.CodeOf(err) == doc.NotFound {
 		return nil
 	}
-	if err == nil && !kept && !IsProbe(key) { // not all servers say so of a bucket that no longer keeps new ones
-		set, asked := s.c.GetBucketVersioning(ctx, s.bucket) // a key that may not ask has the answer above
+	if err == nil && !kept && !IsProbe(key) { // some servers do not flag a bucket whose versioning is suspended
+		set, asked := s.c.GetBucketVersioning(ctx, s.bucket) // without permission for this call, rely on the response above
 		kept = asked == nil && set.Status != ""
 	}
 	if err != nil || !kept {
@@ -36,13 +36,15 @@ func (s *S3) Delete(ctx context.Context, key string) error {
 	return s.deleteVersions(ctx, key)
 }
 
+// deleteVersions deletes all versions of an object. It returns Conflict, wrapping errLocked, if a version is under
+// an object lock.
 func (s *S3) deleteVersions(ctx context.Context, key string) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // ends the client's listing
 	name := s.cfg.Prefix + key
 	for o := range s.c.ListObjectsIter(ctx, s.bucket, minio.ListObjectsOptions{Prefix: name, Recursive: true, WithVersions: true}) {
 		if o.Err != nil {
-			return s.stays(key, o.Err)
+			return s.versionsRemainError(key, o.Err)
 		}
 		if o.Key != name {
 			continue
@@ -55,14 +57,16 @@ func (s *S3) deleteVersions(ctx context.Context, key string) error {
 			return &doc.Error{Code: doc.Conflict, Err: errors.Join(errLocked, err),
 				Message: "bucket " + s.bucket + " locks " + key + " until " + until.UTC().Format(time.DateTime) + " UTC: it is removed then"}
 		}
-		return s.stays(key, err)
+		return s.versionsRemainError(key, err)
 	}
 	return nil
 }
 
-// stays says that earlier versions of an object can still be read.
-func (s *S3) stays(key string, err error) error {
-	if answers.Google(s.cfg.Endpoint) && minio.ToErrorResponse(err).StatusCode == http.StatusBadRequest { // its list of versions is another one
+// versionsRemainError translates a failure to list or delete the versions of an object. Unless the failure is
+// transient, it returns a Forbidden error that explains that earlier versions remain readable and how to remove
+// them.
+func (s *S3) versionsRemainError(key string, err error) error {
+	if answers.IsGoogle(s.cfg.Endpoint) && minio.ToErrorResponse(err).StatusCode == http.StatusBadRequest { // Google has a different API for listing versions
 		return &doc.Error{Code: doc.Forbidden, Err: err, Message: "bucket " + s.bucket + " keeps earlier versions of " + key +
 			", which Recto cannot remove at Google: run gcloud storage rm --all-versions gs://" + s.bucket + "/" + s.cfg.Prefix + key + ", and switch versions off"}
 	}
@@ -73,8 +77,8 @@ func (s *S3) stays(key string, err error) error {
 		", and key id " + s.cfg.AccessKey + " may not remove them: allow it s3:ListBucketVersions and s3:DeleteObjectVersion"}
 }
 
-// Check says whether objects can be written, read and removed now. Where the bucket locks
-// what is written, the object that it is tried with stays, and is used again.
+// Check verifies that objects can currently be written, read and deleted. If the bucket uses object lock, the
+// probe object cannot be deleted and is reused by later checks.
 func (s *S3) Check(ctx context.Context) error {
 	if key, ok := s.locked.Load().(string); ok {
 		return s.PutBytes(ctx, key, []byte(probe), func() {})
@@ -88,33 +92,36 @@ func (s *S3) Check(ctx context.Context) error {
 	return err
 }
 
-// reason finds out why a HEAD was refused, which has no body to say it.
-func (s *S3) reason(ctx context.Context, err error) error {
-	if answers.Silent(err) {
-		if why := s.look(ctx); why != nil {
+// explainHeadError returns a more specific error for a rejected HEAD request, whose response has no body, by
+// making a list request. Other errors are returned unchanged.
+func (s *S3) explainHeadError(ctx context.Context, err error) error {
+	if answers.LacksDetail(err) {
+		if why := s.probeBucket(ctx); why != nil {
 			return why
 		}
 	}
 	return err
 }
 
-// bucketTrusted is how long a bucket is taken to be there after it was seen.
-const bucketTrusted = 10 * time.Second
+// bucketExistsTTL is how long a bucket is assumed to exist after it was last seen.
+const bucketExistsTTL = 10 * time.Second
 
-// absent finds out whether an object is missing, or its whole bucket: a HEAD says the same of both.
-func (s *S3) absent(ctx context.Context, err error) error {
-	if minio.ToErrorResponse(err).StatusCode != http.StatusNotFound || time.Since(time.Unix(0, s.seen.Load())) < bucketTrusted {
+// explainNotFound distinguishes a missing object from a missing bucket, for which HEAD returns the same 404. It
+// returns the NoSuchBucket error if the bucket is missing, and otherwise err.
+func (s *S3) explainNotFound(ctx context.Context, err error) error {
+	if minio.ToErrorResponse(err).StatusCode != http.StatusNotFound || time.Since(time.Unix(0, s.seen.Load())) < bucketExistsTTL {
 		return err
 	}
-	if why := s.look(ctx); minio.ToErrorResponse(why).Code == minio.NoSuchBucket {
+	if why := s.probeBucket(ctx); minio.ToErrorResponse(why).Code == minio.NoSuchBucket {
 		return why
 	}
 	s.seen.Store(time.Now().UnixNano())
 	return err
 }
 
-// look asks for a list of one object, whose answer says what is wrong.
-func (s *S3) look(ctx context.Context) error {
+// probeBucket lists at most one object and returns the error, if any, which unlike that of a HEAD request includes
+// the cause.
+func (s *S3) probeBucket(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	for o := range s.c.ListObjectsIter(ctx, s.bucket, minio.ListObjectsOptions{Prefix: s.cfg.Prefix, MaxKeys: 1}) {

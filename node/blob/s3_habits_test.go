@@ -116,7 +116,7 @@ func TestS3SendsSums(t *testing.T) {
 		if r.Method != http.MethodPut || r.Header.Get("Content-Md5") != "" {
 			return false
 		}
-		blobtest.SayS3(w, r, http.StatusBadRequest, "InvalidRequest")
+		blobtest.WriteS3Error(w, r, http.StatusBadRequest, "InvalidRequest")
 		return true
 	})
 	s := blobtest.OpenS3(t, cfg)
@@ -167,7 +167,7 @@ func TestS3TellsWhyAHeadWasRefused(t *testing.T) {
 		t.Run(code, func(t *testing.T) {
 			t.Parallel()
 			s := blobtest.OpenS3(t, blobtest.StartFakeS3(t, func(w http.ResponseWriter, r *http.Request) bool {
-				blobtest.SayS3(w, r, c.status, code)
+				blobtest.WriteS3Error(w, r, c.status, code)
 				return true
 			}))
 			_, err := s.Stat(t.Context(), "intake/x")
@@ -186,7 +186,7 @@ func TestS3TellsAMissingBucketFromAMissingObject(t *testing.T) {
 	var gone atomic.Bool
 	s := blobtest.OpenS3(t, blobtest.StartFakeS3(t, func(w http.ResponseWriter, r *http.Request) bool {
 		if gone.Load() {
-			blobtest.SayS3(w, r, http.StatusNotFound, "NoSuchBucket")
+			blobtest.WriteS3Error(w, r, http.StatusNotFound, "NoSuchBucket")
 		}
 		return gone.Load()
 	}))
@@ -212,14 +212,14 @@ func TestS3WritesOnce(t *testing.T) {
 			if r.Header.Get("If-None-Match") == "" {
 				return false
 			}
-			blobtest.SayS3(w, r, http.StatusNotImplemented, "NotImplemented")
+			blobtest.WriteS3Error(w, r, http.StatusNotImplemented, "NotImplemented")
 			return true
 		},
 		"two at once": func(w http.ResponseWriter, r *http.Request) bool {
 			if r.Method != http.MethodPut || refused.Add(1) > 2 {
 				return false
 			}
-			blobtest.SayS3(w, r, http.StatusConflict, "ConditionalRequestConflict")
+			blobtest.WriteS3Error(w, r, http.StatusConflict, "ConditionalRequestConflict")
 			return true
 		},
 	} {

@@ -11,8 +11,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/site"
 )
 
-// warnedAccount begins what reading a document says of such an account.
-const warnedAccount = "the account is not one that "
+// accountWarningPrefix starts the extraction warning about a bank account that is not known for the supplier.
+const accountWarningPrefix = "the account is not one that "
 
 // Fields that hold the account to pay. Only e-invoices have the second.
 const (
@@ -22,9 +22,9 @@ const (
 
 // SupplierReasons returns the reasons for review that follow from what is known about a document's supplier.
 // It changes nothing. An account reason is returned exactly when Account returns an open question.
-func (b *Books) SupplierReasons(r doc.Record) []doc.ReviewReason {
+func (b *Service) SupplierReasons(r doc.Record) []doc.ReviewReason {
 	var out []doc.ReviewReason
-	q, blocked := b.assess(r)
+	q, blocked := b.assessSupplier(r)
 	if q != nil {
 		reason := doc.ReviewReason{Code: doc.ReasonNewAccount, Value: q.Account}
 		if q.Expired {
@@ -45,13 +45,14 @@ func (b *Books) SupplierReasons(r doc.Record) []doc.ReviewReason {
 
 // Account returns the open question about a document's bank account: the account is new for its supplier, or expired.
 // It returns nil if there is no such account or a person has answered.
-func (b *Books) Account(r doc.Record) *doc.AccountQuestion {
-	q, _ := b.assess(r)
+func (b *Service) Account(r doc.Record) *doc.AccountQuestion {
+	q, _ := b.assessSupplier(r)
 	return q
 }
 
-// assess returns a document's open account question, and the name of its supplier if that is blocked.
-func (b *Books) assess(r doc.Record) (q *doc.AccountQuestion, blocked string) {
+// assessSupplier returns a document's open bank account question, if any, and the name of its supplier if that
+// supplier is blocked.
+func (b *Service) assessSupplier(r doc.Record) (q *doc.AccountQuestion, blocked string) {
 	if r.Result == nil {
 		return nil, ""
 	}
@@ -71,7 +72,7 @@ func (b *Books) assess(r doc.Record) (q *doc.AccountQuestion, blocked string) {
 			blocked = c.Name
 		}
 		if q == nil {
-			q = c.question(own, r.Paid, invoice)
+			q = c.accountQuestion(own, r.Paid, invoice)
 		}
 	}
 	f := r.Result.Field(accountField)
@@ -83,6 +84,8 @@ func (b *Books) assess(r doc.Record) (q *doc.AccountQuestion, blocked string) {
 	return q, blocked
 }
 
+// isAnswered reports whether a reviewer has accepted one of the accounts for this document, that is, answered with
+// anything but fraud.
 func isAnswered(paid *doc.AccountSaid, accounts ...string) bool {
 	return paid != nil && paid.Answer != doc.AccountFraud && slices.Contains(accounts, paid.Account)
 }
@@ -122,7 +125,7 @@ func (d *directory) candidates(p *profile) []candidate {
 	add := func(ids []string) {
 		slices.Sort(ids)
 		if ids = slices.Compact(ids); len(ids) > 0 && !slices.ContainsFunc(seen, func(o []string) bool { return slices.Equal(o, ids) }) {
-			seen, out = append(seen, ids), append(out, d.candidate(ids, p))
+			seen, out = append(seen, ids), append(out, d.mergeCandidate(ids, p))
 		}
 	}
 	if e := d.numbered(p.number); e != nil {
@@ -166,7 +169,9 @@ func (d *directory) suppliersWith(key string, p *profile) []string {
 	return ids
 }
 
-func (d *directory) candidate(ids []string, p *profile) candidate {
+// mergeCandidate combines the suppliers with the given IDs into one candidate for the document with profile p,
+// merging their accounts and deciding whether a block applies.
+func (d *directory) mergeCandidate(ids []string, p *profile) candidate {
 	var c candidate
 	var blocked []*entry
 	cleared := false
@@ -216,8 +221,9 @@ func checkPayees(s *site.Supplier, payees []string, date string) (account string
 	return account, standing
 }
 
-// question returns what a person has to answer about the accounts on a document of this supplier, or nil.
-func (c candidate) question(p *profile, paid *doc.AccountSaid, invoice bool) *doc.AccountQuestion {
+// accountQuestion returns the question that a reviewer must answer about new or expired bank accounts on a
+// document from this supplier, or nil if there is none.
+func (c candidate) accountQuestion(p *profile, paid *doc.AccountSaid, invoice bool) *doc.AccountQuestion {
 	account, standing := checkPayees(&c.Supplier, p.payees(), site.Today())
 	// A supplier that has never named an account now does. Earlier releases recorded only IBANs.
 	firstEver := standing == site.NoAccounts && account != "" && invoice && (c.scanned || c.invoiced && p.iban != "")
@@ -255,7 +261,7 @@ func (c candidate) question(p *profile, paid *doc.AccountSaid, invoice bool) *do
 
 // checkAccounts marks a document's iban field while its account is in question, whatever it was read from, and
 // removes the mark otherwise. It reports whether a question about any account is open.
-func (b *Books) checkAccounts(r *doc.Record) bool {
+func (b *Service) checkAccounts(r *doc.Record) bool {
 	q := b.Account(*r)
 	result := *r.Result
 	result.Fields = slices.Clone(result.Fields)
@@ -271,16 +277,17 @@ func (b *Books) checkAccounts(r *doc.Record) bool {
 		f.Accepted = len(f.FailedChecks) == 0
 	}
 	result.Warnings = slices.DeleteFunc(slices.Clone(result.Warnings), func(w string) bool {
-		return q == nil && strings.HasPrefix(w, warnedAccount) || strings.HasSuffix(w, site.BlockedWarning) // SupplierReasons reports a block
+		return q == nil && strings.HasPrefix(w, accountWarningPrefix) || strings.HasSuffix(w, site.BlockedWarning) // SupplierReasons reports a block
 	})
 	r.Result = &result
 	return q != nil
 }
 
-// AnswerAccount takes what a person says of an account that is not the supplier's. Errors: NotFound,
-// Conflict, Invalid, Unavailable.
-func (b *Books) AnswerAccount(ctx context.Context, id doc.ID, a doc.AccountReply, by string) (doc.Record, error) {
-	r, first, err := b.current(ctx, id, a.Revision, a.Once)
+// AnswerAccount records a reviewer's decision about an unknown or expired bank account on a document: confirm it
+// for the supplier, accept it for this document only, or reject the document as fraud. Errors: NotFound, Conflict,
+// Invalid, Forbidden, Unavailable.
+func (b *Service) AnswerAccount(ctx context.Context, id doc.ID, a doc.AccountReply, by string) (doc.Record, error) {
+	r, first, err := b.loadForUpdate(ctx, id, a.Revision, a.Once)
 	if err != nil || first {
 		return r, err
 	}
@@ -308,8 +315,8 @@ func (b *Books) AnswerAccount(ctx context.Context, id doc.ID, a doc.AccountReply
 		if err := b.confirmAccount(ctx, observe(r), q.Account); err != nil {
 			return r, err
 		}
-		if next, err = b.write(ctx, next); err != nil { // a refused answer changes nothing
-			if undo := b.vouch(context.WithoutCancel(ctx), r.Result.Facts(), q.Account, false); undo != nil {
+		if next, err = b.appendAnswer(ctx, next); err != nil { // a refused answer changes nothing
+			if undo := b.setAccountConfirmed(context.WithoutCancel(ctx), r.Result.Facts(), q.Account, false); undo != nil {
 				b.log.Warn("cannot take back the confirmation of an account; check the supplier", "id", id, "error", undo)
 			}
 		}
@@ -317,29 +324,30 @@ func (b *Books) AnswerAccount(ctx context.Context, id doc.ID, a doc.AccountReply
 	case doc.AccountOnce:
 	case doc.AccountFraud:
 		next.State, next.Assigned = doc.StateFailed, nil
-		next.Reason = fraud(next)
+		next.Reason = fraudRejection(next)
 	default:
 		return r, doc.Errorf(doc.Invalid, "answer %q: use right, once or fraud", a.Answer)
 	}
-	return b.write(ctx, next)
+	return b.appendAnswer(ctx, next)
 }
 
-// fraud says why a document is not paid of whose account a person said that it is not the supplier's; nil: nobody
-// said so of the account that stands on it.
-func fraud(r doc.Record) *doc.Error {
+// fraudRejection returns the rejection reason for a document whose bank account a reviewer marked as fraudulent,
+// or nil if no account now on the document is marked so.
+func fraudRejection(r doc.Record) *doc.Error {
 	if r.Paid == nil || r.Paid.Answer != doc.AccountFraud || !slices.Contains(observe(r).accounts(), r.Paid.Account) {
 		return nil
 	}
-	return rejected("the account %s is not the supplier's: do not pay it", r.Paid.Account)
+	return rejectionf("the account %s is not the supplier's: do not pay it", r.Paid.Account)
 }
 
-// vouch records that a reviewer confirmed an account of a document's supplier, or takes the confirmation back.
-func (b *Books) vouch(ctx context.Context, who doc.Facts, account string, trusted bool) error {
+// setAccountConfirmed records that a reviewer confirmed an account of a document's supplier or, if trusted is
+// false, withdraws the confirmation.
+func (b *Service) setAccountConfirmed(ctx context.Context, who doc.Facts, account string, trusted bool) error {
 	o := observation{number: who.Supplier, name: clip(who.Vendor), vat: clip(who.TaxID)}
 	if trusted {
 		return b.confirmAccount(ctx, o, account)
 	}
-	return b.change(ctx, func(k *known, e *edits) error {
+	return b.updateEdits(ctx, func(k *supplierSnapshot, e *supplierEdits) error {
 		found := []*entry{k.numbered(o.number)}
 		for _, key := range keysOf(site.Identity{Name: o.name, VAT: []string{o.vat}, Numbers: []string{o.vat}}) {
 			found = append(found, k.withKey(key)...)
@@ -364,8 +372,8 @@ func (b *Books) vouch(ctx context.Context, who doc.Facts, account string, truste
 }
 
 // confirmAccount stores an account with the supplier of a document. A supplier that was only learned is registered.
-func (b *Books) confirmAccount(ctx context.Context, o observation, account string) error {
-	return b.change(ctx, func(k *known, e *edits) error {
+func (b *Service) confirmAccount(ctx context.Context, o observation, account string) error {
+	return b.updateEdits(ctx, func(k *supplierSnapshot, e *supplierEdits) error {
 		b.read(k, func(d *directory) {
 			p := d.profileOf(o)
 			id := d.owner(p)

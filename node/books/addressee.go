@@ -21,7 +21,7 @@ const maxNameWords = 24
 
 // AddresseeReasons returns a ReasonOtherCompany if r is an invoice whose buyer is none of the organisation's
 // companies. It returns nothing if no company is configured or the invoice names no buyer.
-func (b *Books) AddresseeReasons(r doc.Record) []doc.ReviewReason {
+func (b *Service) AddresseeReasons(r doc.Record) []doc.ReviewReason {
 	companies := b.Companies()
 	if len(companies) == 0 || r.Result == nil || r.Result.Type != doc.TypeBooked {
 		return nil

@@ -9,51 +9,55 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// The signs by which two documents seem to be one paper.
+// Names of the matching attributes that suggest that two documents are duplicates.
 const (
 	signNumber = "number"
 	signSeller = "seller"
-	signDay    = "day"
-	signSum    = "sum"
+	signDate   = "day"
+	signTotal  = "sum"
 )
 
-// newYear is after how long a supplier may give a number again: many begin anew each year.
-const newYear = 300 * 24 * time.Hour
+// numberReusePeriod is the time after which a supplier may reuse an invoice number. Many suppliers restart their
+// numbering each year.
+const numberReusePeriod = 300 * 24 * time.Hour
 
-// paper is what is compared of a document.
-type paper struct {
+// invoiceFacts holds the values of a document that duplicate detection compares.
+type invoiceFacts struct {
 	doc.Facts
-	sure    bool // its number was accepted
-	picture bool // its number was read from a picture, where letters are taken for others
+	numberAccepted bool
+	numberFromOCR  bool // characters of the number may be misread
 }
 
-func paperOf(r doc.Record) paper {
-	p := paper{Facts: r.Result.Facts()}
+// invoiceFactsOf returns the values of r that duplicate detection compares.
+func invoiceFactsOf(r doc.Record) invoiceFacts {
+	p := invoiceFacts{Facts: r.Result.Facts()}
 	if f := r.Result.Field("invoice_number"); f != nil && f.Value != "" {
-		p.sure, p.picture = f.Accepted, f.Source == doc.FromOCR
+		p.numberAccepted, p.numberFromOCR = f.Accepted, f.Source == doc.FromOCR
 	}
 	return p
 }
 
-// near says whether two documents are worth a closer look.
-func (p paper) near(o paper) bool {
-	return p.Credit == o.Credit && (doc.NumberKey(p.Number) != "" && doc.NumberKey(p.Number) == doc.NumberKey(o.Number) || p.sameSum(o))
+// mayBeDuplicate is a cheap pre-filter. It reports whether both documents are credit notes or neither is, and they
+// share a normalised number or a total.
+func (p invoiceFacts) mayBeDuplicate(o invoiceFacts) bool {
+	return p.Credit == o.Credit && (doc.NumberKey(p.Number) != "" && doc.NumberKey(p.Number) == doc.NumberKey(o.Number) || p.sameTotal(o))
 }
 
-// alike gives what speaks for two documents being one paper; nil where that is not enough to ask.
-func (p paper) alike(o paper) []string {
-	if !p.near(o) {
+// duplicateSigns returns the matching attributes that suggest that p and o are the same invoice, or nil if the
+// evidence is too weak to ask a reviewer.
+func (p invoiceFacts) duplicateSigns(o invoiceFacts) []string {
+	if !p.mayBeDuplicate(o) {
 		return nil
 	}
-	sum, number := p.sameSum(o), p.sameNumber(o)
-	sumAlone := sum && (!p.sure || !o.sure || p.misread(o))
+	sum, number := p.sameTotal(o), p.sameNumber(o)
+	sumAlone := sum && (!p.numberAccepted || !o.numberAccepted || p.numberMayBeMisread(o))
 	if !number && !sumAlone {
-		return nil // before names are compared, which takes long: a day may bring hundreds of invoices of one amount
+		return nil // skip the slow name comparison: hundreds of invoices a day may share an amount
 	}
-	seller := p.seller(o)
+	seller := p.compareSupplier(o)
 	switch {
-	case number && seller == oneSeller && (sum || p.soon(o)), number && sum && seller != twoSellers:
-	case sumAlone && seller == oneSeller:
+	case number && seller == supplierSame && (sum || p.closeInTime(o)), number && sum && seller != supplierDifferent:
+	case sumAlone && seller == supplierSame:
 	default:
 		return nil
 	}
@@ -61,7 +65,7 @@ func (p paper) alike(o paper) []string {
 	for _, s := range []struct {
 		holds bool
 		name  string
-	}{{number, signNumber}, {seller == oneSeller, signSeller}, {p.Issued != "" && p.Issued == o.Issued, signDay}, {sum, signSum}} {
+	}{{number, signNumber}, {seller == supplierSame, signSeller}, {p.Issued != "" && p.Issued == o.Issued, signDate}, {sum, signTotal}} {
 		if s.holds {
 			signs = append(signs, s.name)
 		}
@@ -69,17 +73,18 @@ func (p paper) alike(o paper) []string {
 	return signs
 }
 
-// sameNumber says whether two numbers are the same as printed. In scans letters may stand for digits.
-func (p paper) sameNumber(o paper) bool {
+// sameNumber reports whether p and o have the same invoice number. If either number comes from OCR, letters that
+// resemble digits count as equal.
+func (p invoiceFacts) sameNumber(o invoiceFacts) bool {
 	a, b := doc.NumberKey(p.Number), doc.NumberKey(o.Number)
 	if a == "" || a != b {
 		return false
 	}
-	return p.picture || o.picture || bare(p.Number) == bare(o.Number)
+	return p.numberFromOCR || o.numberFromOCR || stripNumber(p.Number) == stripNumber(o.Number)
 }
 
-// bare is a number without what stands between its letters and digits.
-func bare(number string) string {
+// stripNumber returns an invoice number in upper case, without separators and leading zeros.
+func stripNumber(number string) string {
 	return strings.TrimLeft(strings.Map(func(r rune) rune {
 		if value.IsAlnum(r) {
 			return r
@@ -88,12 +93,13 @@ func bare(number string) string {
 	}, strings.ToUpper(number)), "0")
 }
 
-// confused are pairs of characters that a scan takes for each other, beside those that NumberKey makes
-// one. Neighbours such as 5 and 6 are none: numbers that follow each other differ in them.
-var confused = []string{"17", "38", "08", "5S", "8B", "2Z", "6G", "06", "4A", "39", "0D", "0Q", "UV", "1T", "7T"}
+// ocrConfusions lists pairs of characters that OCR confuses, in addition to those that NumberKey merges. Adjacent
+// digits such as 5 and 6 are excluded, because consecutive invoice numbers differ in them.
+var ocrConfusions = []string{"17", "38", "08", "5S", "8B", "2Z", "6G", "06", "4A", "39", "0D", "0Q", "UV", "1T", "7T"}
 
-// misread says whether different numbers may be the same one, read wrongly or in part.
-func (p paper) misread(o paper) bool {
+// numberMayBeMisread reports whether the invoice numbers of p and o could be the same number, truncated or with up
+// to two OCR errors.
+func (p invoiceFacts) numberMayBeMisread(o invoiceFacts) bool {
 	a, b := doc.NumberKey(p.Number), doc.NumberKey(o.Number)
 	if a == b {
 		return true
@@ -102,15 +108,15 @@ func (p paper) misread(o paper) bool {
 		a, b = b, a
 	}
 	if len(a) >= 4 && strings.HasSuffix(b, a) {
-		return true // one has the words or the year that stand before it as well
+		return true // the longer number includes a prefix or year
 	}
-	if !p.picture && !o.picture || len(a) != len(b) || len(a) < 4 {
+	if !p.numberFromOCR && !o.numberFromOCR || len(a) != len(b) || len(a) < 4 {
 		return false
 	}
 	wrong := 0
 	for i := range len(a) {
 		if a[i] != b[i] {
-			if wrong++; !slices.ContainsFunc(confused, func(c string) bool { return c == a[i:i+1]+b[i:i+1] || c == b[i:i+1]+a[i:i+1] }) {
+			if wrong++; !slices.ContainsFunc(ocrConfusions, func(c string) bool { return c == a[i:i+1]+b[i:i+1] || c == b[i:i+1]+a[i:i+1] }) {
 				return false
 			}
 		}
@@ -118,50 +124,51 @@ func (p paper) misread(o paper) bool {
 	return wrong <= 2
 }
 
-func (p paper) sameSum(o paper) bool {
+// sameTotal reports whether p and o have the same total and no conflicting currencies.
+func (p invoiceFacts) sameTotal(o invoiceFacts) bool {
 	return p.SumKey() != "" && p.SumKey() == o.SumKey() && (p.Currency == o.Currency || p.Currency == "" || o.Currency == "")
 }
 
-// soon says whether two papers are of one time, or of an unknown one.
-func (p paper) soon(o paper) bool {
+// closeInTime reports whether p and o were issued less than numberReusePeriod apart, or either date is unknown.
+func (p invoiceFacts) closeInTime(o invoiceFacts) bool {
 	a, err := time.Parse(time.DateOnly, p.Issued)
 	b, err2 := time.Parse(time.DateOnly, o.Issued)
-	return err != nil || err2 != nil || a.Sub(b).Abs() < newYear
+	return err != nil || err2 != nil || a.Sub(b).Abs() < numberReusePeriod
 }
 
-// sellers is how the sellers of two papers stand to each other.
-type sellers int
+// supplierMatch is the result of comparing the suppliers of two documents.
+type supplierMatch int
 
 const (
-	unclear sellers = iota
-	oneSeller
-	twoSellers
+	supplierUnclear supplierMatch = iota
+	supplierSame
+	supplierDifferent
 )
 
-// seller says whether two papers are of one supplier. Names alone never prove that they are of two: one
-// may be misread, or a brand.
-func (p paper) seller(o paper) sellers {
-	if p.Supplier != "" && o.Supplier != "" { // the site's list says it
+// compareSupplier determines whether p and o come from the same supplier, by supplier number, then tax ID, then
+// name. Different names alone never prove different suppliers, because a name may be misread or be a brand.
+func (p invoiceFacts) compareSupplier(o invoiceFacts) supplierMatch {
+	if p.Supplier != "" && o.Supplier != "" { // both are in the organisation's supplier list
 		if p.Supplier == o.Supplier {
-			return oneSeller
+			return supplierSame
 		}
-		return twoSellers
+		return supplierDifferent
 	}
 	if p.TaxID != "" && o.TaxID != "" {
 		if value.Compact(p.TaxID) == value.Compact(o.TaxID) {
-			return oneSeller
+			return supplierSame
 		}
-		if value.VATFormed(p.TaxID) && value.VATFormed(o.TaxID) && distance(p.TaxID, o.TaxID) > 1 {
-			return twoSellers
+		if value.VATFormed(p.TaxID) && value.VATFormed(o.TaxID) && editDistance(p.TaxID, o.TaxID) > 1 {
+			return supplierDifferent
 		}
 	}
 	if sameName(p.Vendor, o.Vendor) {
-		return oneSeller
+		return supplierSame
 	}
-	return unclear
+	return supplierUnclear
 }
 
-// sameName says whether two names are one, but for legal forms, marks and a few misread letters.
+// sameName reports whether two company names match, ignoring legal forms, punctuation and a few misread letters.
 func sameName(a, b string) bool {
 	a, b = nameKey(a), nameKey(b)
 	if a == "" || b == "" {
@@ -170,9 +177,10 @@ func sameName(a, b string) bool {
 	if len(a) > len(b) {
 		a, b = b, a
 	}
-	return a == b || len(a) >= 5 && strings.Contains(b, a) || distance(a, b) <= len(a)/6
+	return a == b || len(a) >= 5 && strings.Contains(b, a) || editDistance(a, b) <= len(a)/6
 }
 
+// nameKey normalises a company name for comparison, removing its legal form unless nothing else would remain.
 func nameKey(name string) string {
 	if short := value.Squash(value.LegalForm.ReplaceAllString(name, "")); short != "" {
 		return short
@@ -180,8 +188,8 @@ func nameKey(name string) string {
 	return value.Squash(name)
 }
 
-// distance is how many characters are to be changed, added or taken away to make b of a.
-func distance(a, b string) int {
+// editDistance returns the Levenshtein distance between a and b.
+func editDistance(a, b string) int {
 	x, y := []rune(a), []rune(b)
 	row := make([]int, len(y)+1)
 	for j := range row {

@@ -13,24 +13,27 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
-// sameAs is why a document is not booked that came before as another.
-func sameAs(other doc.Record) *doc.Error {
-	return rejected("it was delivered before: document %s", other.ID)
+// duplicateRejection returns the rejection reason for a document that is a duplicate of other.
+func duplicateRejection(other doc.Record) *doc.Error {
+	return rejectionf("it was delivered before: document %s", other.ID)
 }
 
-// replacedMark begins the reason of a document that was replaced by a correction.
-const replacedMark = "it was replaced by a correction: document "
+// replacedPrefix starts the rejection reason of a document that was replaced by a correction.
+const replacedPrefix = "it was replaced by a correction: document "
 
-func replacedBy(id doc.ID) *doc.Error { return rejected(replacedMark+"%s", id) }
+// replacedRejection returns the rejection reason for a document that the correction id replaced.
+func replacedRejection(id doc.ID) *doc.Error { return rejectionf(replacedPrefix+"%s", id) }
 
-func rejected(format string, args ...any) *doc.Error {
+// rejectionf returns an Invalid error with DetailRejected and a formatted message, for use as a document's
+// rejection reason.
+func rejectionf(format string, args ...any) *doc.Error {
 	return &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: fmt.Sprintf(format, args...)}
 }
 
-// Answer takes what a person says: the same paper is not booked, a correction replaces the one before, and
-// another paper counts by itself. Errors: NotFound, Conflict, Invalid.
-func (b *Books) Answer(ctx context.Context, id doc.ID, a doc.TwinSaid, by string) (doc.Record, error) {
-	r, first, err := b.current(ctx, id, a.Revision, a.Once)
+// Answer records a reviewer's decision about a suspected duplicate: a duplicate is rejected, a correction replaces
+// the earlier invoice, and a different invoice is processed on its own. Errors: NotFound, Conflict, Invalid.
+func (b *Service) Answer(ctx context.Context, id doc.ID, a doc.TwinSaid, by string) (doc.Record, error) {
+	r, first, err := b.loadForUpdate(ctx, id, a.Revision, a.Once)
 	if err != nil || first {
 		return r, err
 	}
@@ -58,17 +61,17 @@ func (b *Books) Answer(ctx context.Context, id doc.ID, a doc.TwinSaid, by string
 	next.Once = a.Once
 	switch a.Answer {
 	case doc.TwinSame:
-		next.State, next.Reason, next.Assigned = doc.StateFailed, sameAs(other), nil
+		next.State, next.Reason, next.Assigned = doc.StateFailed, duplicateRejection(other), nil
 	case doc.TwinCorrection:
-		if err := b.replace(ctx, other, id, by); err != nil {
+		if err := b.markReplaced(ctx, other, id, by); err != nil {
 			return r, err
 		}
 	case doc.TwinAnother:
 	default:
 		return r, doc.Errorf(doc.Invalid, "answer %q: use same, correction or another", a.Answer)
 	}
-	next.Twins = answer(next.Twins, of, a.Answer, by)
-	next, err = b.write(ctx, next)
+	next.Twins = withDuplicateAnswer(next.Twins, of, a.Answer, by)
+	next, err = b.appendAnswer(ctx, next)
 	if a.Answer == doc.TwinCorrection && err != nil {
 		b.undoReplacement(ctx, of, id, by)
 	}
@@ -76,21 +79,21 @@ func (b *Books) Answer(ctx context.Context, id doc.ID, a doc.TwinSaid, by string
 }
 
 // undoReplacement restores a replaced invoice if the answer that replaced it was not stored.
-func (b *Books) undoReplacement(ctx context.Context, replaced, correction doc.ID, by string) {
-	ctx, cancel := context.WithTimeout(sight.Whole(context.WithoutCancel(ctx)), erasedPatience)
+func (b *Service) undoReplacement(ctx context.Context, replaced, correction doc.ID, by string) {
+	ctx, cancel := context.WithTimeout(sight.Whole(context.WithoutCancel(ctx)), restoreTimeout)
 	defer cancel()
 	r, err := b.cfg.Records.Get(ctx, correction)
-	if err == nil && said(r, replaced) != doc.TwinCorrection {
-		err = b.restore(ctx, replaced, correction, by, decision.Request{})
+	if err == nil && duplicateAnswer(r, replaced) != doc.TwinCorrection {
+		err = b.restoreRejected(ctx, replaced, correction, by, decision.Request{})
 	}
 	if err != nil {
 		b.log.Warn("cannot restore an invoice after its correction was refused; reprocess the invoice", "id", replaced, "error", err)
 	}
 }
 
-// answer puts a person's answer into the list. Who says that a paper is another one looked at all that
-// were asked about.
-func answer(all []doc.Twin, of doc.ID, a doc.TwinAnswer, by string) []doc.Twin {
+// withDuplicateAnswer returns a copy of all with the reviewer's answer recorded for the document of, which is
+// added if it is missing. The answer TwinAnother also applies to all other unanswered suspected duplicates.
+func withDuplicateAnswer(all []doc.Twin, of doc.ID, a doc.TwinAnswer, by string) []doc.Twin {
 	at, out, found := now(), slices.Clone(all), false
 	for i := range out {
 		if found = found || out[i].ID == of; out[i].ID == of || out[i].Answer == "" && a == doc.TwinAnother {
@@ -103,13 +106,15 @@ func answer(all []doc.Twin, of doc.ID, a doc.TwinAnswer, by string) []doc.Twin {
 	return out
 }
 
-// write appends a revision that answers a question. The document is done if no other reason is left.
-func (b *Books) write(ctx context.Context, next doc.Record) (doc.Record, error) {
+// appendAnswer appends a revision that records a reviewer's answer. The document is done if no other review reason
+// remains.
+func (b *Service) appendAnswer(ctx context.Context, next doc.Record) (doc.Record, error) {
 	return b.decideAndAppend(ctx, next, decision.Request{})
 }
 
-// decideAndAppend has the state of next decided and appends next, whose values are those of the previous revision.
-func (b *Books) decideAndAppend(ctx context.Context, next doc.Record, req decision.Request) (doc.Record, error) {
+// decideAndAppend lets the Decider set the state of next, appends next and waits until it is visible. The values
+// in next must be those of the previous revision.
+func (b *Service) decideAndAppend(ctx context.Context, next doc.Record, req decision.Request) (doc.Record, error) {
 	if next.State != doc.StateReview {
 		next.ReviewReasons = nil
 	}
@@ -123,16 +128,16 @@ func (b *Books) decideAndAppend(ctx context.Context, next doc.Record, req decisi
 	return next, b.cfg.Records.Wait(ctx, seq)
 }
 
-// replace takes a document out of the books because another one corrects it. It may be repeated.
-func (b *Books) replace(ctx context.Context, old doc.Record, by doc.ID, who string) error {
-	if old.State == doc.StateFailed && old.Reason != nil && old.Reason.Message == replacedBy(by).Message {
+// markReplaced rejects the invoice old as replaced by the correction with the ID by. It is idempotent.
+func (b *Service) markReplaced(ctx context.Context, old doc.Record, by doc.ID, who string) error {
+	if old.State == doc.StateFailed && old.Reason != nil && old.Reason.Message == replacedRejection(by).Message {
 		return nil
 	}
 	next, err := old.Next(doc.StateFailed, who, now())
 	if err != nil {
 		return err
 	}
-	next.Reason = replacedBy(by)
+	next.Reason = replacedRejection(by)
 	seq, err := b.cfg.Records.Append(ctx, next)
 	if err != nil {
 		return err
@@ -140,27 +145,28 @@ func (b *Books) replace(ctx context.Context, old doc.Record, by doc.ID, who stri
 	return b.cfg.Records.Wait(ctx, seq)
 }
 
-// TakenBack undoes what an answer did that does not hold any more: what a correction replaced comes back, and an
-// account is not trusted. now is the revision after before.
-func (b *Books) TakenBack(ctx context.Context, before, now doc.Record) error {
+// TakenBack undoes the side effects of reviewer answers that are in the revision before but not in the next
+// revision, now: it restores invoices that a correction replaced and withdraws the confirmation of a bank account.
+func (b *Service) TakenBack(ctx context.Context, before, now doc.Record) error {
 	ctx = sight.Whole(ctx)
 	var errs []error
 	if p := before.Paid; p != nil && p.Answer == doc.AccountRight && (now.Paid == nil || now.Paid.Answer != doc.AccountRight) {
-		errs = append(errs, b.vouch(ctx, before.Result.Facts(), p.Account, false))
+		errs = append(errs, b.setAccountConfirmed(ctx, before.Result.Facts(), p.Account, false))
 	}
 	for _, t := range before.Twins {
-		if t.Answer == doc.TwinCorrection && said(now, t.ID) != doc.TwinCorrection {
-			errs = append(errs, b.restore(ctx, t.ID, before.ID, now.By, decision.Request{}))
+		if t.Answer == doc.TwinCorrection && duplicateAnswer(now, t.ID) != doc.TwinCorrection {
+			errs = append(errs, b.restoreRejected(ctx, t.ID, before.ID, now.By, decision.Request{}))
 		}
 	}
 	return errors.Join(errs...)
 }
 
-// restore brings back a document that another one replaced, or was the same as.
-func (b *Books) restore(ctx context.Context, id, by doc.ID, who string, req decision.Request) error {
+// restoreRejected reopens document id if it was rejected as a duplicate of, or as replaced by, the document by.
+// Otherwise it does nothing.
+func (b *Service) restoreRejected(ctx context.Context, id, by doc.ID, who string, req decision.Request) error {
 	r, err := b.cfg.Records.Get(ctx, id)
 	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateFailed || r.Reason == nil || !strings.Contains(r.Reason.Message, string(by))) {
-		return nil // it has moved on
+		return nil // no longer rejected because of that document
 	}
 	if err != nil {
 		return err
@@ -174,19 +180,19 @@ func (b *Books) restore(ctx context.Context, id, by doc.ID, who string, req deci
 	return err
 }
 
-// Erased has those asked again that were not booked because of a document that is erased now: it may be
-// the only copy that is left.
-func (b *Books) Erased(before doc.Record) {
+// Erased handles the erasure of a document: it updates the supplier history and returns the documents that were
+// rejected as its duplicates to review, because they may be the only copies left.
+func (b *Service) Erased(before doc.Record) {
 	b.Changed(doc.Record{Arrival: doc.Arrival{ID: before.ID}, State: doc.StateErased})
 	if before.Result == nil || before.State != doc.StateDone {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), erasedPatience)
+	ctx, cancel := context.WithTimeout(context.Background(), restoreTimeout)
 	defer cancel()
 	near, err := b.cfg.Records.Alike(before.Result.Facts())
 	for _, s := range near {
 		if s.State == doc.StateFailed && s.ID != before.ID {
-			err = errors.Join(err, b.restore(ctx, s.ID, before.ID, before.By, decision.Request{Reopen: true}))
+			err = errors.Join(err, b.restoreRejected(ctx, s.ID, before.ID, before.By, decision.Request{Reopen: true}))
 		}
 	}
 	if err != nil {
@@ -194,11 +200,13 @@ func (b *Books) Erased(before doc.Record) {
 	}
 }
 
-// erasedPatience bounds how long copies of an erased invoice keep whoever erases it.
-const erasedPatience = 20 * time.Second
+// restoreTimeout limits how long restoring rejected documents may delay the caller, for example after an erasure.
+const restoreTimeout = 20 * time.Second
 
-// current gives the newest revision of a document; first says that this request made it already.
-func (b *Books) current(ctx context.Context, id doc.ID, seen uint64, once string) (r doc.Record, first bool, err error) {
+// loadForUpdate returns the latest revision of an extracted document. The result first is true if the request with
+// idempotency key once has already created that revision. It returns Conflict if seen is neither zero nor the
+// latest revision, or if the document has no result yet.
+func (b *Service) loadForUpdate(ctx context.Context, id doc.ID, seen uint64, once string) (r doc.Record, first bool, err error) {
 	r, err = b.cfg.Records.Get(ctx, id)
 	switch {
 	case err != nil:

@@ -77,7 +77,7 @@ func BenchmarkSuppliers(b *testing.B) {
 	b.Run("learn", func(b *testing.B) {
 		measure(b, func(i int) {
 			books.Changed(generatedInvoice(size + i))
-			check(b, books.load(b.Context())) // what follows in the background
+			check(b, books.reloadSuppliers(b.Context())) // what follows in the background
 		})
 	})
 	b.Run("check", func(b *testing.B) {

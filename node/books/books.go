@@ -1,8 +1,9 @@
-// Package books owns what a site knows beyond the page at hand: who it is, who its suppliers are, and
-// which invoices it has. It guarantees that an invoice is done once, however many files it came in, and
-// however many members read them at the same moment; that an account which differs from the supplier's
-// is never paid without a person's word; and that what a person answered is kept through reading again,
-// undo and erasing. It reads no page: the reader is given what it needs to know.
+// Package books manages the organisation's own companies, its suppliers and duplicate invoice detection.
+//
+// It guarantees that an invoice is finished only once, however many files it arrived in and however many nodes
+// process them concurrently; that a bank account which differs from the supplier's is never approved without a
+// reviewer's confirmation; and that reviewers' answers survive reprocessing, undo and erasure. The package does
+// not extract documents: it supplies the data that extraction needs.
 package books
 
 import (
@@ -21,17 +22,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/site"
 )
 
-// Records is the way to documents' records.
+// Records is the store of document records.
 type Records interface {
-	// Get gives the newest revision of a document. Errors: NotFound, Unavailable.
+	// Get returns the latest revision of a document. Errors: NotFound, Unavailable.
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
-	// Append makes r the newest revision of its document and gives its place in the log.
+	// Append stores r as the latest revision of its document and returns its log sequence number.
 	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
-	// Wait returns when this member knows the log up to seq.
+	// Wait blocks until this node has applied the log up to seq.
 	Wait(ctx context.Context, seq uint64) error
-	// Applied is the place up to which this member knows the log.
+	// Applied returns the last log sequence number that this node has applied.
 	Applied() uint64
-	// Alike gives documents with the number, or the day and sum, that f has.
+	// Alike returns the documents that have the same invoice number as f, or the same date and total.
 	Alike(f doc.Facts) ([]doc.Summary, error)
 }
 
@@ -41,15 +42,16 @@ type Decider interface {
 	Decide(ctx context.Context, prev doc.Record, next *doc.Record, req decision.Request) error
 }
 
-// List is the index of documents.
+// List queries the document index.
 type List interface {
-	// List gives a page of the documents that match q, newest first.
+	// List returns a page of the documents that match q, newest first.
 	List(ctx context.Context, q doc.Query) (doc.List, error)
-	// Select gives the next documents behind after that match q, by ID, and how far it looked.
+	// Select returns up to limit documents that match q and follow the ID after, in ID order, and the last ID
+	// scanned.
 	Select(ctx context.Context, q doc.Query, after doc.ID, limit int) (found []doc.Record, last doc.ID, err error)
 }
 
-// Config is what Books works with.
+// Config holds the dependencies of a Service.
 type Config struct {
 	Records Records
 	List    List
@@ -57,7 +59,7 @@ type Config struct {
 	Decider Decider
 	State   State
 	Objects Objects
-	Ours    []doc.Company // who the site is, until somebody says so in the browser
+	Ours    []doc.Company // the organisation's companies, until they are set in the UI
 	Logger  *slog.Logger
 	// Latest returns a document's newest revision and its position from the log itself, not from the index.
 	Latest func(ctx context.Context, id doc.ID) (doc.Record, uint64, error)
@@ -65,102 +67,104 @@ type Config struct {
 	OnLoaded func()
 }
 
-// Books knows what is booked, and from whom. Its methods may be called from any goroutine.
-type Books struct {
-	cfg     Config
-	ours    []site.Company // as configured
-	log     *slog.Logger
-	known   atomic.Pointer[known]
-	loading sync.Mutex  // one builds what is known at a time
-	loaded  atomic.Bool // the suppliers are known: without them a changed account would pass
-	history *history
-	cached  atomic.Pointer[overview]
-	taught  chan struct{} // reviews said something new
-	came    chan struct{} // an invoice was read, for which a reminder may wait
-	work    *background.Group
+// Service maintains the suppliers and the history of finished invoices, and checks documents for duplicates and
+// changed bank accounts. It is safe for concurrent use.
+type Service struct {
+	cfg            Config
+	ours           []site.Company // as configured
+	log            *slog.Logger
+	known          atomic.Pointer[supplierSnapshot]
+	loading        sync.Mutex  // serialises rebuilds of the snapshot
+	loaded         atomic.Bool // the suppliers are loaded; until then a changed account would go unnoticed
+	history        *history
+	cached         atomic.Pointer[overview]
+	historyChanged chan struct{} // signals that the invoice history changed
+	invoiceArrived chan struct{} // signals a new invoice, which a reminder may be waiting for
+	work           *background.Group
 }
 
-// New makes Books that know no suppliers yet: Start takes them up. Errors: Invalid (a company of the configuration).
-func New(cfg Config) (*Books, error) {
+// New returns a Service with no suppliers loaded; Start loads them. Errors: Invalid, for a malformed company in
+// the configuration.
+func New(cfg Config) (*Service, error) {
 	var ours []site.Company
 	for _, c := range cfg.Ours {
-		clean, err := companyOf(c).Clean()
+		clean, err := companyFromConfig(c).Clean()
 		if err != nil {
 			return nil, fmt.Errorf("configuration, [site]: %w", err)
 		}
 		ours = append(ours, clean)
 	}
-	b := &Books{cfg: cfg, ours: ours, log: cfg.Logger, history: newHistory(), taught: make(chan struct{}, 1), came: make(chan struct{}, 1), work: background.New()}
-	b.publish(known{companies: ours}, &known{})
+	b := &Service{cfg: cfg, ours: ours, log: cfg.Logger, history: newHistory(), historyChanged: make(chan struct{}, 1), invoiceArrived: make(chan struct{}, 1), work: background.New()}
+	b.publish(supplierSnapshot{companies: ours}, &supplierSnapshot{})
 	return b, nil
 }
 
-// mostAsked is about how many other documents one document asks at a time.
-const mostAsked = 3
+// maxSuspectedDuplicates is the maximum number of suspected duplicates that are listed for one document at a time.
+const maxSuspectedDuplicates = 3
 
 // Refresh updates the questions on r about duplicates and bank accounts. It returns a rejection if a
 // reviewer's earlier answer rules the document out. Errors: Unavailable.
-func (b *Books) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Error, err error) {
+func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Error, err error) {
 	if b.cfg.State != nil && !b.loaded.Load() {
 		return nil, doc.Errorf(doc.Unavailable, "the list of suppliers is not loaded yet: try again in a moment")
 	}
-	r.Twins = answered(r.Twins)
-	if why := fraud(*r); why != nil {
+	r.Twins = answeredDuplicates(r.Twins)
+	if why := fraudRejection(*r); why != nil {
 		return why, nil
 	}
 	b.checkAccounts(r)
 	if r.Result.Type == doc.TypeNotice {
-		return nil, b.file(r)
+		return nil, b.linkNotice(r)
 	}
 	if r.Result.Type != doc.TypeBooked {
 		return nil, nil
 	}
-	others, err := b.before(ctx, *r)
+	others, err := b.findDuplicates(ctx, *r)
 	if err != nil {
 		return nil, err
 	}
-	if why := excluded(*r, others); why != nil {
+	if why := earlierRejection(*r, others); why != nil {
 		return why, nil
 	}
-	r.Twins = append(r.Twins, questions(*r, others)...)
+	r.Twins = append(r.Twins, openDuplicateQuestions(*r, others)...)
 	return nil, nil
 }
 
 // Findings returns the reasons for review that the supplier, the bank account and the addressee of r give.
-func (b *Books) Findings(r doc.Record) []doc.ReviewReason {
+func (b *Service) Findings(r doc.Record) []doc.ReviewReason {
 	return slices.Concat(b.SupplierReasons(r), b.AddresseeReasons(r))
 }
 
 // Reserve claims the number of an invoice that is about to be done. If another invoice has claimed the
 // number in the meantime, Reserve adds a duplicate question to r. An invoice of the same supplier that was
 // finished in the meantime may raise the account question. Errors: Unavailable.
-func (b *Books) Reserve(ctx context.Context, r *doc.Record) error {
+func (b *Service) Reserve(ctx context.Context, r *doc.Record) error {
 	if r.Result.Type != doc.TypeBooked {
 		return nil
 	}
 	if err := b.awaitSupplier(ctx, *r); err != nil || b.checkAccounts(r) {
 		return err
 	}
-	twins, err := b.claim(ctx, *r)
+	twins, err := b.claimInvoice(ctx, *r)
 	r.Twins = append(r.Twins, twins...)
 	return err
 }
 
-// before gives the documents that are done and seem to be the same paper, the likeliest first.
-func (b *Books) before(ctx context.Context, r doc.Record) ([]found, error) {
+// findDuplicates returns the finished documents that appear to be the same invoice as r.
+func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicateMatch, error) {
 	facts := r.Result.Facts()
 	near, err := b.cfg.Records.Alike(facts)
 	if err != nil {
 		return nil, fmt.Errorf("look for the same invoice: %w", err)
 	}
-	own := paperOf(r)
-	var out []found
+	own := invoiceFactsOf(r)
+	var out []duplicateMatch
 	for _, s := range near {
 		if s.ID == r.ID || s.State != doc.StateDone || s.Facts == nil {
 			continue
 		}
-		// The number of what is done is sure. Most others are ruled out by their facts alone.
-		if own.alike(paper{Facts: *s.Facts, sure: s.Facts.Number != "", picture: true}) == nil {
+		// A finished document's number counts as accepted. The indexed facts rule out most candidates.
+		if own.duplicateSigns(invoiceFacts{Facts: *s.Facts, numberAccepted: s.Facts.Number != "", numberFromOCR: true}) == nil {
 			continue
 		}
 		other, err := b.cfg.Records.Get(ctx, s.ID)
@@ -173,28 +177,28 @@ func (b *Books) before(ctx context.Context, r doc.Record) ([]found, error) {
 		if other.State != doc.StateDone {
 			continue
 		}
-		p := paperOf(other)
-		p.sure = p.Number != ""
-		if signs := own.alike(p); signs != nil {
-			out = append(out, found{other, signs})
+		p := invoiceFactsOf(other)
+		p.numberAccepted = p.Number != ""
+		if signs := own.duplicateSigns(p); signs != nil {
+			out = append(out, duplicateMatch{other, signs})
 		}
 	}
-	return repeated(own, out), nil
+	return dropReusedNumbers(own, out), nil
 }
 
-// found is a document that seems to be the same paper.
-type found struct {
+// duplicateMatch is a suspected duplicate together with the attributes that match.
+type duplicateMatch struct {
 	doc.Record
 	signs []string
 }
 
-// repeats is after how many papers of one number that are not the same a supplier's numbers repeat, as
-// those of who prints the contract in their place.
-const repeats = 2
+// numberReuseThreshold is how many same-numbered documents must be marked as different invoices before the
+// supplier is assumed to reuse numbers, for example by printing a contract number instead.
+const numberReuseThreshold = 2
 
-// repeated leaves out documents of another day where people said often enough that the number alone
-// says nothing.
-func repeated(own paper, all []found) []found {
+// dropReusedNumbers removes the matches with a different issue date if reviewers have marked enough of them as
+// different invoices, which shows that the number alone is no evidence.
+func dropReusedNumbers(own invoiceFacts, all []duplicateMatch) []duplicateMatch {
 	said := 0
 	for _, f := range all {
 		for _, t := range f.Twins {
@@ -204,10 +208,10 @@ func repeated(own paper, all []found) []found {
 			}
 		}
 	}
-	if said < repeats {
+	if said < numberReuseThreshold {
 		return all
 	}
-	var out []found
+	var out []duplicateMatch
 	for _, f := range all {
 		if f.Result.Facts().Issued == own.Issued {
 			out = append(out, f)
@@ -216,32 +220,35 @@ func repeated(own paper, all []found) []found {
 	return out
 }
 
-// questions gives what a person is to be asked about a document.
-func questions(r doc.Record, others []found) []doc.Twin {
+// openDuplicateQuestions returns up to maxSuspectedDuplicates of the matches in others that no reviewer has
+// resolved yet.
+func openDuplicateQuestions(r doc.Record, others []duplicateMatch) []doc.Twin {
 	var out []doc.Twin
 	for _, o := range others {
-		if len(out) < mostAsked && said(r, o.ID) == "" && said(o.Record, r.ID) != doc.TwinAnother {
+		if len(out) < maxSuspectedDuplicates && duplicateAnswer(r, o.ID) == "" && duplicateAnswer(o.Record, r.ID) != doc.TwinAnother {
 			out = append(out, doc.Twin{ID: o.ID, Signs: o.signs})
 		}
 	}
 	return out
 }
 
-// excluded says why a document is not booked, where a person said so before; nil: nobody did.
-func excluded(r doc.Record, others []found) *doc.Error {
+// earlierRejection returns the rejection reason for r if a reviewer already marked it as a duplicate of one of
+// others, or marked one of others as its correction. Otherwise it returns nil.
+func earlierRejection(r doc.Record, others []duplicateMatch) *doc.Error {
 	for _, o := range others {
 		switch {
-		case said(r, o.ID) == doc.TwinSame:
-			return sameAs(o.Record)
-		case said(o.Record, r.ID) == doc.TwinCorrection:
-			return replacedBy(o.ID)
+		case duplicateAnswer(r, o.ID) == doc.TwinSame:
+			return duplicateRejection(o.Record)
+		case duplicateAnswer(o.Record, r.ID) == doc.TwinCorrection:
+			return replacedRejection(o.ID)
 		}
 	}
 	return nil
 }
 
-// said gives what a person said of a document and another one.
-func said(r doc.Record, of doc.ID) doc.TwinAnswer {
+// duplicateAnswer returns the reviewer's answer on r about the suspected duplicate with the given ID, or "" if
+// there is none.
+func duplicateAnswer(r doc.Record, of doc.ID) doc.TwinAnswer {
 	for _, t := range r.Twins {
 		if t.ID == of {
 			return t.Answer
@@ -250,8 +257,9 @@ func said(r doc.Record, of doc.ID) doc.TwinAnswer {
 	return ""
 }
 
-// answered gives the questions that a person answered: the others are asked anew.
-func answered(all []doc.Twin) []doc.Twin {
+// answeredDuplicates returns the suspected duplicates that a reviewer has answered. Callers recompute the
+// unanswered ones.
+func answeredDuplicates(all []doc.Twin) []doc.Twin {
 	var out []doc.Twin
 	for _, t := range all {
 		if t.Answer != "" {
@@ -261,10 +269,12 @@ func answered(all []doc.Twin) []doc.Twin {
 	return out
 }
 
+// now returns the current time in UTC.
 func now() time.Time { return time.Now().UTC() }
 
-// Questions gives what a person is to be asked about a document, as of now: whether it came before.
-func (b *Books) Questions(ctx context.Context, r doc.Record) ([]doc.Twin, error) {
+// Questions returns the currently open duplicate questions for r: the suspected duplicates that a reviewer must
+// still resolve. For a notice, it returns the stored unanswered questions.
+func (b *Service) Questions(ctx context.Context, r doc.Record) ([]doc.Twin, error) {
 	ctx = sight.Whole(ctx)
 	if r.Result != nil && r.Result.Type == doc.TypeNotice {
 		return slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Twin) bool { return t.Answer != "" }), nil
@@ -272,13 +282,13 @@ func (b *Books) Questions(ctx context.Context, r doc.Record) ([]doc.Twin, error)
 	if r.Result == nil || r.Result.Type != doc.TypeBooked {
 		return nil, nil
 	}
-	others, err := b.before(ctx, r)
+	others, err := b.findDuplicates(ctx, r)
 	if err != nil {
 		return nil, err
 	}
-	twins := questions(r, others)
-	for _, t := range r.Twins { // one that was claimed by a document that is not done yet
-		if t.Answer == "" && !asks(twins, t.ID) {
+	twins := openDuplicateQuestions(r, others)
+	for _, t := range r.Twins { // keep duplicates found by a claim whose document is not finished yet
+		if t.Answer == "" && !containsDuplicate(twins, t.ID) {
 			if other, err := b.cfg.Records.Get(ctx, t.ID); err == nil && !other.State.Settled() {
 				twins = append(twins, t)
 			}
@@ -287,6 +297,7 @@ func (b *Books) Questions(ctx context.Context, r doc.Record) ([]doc.Twin, error)
 	return twins, nil
 }
 
-func asks(twins []doc.Twin, of doc.ID) bool {
+// containsDuplicate reports whether twins has an entry for the document with the given ID.
+func containsDuplicate(twins []doc.Twin, of doc.ID) bool {
 	return slices.ContainsFunc(twins, func(t doc.Twin) bool { return t.ID == of })
 }

@@ -110,7 +110,7 @@ func (invoices) Get(context.Context, string) (doc.Type, error) {
 	return doc.Type{Name: "invoice", Fields: []doc.FieldSpec{{Name: "invoice_number", Type: doc.Identifier}}}, nil
 }
 
-func booksOf(s *shelf) (*Books, *member) {
+func booksOf(s *shelf) (*Service, *member) {
 	m := &member{shelf: s}
 	d := &decision.Decider{Types: invoices{}, Records: m}
 	b, err := New(Config{Records: m, Slots: s, Decider: d, Logger: slog.New(slog.DiscardHandler)})
@@ -152,7 +152,7 @@ func with(name, value string) func(*doc.Record) {
 }
 
 // settle ends the reading of a document as a worker does.
-func settle(t *testing.T, b *Books, m *member, r doc.Record) doc.Record {
+func settle(t *testing.T, b *Service, m *member, r doc.Record) doc.Record {
 	t.Helper()
 	m.mu.Lock()
 	if _, ok := m.latest(r.ID, len(m.log)); !ok {
@@ -247,7 +247,7 @@ func TestTwoAtOnce(t *testing.T) {
 
 func TestAnswers(t *testing.T) {
 	t.Parallel()
-	prepare := func(t *testing.T) (*Books, *member, doc.Record, doc.Record) {
+	prepare := func(t *testing.T) (*Service, *member, doc.Record, doc.Record) {
 		b, m := booksOf(newShelf())
 		return b, m, settle(t, b, m, invoice(1, "Brise", "17", "2026-03-11", "5.00")), settle(t, b, m, invoice(2, "Brise", "17", "2026-03-11", "6.00"))
 	}
@@ -354,7 +354,7 @@ func TestReminderBeforeItsInvoice(t *testing.T) {
 		t.Fatalf("without its invoice it is %s, %+v", r.State, r.Twins)
 	}
 	look := func() doc.Record {
-		if err := b.fileReminder(t.Context(), reminder.ID); err != nil {
+		if err := b.linkReminder(t.Context(), reminder.ID); err != nil {
 			t.Fatal(err)
 		}
 		r, err := m.Get(t.Context(), reminder.ID)

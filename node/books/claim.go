@@ -13,53 +13,55 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// The index lags behind the log, and one mail often brings an invoice twice: two members may read both
-// copies at the same moment, and neither knows of the other. So a document claims its number, and its day
-// and sum, before it is done. Claims stand in slots that all members change one after the other. One goes
-// when the index of whoever writes next knows what became of its document, and the slot then says how far
-// an index must be to know it too.
-
-// Slots are small values that all members change one after the other.
+// Slots is a set of small cluster-wide values that are updated by compare-and-swap. They hold the claims that
+// prevent concurrent duplicates.
+//
+// The index lags behind the log, and one e-mail often contains an invoice twice, so two nodes may process both
+// copies at the same time without seeing each other. A document therefore claims its number, and its date and
+// total, before it is finished. A claim is removed once the next writer's index contains the document's outcome;
+// the slot then records the log position that an index must reach to contain it too.
 type Slots interface {
-	// Slot gives a value and its version; 0 for one that is empty.
+	// Slot returns the value of slot n and its version, which is 0 for an empty slot.
 	Slot(ctx context.Context, n int) (value []byte, version uint64, err error)
-	// SetSlot changes a value that still has that version, or answers Conflict.
+	// SetSlot replaces the value of slot n if it still has the given version, and returns Conflict otherwise.
 	SetSlot(ctx context.Context, n int, value []byte, version uint64) error
 }
 
 const (
-	slots    = 1024
-	attempts = 25              // at a slot that others change too
-	patience = 5 * time.Second // for an index that lags
+	slotCount           = 1024
+	maxCASAttempts      = 25 // compare-and-swap attempts under contention
+	indexCatchUpTimeout = 5 * time.Second
 )
 
-// slot is what a slot holds.
-type slot struct {
-	Known  uint64  `json:"known,omitempty"` // the place in the log up to which an index must be
+// slotValue is the JSON content of a slot.
+type slotValue struct {
+	Known  uint64  `json:"known,omitempty"` // log position that the reader's index must have reached
 	Claims []claim `json:"claims,omitempty"`
 }
 
-// claim is a document that is about to be done. What is compared stands in it as hashes alone: claims
-// outlive a document that is erased.
+// claim reserves the identifying values of an invoice that is about to be finished. The values are stored only as
+// hashes, because a claim can outlive an erased document.
 type claim struct {
 	ID       doc.ID `json:"id"`
-	Revision uint64 `json:"rev"` // that it will have then
+	Revision uint64 `json:"rev"` // the revision that will finish the document
 	Number   string `json:"n,omitempty"`
 	Sum      string `json:"s,omitempty"`
-	Seller   string `json:"v,omitempty"` // its name
-	Tax      string `json:"t,omitempty"` // its tax number
+	Seller   string `json:"v,omitempty"` // supplier name
+	Tax      string `json:"t,omitempty"` // supplier tax ID
 	Credit   bool   `json:"c,omitempty"`
 }
 
-func claimOf(r doc.Record) claim {
+// newClaim returns the claim for r, with its number, total and supplier hashed.
+func newClaim(r doc.Record) claim {
 	f := r.Result.Facts()
 	return claim{
-		ID: r.ID, Revision: r.Revision, Number: hashed(doc.NumberKey(f.Number)), Sum: hashed(f.SumKey()),
-		Seller: hashed(nameKey(f.Vendor)), Tax: hashed(value.Compact(f.TaxID)), Credit: f.Credit,
+		ID: r.ID, Revision: r.Revision, Number: shortHash(doc.NumberKey(f.Number)), Sum: shortHash(f.SumKey()),
+		Seller: shortHash(nameKey(f.Vendor)), Tax: shortHash(value.Compact(f.TaxID)), Credit: f.Credit,
 	}
 }
 
-func hashed(s string) string {
+// shortHash returns a truncated, base64-encoded SHA-256 hash of s, or "" if s is empty.
+func shortHash(s string) string {
 	if s == "" {
 		return ""
 	}
@@ -67,25 +69,26 @@ func hashed(s string) string {
 	return base64.RawStdEncoding.EncodeToString(sum[:9])
 }
 
-// slotOf gives the slot of a hash.
-func slotOf(hash string) int {
+// slotIndex returns the number of the slot that holds the claims for a hash.
+func slotIndex(hash string) int {
 	sum := sha256.Sum256([]byte(hash))
-	return int(binary.BigEndian.Uint16(sum[:])) % slots
+	return int(binary.BigEndian.Uint16(sum[:])) % slotCount
 }
 
-// alike gives what speaks for two documents being one paper; nil where that is not enough to ask.
-func (c claim) alike(o claim) []string {
+// duplicateSigns returns the matching attributes that suggest that c and o claim the same invoice, or nil if the
+// evidence is too weak to ask a reviewer.
+func (c claim) duplicateSigns(o claim) []string {
 	number, sum := c.Number != "" && c.Number == o.Number, c.Sum != "" && c.Sum == o.Sum
 	seller, others := c.Seller != "" && c.Seller == o.Seller, c.Tax != "" && o.Tax != "" && c.Tax != o.Tax
 	var signs []string
 	switch {
 	case c.Credit != o.Credit || others:
 	case number && sum:
-		signs = []string{signNumber, signDay, signSum}
+		signs = []string{signNumber, signDate, signTotal}
 	case number && seller:
 		signs = []string{signNumber}
 	case sum && seller && (c.Number == "" || o.Number == ""):
-		signs = []string{signDay, signSum}
+		signs = []string{signDate, signTotal}
 	}
 	if signs != nil && seller {
 		signs = append(signs, signSeller)
@@ -93,37 +96,40 @@ func (c claim) alike(o claim) []string {
 	return signs
 }
 
-// claim writes that r is about to be done. It gives the documents that claimed the same before.
-func (b *Books) claim(ctx context.Context, r doc.Record) ([]doc.Twin, error) {
-	own := claimOf(r)
+// claimInvoice claims the number and total of r before it is finished. It returns the suspected duplicates:
+// documents that claimed the same values first or have been finished in the meantime.
+func (b *Service) claimInvoice(ctx context.Context, r doc.Record) ([]doc.Twin, error) {
+	own := newClaim(r)
 	for _, hash := range []string{own.Number, own.Sum} {
 		if hash == "" {
 			continue
 		}
-		twins, err := b.claimAt(ctx, slotOf(hash), own, r)
+		twins, err := b.claimSlot(ctx, slotIndex(hash), own, r)
 		if len(twins) > 0 || err != nil {
 			return twins, err
 		}
 	}
-	// By now the index knows what became of every claim that is gone or no longer stands.
-	others, err := b.before(ctx, r)
-	return questions(r, others), err
+	// The index now contains the outcome of every claim that was removed or is no longer pending.
+	others, err := b.findDuplicates(ctx, r)
+	return openDuplicateQuestions(r, others), err
 }
 
-func (b *Books) claimAt(ctx context.Context, n int, own claim, r doc.Record) ([]doc.Twin, error) {
-	for range attempts {
+// claimSlot adds the claim own to slot n, retrying on conflicts. If the slot has pending claims that match, it
+// adds nothing and returns them as suspected duplicates.
+func (b *Service) claimSlot(ctx context.Context, n int, own claim, r doc.Record) ([]doc.Twin, error) {
+	for range maxCASAttempts {
 		raw, version, err := b.cfg.Slots.Slot(ctx, n)
 		if err != nil {
 			return nil, fmt.Errorf("claim an invoice: %w", err)
 		}
-		var s slot
+		var s slotValue
 		if version > 0 && json.Unmarshal(raw, &s) != nil {
-			s = slot{} // of a later version, or damaged: the index still knows what is done
+			s = slotValue{} // newer format or corrupt; the index still has the finished invoices
 		}
 		var twins []doc.Twin
 		for _, c := range s.Claims {
-			if c.ID != r.ID && said(r, c.ID) == "" {
-				if signs := own.alike(c); signs != nil && b.stands(ctx, c) {
+			if c.ID != r.ID && duplicateAnswer(r, c.ID) == "" {
+				if signs := own.duplicateSigns(c); signs != nil && b.isClaimPending(ctx, c) {
 					twins = append(twins, doc.Twin{ID: c.ID, Signs: signs})
 				}
 			}
@@ -131,10 +137,10 @@ func (b *Books) claimAt(ctx context.Context, n int, own claim, r doc.Record) ([]
 		if len(twins) > 0 {
 			return twins, nil
 		}
-		if err := b.catchUp(ctx, s.Known); err != nil {
+		if err := b.waitForIndex(ctx, s.Known); err != nil {
 			return nil, err
 		}
-		s = b.pruned(ctx, s, r.ID)
+		s = b.pruneClaims(ctx, s, r.ID)
 		s.Claims = append(s.Claims, own)
 		if raw, err = json.Marshal(s); err != nil {
 			return nil, fmt.Errorf("claim an invoice: %w", err)
@@ -149,12 +155,13 @@ func (b *Books) claimAt(ctx context.Context, n int, own claim, r doc.Record) ([]
 	return nil, doc.Errorf(doc.Unavailable, "too many invoices are recorded at this moment: try again")
 }
 
-// catchUp waits until this member knows what became of the claims that are gone.
-func (b *Books) catchUp(ctx context.Context, known uint64) error {
+// waitForIndex waits until this node has applied the log up to the position known, and so has the outcome of all
+// removed claims. Errors: Unavailable.
+func (b *Service) waitForIndex(ctx context.Context, known uint64) error {
 	if b.cfg.Records.Applied() >= known {
 		return nil
 	}
-	wait, cancel := context.WithTimeout(ctx, patience)
+	wait, cancel := context.WithTimeout(ctx, indexCatchUpTimeout)
 	defer cancel()
 	if err := b.cfg.Records.Wait(wait, known); err != nil {
 		return doc.Errorf(doc.Unavailable, "this member does not know yet which invoices are done: try again")
@@ -162,16 +169,17 @@ func (b *Books) catchUp(ctx context.Context, known uint64) error {
 	return nil
 }
 
-// stands says whether a claim is of a document that this member's index does not know as done yet. What the index
-// knows is compared there, with all that stands on both.
-func (b *Books) stands(ctx context.Context, c claim) bool {
+// isClaimPending reports whether this node's index does not yet contain the revision that c announces. Once it
+// does, the documents are compared through the index, with all their values.
+func (b *Service) isClaimPending(ctx context.Context, c claim) bool {
 	now, err := b.cfg.Records.Get(ctx, c.ID)
 	return err != nil || now.Revision < c.Revision
 }
 
-// pruned leaves out claims of documents of which the index knows what became, and those of document id.
-func (b *Books) pruned(ctx context.Context, s slot, id doc.ID) slot {
-	out := slot{Known: s.Known}
+// pruneClaims returns s without the claims of document id and without the claims whose outcome is in the index,
+// advancing Known accordingly.
+func (b *Service) pruneClaims(ctx context.Context, s slotValue, id doc.ID) slotValue {
+	out := slotValue{Known: s.Known}
 	for _, c := range s.Claims {
 		now, err := b.cfg.Records.Get(ctx, c.ID)
 		switch {

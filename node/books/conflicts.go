@@ -16,7 +16,7 @@ const maxConflicts = 500
 
 // overview is the sorted list of all suppliers. It is cached until the suppliers, the history or the date change.
 type overview struct {
-	known    *known
+	known    *supplierSnapshot
 	version  uint64
 	date     string
 	entries  []*entry
@@ -31,7 +31,7 @@ type suspect struct {
 }
 
 // overview returns the current overview.
-func (b *Books) overview() *overview {
+func (b *Service) overview() *overview {
 	k := b.known.Load()
 	version, _ := b.history.status()
 	if v := b.cached.Load(); v != nil && v.known == k && v.version == version && v.date == site.Today() {
@@ -62,7 +62,7 @@ func (b *Books) overview() *overview {
 		}
 	}
 	for _, e := range v.entries {
-		if unproven(e.Supplier) {
+		if hasUnconfirmedAccount(e.Supplier) {
 			v.unproven++
 		}
 	}
@@ -74,7 +74,7 @@ func (b *Books) overview() *overview {
 }
 
 // suspects returns the profiles whose supplier is blocked, or whose account the registered suppliers contradict.
-func (b *Books) suspects(k *known) []suspect {
+func (b *Service) suspects(k *supplierSnapshot) []suspect {
 	if len(k.listed.entries)+len(k.edited.entries) == 0 {
 		return nil
 	}
@@ -102,7 +102,7 @@ func (b *Books) suspects(k *known) []suspect {
 
 // agreesWith is a quick test that rules out most profiles: every registered supplier to which p leads is unblocked,
 // and has the IBAN of p without an expiry.
-func (k *known) agreesWith(p *profile) bool {
+func (k *supplierSnapshot) agreesWith(p *profile) bool {
 	objects := func(e *entry) bool {
 		return e != nil && (e.IsBlocked() || p.iban+p.others != "" && !slices.ContainsFunc(e.Accounts, func(a site.Account) bool {
 			return a.Number == p.iban && a.Trusted && !a.Former && a.ValidUntil == ""
@@ -129,7 +129,7 @@ func (s suspect) conflict(date string) (reason doc.ReasonCode, account string) {
 }
 
 // conflictsOf lists the invoices of suspects. An invoice from before its account expired is no conflict.
-func (b *Books) conflicts(suspects []suspect) *doc.SupplierConflicts {
+func (b *Service) conflicts(suspects []suspect) *doc.SupplierConflicts {
 	type ranked struct {
 		doc.SupplierConflict
 		blocked  int

@@ -13,22 +13,22 @@ import (
 // directory combines the registered suppliers with the history of invoices. People's edits take precedence over
 // the list, and the list over invoices. A directory is valid only while the history is locked for reading.
 type directory struct {
-	*known
+	*supplierSnapshot
 	history *history
 	counts  func(*profile) bool // nil: every profile counts
 	owners  map[*profile]string
 }
 
 // read calls fn with a directory of k and the history.
-func (b *Books) read(k *known, fn func(d *directory)) {
+func (b *Service) read(k *supplierSnapshot, fn func(d *directory)) {
 	b.history.mu.RLock()
 	defer b.history.mu.RUnlock()
-	fn(&directory{known: k, history: b.history, owners: map[*profile]string{}})
+	fn(&directory{supplierSnapshot: k, history: b.history, owners: map[*profile]string{}})
 }
 
 // readEach calls fn for each item. It releases the history between batches, so that the log is not held up.
-func readEach[T any](b *Books, k *known, items []T, fn func(d *directory, item T)) {
-	for batch := range slices.Chunk(items, atOnce) {
+func readEach[T any](b *Service, k *supplierSnapshot, items []T, fn func(d *directory, item T)) {
+	for batch := range slices.Chunk(items, historyScanBatch) {
 		b.read(k, func(d *directory) {
 			for _, item := range batch {
 				fn(d, item)
@@ -184,7 +184,7 @@ func (d *directory) combine(id string, profiles []*profile) *entry {
 // visible is combine without the learned suppliers that somebody deleted. Their accounts are still compared.
 func (d *directory) visible(id string, profiles []*profile) *entry {
 	e := d.combine(id, profiles)
-	if e != nil && e.learned && slices.ContainsFunc(profiles, func(p *profile) bool { return d.forgot(p.supplier) }) {
+	if e != nil && e.learned && slices.ContainsFunc(profiles, func(p *profile) bool { return d.isDeleted(p.supplier) }) {
 		return nil
 	}
 	return e
@@ -206,7 +206,7 @@ func (d *directory) lookup(s site.Supplier) *entry {
 }
 
 // supplier returns a supplier and its finished invoices. Errors: NotFound.
-func (b *Books) supplier(k *known, id string) (e *entry, invoices []doc.ID, err error) {
+func (b *Service) supplier(k *supplierSnapshot, id string) (e *entry, invoices []doc.ID, err error) {
 	invoices = []doc.ID{}
 	b.read(k, func(d *directory) {
 		profiles := d.owned(d.resolve(id))

@@ -31,7 +31,7 @@ const (
 // awaitSupplier returns when every invoice of the same supplier that was finished before r is in this node's history.
 // Call it for a revision that is about to be written as done. It costs nothing for a
 // supplier that the history already has. Errors: Unavailable.
-func (b *Books) awaitSupplier(ctx context.Context, r doc.Record) error {
+func (b *Service) awaitSupplier(ctx context.Context, r doc.Record) error {
 	if b.cfg.Latest == nil || r.Result == nil || r.Result.Type != doc.TypeBooked {
 		return nil
 	}
@@ -39,7 +39,7 @@ func (b *Books) awaitSupplier(ctx context.Context, r doc.Record) error {
 	b.read(b.known.Load(), func(d *directory) {
 		for _, key := range d.profileOf(observe(r)).keys {
 			if !strings.HasPrefix(key, accountKey) && len(d.history.byKey[key]) == 0 {
-				needed = append(needed, slots+slotOf(key))
+				needed = append(needed, slotCount+slotIndex(key))
 			}
 		}
 	})
@@ -52,12 +52,12 @@ func (b *Books) awaitSupplier(ctx context.Context, r doc.Record) error {
 	return nil
 }
 
-func (b *Books) takeTurn(ctx context.Context, slot int, own turn) error {
+func (b *Service) takeTurn(ctx context.Context, slot int, own turn) error {
 	next, err := json.Marshal(own)
 	if err != nil {
 		return err
 	}
-	for range attempts {
+	for range maxCASAttempts {
 		raw, version, err := b.cfg.Slots.Slot(ctx, slot)
 		if err != nil {
 			return err
@@ -76,7 +76,7 @@ func (b *Books) takeTurn(ctx context.Context, slot int, own turn) error {
 }
 
 // awaitTurn waits until this node has applied the revision of a turn, or that revision is overdue.
-func (b *Books) awaitTurn(ctx context.Context, t turn) error {
+func (b *Service) awaitTurn(ctx context.Context, t turn) error {
 	for deadline := time.Now().Add(turnTimeout); time.Now().Before(deadline); {
 		r, seq, err := b.cfg.Latest(ctx, t.ID)
 		switch {
@@ -85,7 +85,7 @@ func (b *Books) awaitTurn(ctx context.Context, t turn) error {
 		case err != nil:
 			return err
 		case r.Revision >= t.Revision:
-			return b.catchUp(ctx, seq)
+			return b.waitForIndex(ctx, seq)
 		case !background.Pause(ctx, turnPoll):
 			return context.Cause(ctx)
 		}

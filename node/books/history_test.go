@@ -41,7 +41,7 @@ func bill(n int, seller string, values ...string) doc.Record {
 	return r
 }
 
-func reasons(b *Books, r doc.Record) string {
+func reasons(b *Service, r doc.Record) string {
 	var out []string
 	for _, reason := range b.SupplierReasons(r) {
 		out = append(out, string(reason.Code)+" "+reason.Value)
@@ -49,7 +49,7 @@ func reasons(b *Books, r doc.Record) string {
 	return strings.Join(out, ", ")
 }
 
-func wantReasons(t *testing.T, b *Books, what string, r doc.Record, want string) {
+func wantReasons(t *testing.T, b *Service, what string, r doc.Record, want string) {
 	t.Helper()
 	if got := reasons(b, r); got != want {
 		t.Errorf("%s: got %q, want %q", what, got, want)
@@ -131,7 +131,7 @@ func TestHistoryFollowsStates(t *testing.T) {
 }
 
 // answerAccount puts an invoice up for review, answers its account question, and follows the result.
-func answerAccount(t *testing.T, b *Books, m *member, r doc.Record, answer doc.AccountAnswer) doc.Record {
+func answerAccount(t *testing.T, b *Service, m *member, r doc.Record, answer doc.AccountAnswer) doc.Record {
 	t.Helper()
 	r.State = doc.StateReview
 	m.log = append(m.log, r)
@@ -157,7 +157,7 @@ func TestAnswersWithoutAList(t *testing.T) {
 		t.Errorf("one answer for two accounts: %s", r.State)
 	}
 	wantReasons(t, b, "after once", bill(3, ankerName, both...), "new_account "+newAccount)
-	if r := answerAccount(t, b, m, bill(3, ankerName, "other="+thirdAccount), doc.AccountFraud); r.State != doc.StateFailed || fraud(r) == nil {
+	if r := answerAccount(t, b, m, bill(3, ankerName, "other="+thirdAccount), doc.AccountFraud); r.State != doc.StateFailed || fraudRejection(r) == nil {
 		t.Errorf("fraud: %s", r.State)
 	}
 	right := answerAccount(t, b, m, bill(4, ankerName, "iban="+newAccount), doc.AccountRight)
@@ -200,7 +200,7 @@ func TestExtractionUsesConfirmedNamesOnly(t *testing.T) {
 	reviewed := bill(3, ankerName, "vat="+ankerVAT)
 	reviewed.Review = &doc.Review{Labels: map[string]string{"seller_name": ankerName}}
 	b.Changed(reviewed)
-	if err := b.load(t.Context()); err != nil {
+	if err := b.reloadSuppliers(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if got := b.Site().Suppliers(); len(got) != 1 || got[0].Name != ankerName || len(got[0].Also) != 0 || len(got[0].Accounts) != 1 {
@@ -208,7 +208,7 @@ func TestExtractionUsesConfirmedNamesOnly(t *testing.T) {
 	}
 }
 
-func importList(t testing.TB, b *Books, text string) doc.SupplierImport {
+func importList(t testing.TB, b *Service, text string) doc.SupplierImport {
 	t.Helper()
 	preview, err := b.Import(t.Context(), "list.csv", []byte(text))
 	if err == nil {
@@ -307,7 +307,7 @@ func TestMergeAndDeleteLearnedSuppliers(t *testing.T) {
 // follower is a node that passes revisions to its Books only when it waits for them.
 type follower struct {
 	*member
-	books *Books
+	books *Service
 }
 
 func (f follower) Wait(ctx context.Context, seq uint64) error {
@@ -322,7 +322,7 @@ func TestFirstInvoicesTakeTurns(t *testing.T) {
 	t.Parallel()
 	s := newShelf()
 	first, second := bill(1, ankerName, "iban="+oldAccount), bill(2, ankerName, "iban="+newAccount)
-	node := func() *Books {
+	node := func() *Service {
 		b, m := booksOf(s)
 		b.cfg.Records = follower{m, b}
 		b.cfg.Latest = func(context.Context, doc.ID) (doc.Record, uint64, error) {

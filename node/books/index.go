@@ -118,11 +118,11 @@ func (x *index) find(id site.Identity) (int, bool) {
 
 // indexList indexes the list in use. This is the only step whose cost grows with the list, so edits and
 // invoices do not repeat it.
-func (k *known) indexList() {
+func (k *supplierSnapshot) indexList() {
 	ours := site.New(k.companies, nil)
 	var all entrySet
 	for _, s := range k.list {
-		if !ours.IsOurs(s) && !k.forgot(s) { // some lists have the organisation among its suppliers
+		if !ours.IsOurs(s) && !k.isDeleted(s) { // some lists have the organisation among its suppliers
 			all.add(idOf(s), s)
 		}
 	}
@@ -130,7 +130,7 @@ func (k *known) indexList() {
 }
 
 // indexEdits lays what people changed over the list.
-func (k *known) indexEdits() {
+func (k *supplierSnapshot) indexEdits() {
 	k.hidden, k.aliases, k.merged = map[int]bool{}, map[string]string{}, map[string][]string{}
 	for from, to := range k.edits.Same {
 		for range len(k.edits.Same) { // follow merges of merged suppliers
@@ -147,7 +147,7 @@ func (k *known) indexEdits() {
 		if at, ok := k.listed.byID[id]; ok {
 			k.hidden[at] = true
 		}
-		if s := k.edits.Changed[id]; !k.forgot(s) {
+		if s := k.edits.Changed[id]; !k.isDeleted(s) {
 			all.add(k.resolve(id), s)
 		}
 	}
@@ -192,7 +192,7 @@ func (set *entrySet) add(id string, s site.Supplier) {
 }
 
 // resolve returns the ID of the supplier into which id was merged, or else id.
-func (k *known) resolve(id string) string {
+func (k *supplierSnapshot) resolve(id string) string {
 	if to, ok := k.aliases[id]; ok {
 		return to
 	}
@@ -200,7 +200,7 @@ func (k *known) resolve(id string) string {
 }
 
 // registered returns the listed or edited supplier with an ID, or nil.
-func (k *known) registered(id string) *entry {
+func (k *supplierSnapshot) registered(id string) *entry {
 	id = k.resolve(id)
 	if at, ok := k.edited.byID[id]; ok {
 		return &k.edited.entries[at]
@@ -212,7 +212,7 @@ func (k *known) registered(id string) *entry {
 }
 
 // numbered returns the registered supplier with a number in the accounting program, or nil.
-func (k *known) numbered(number string) *entry {
+func (k *supplierSnapshot) numbered(number string) *entry {
 	if number == "" {
 		return nil
 	}
@@ -220,7 +220,7 @@ func (k *known) numbered(number string) *entry {
 }
 
 // withKey returns the registered suppliers that have a key.
-func (k *known) withKey(key string) []*entry {
+func (k *supplierSnapshot) withKey(key string) []*entry {
 	var out []*entry
 	for _, at := range k.edited.byKey[key] {
 		out = append(out, &k.edited.entries[at])
@@ -246,7 +246,7 @@ func merge(to *site.Supplier, s site.Supplier) {
 			to.Also = append(to.Also, name)
 		}
 	}
-	to.VAT, to.Numbers = changed(to.VAT, nil, s.VAT), changed(to.Numbers, nil, s.Numbers)
+	to.VAT, to.Numbers = applySetDiff(to.VAT, nil, s.VAT), applySetDiff(to.Numbers, nil, s.Numbers)
 	for _, a := range s.Accounts {
 		if at := accountIndex(to.Accounts, a.Number); at < 0 {
 			to.Accounts = append(to.Accounts, a)

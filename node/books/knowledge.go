@@ -22,33 +22,34 @@ type State interface {
 	Watch(kind string) (changed <-chan struct{}, stop func())
 }
 
-// Objects keeps lists of suppliers.
+// Objects is the object store for supplier lists and edits.
 type Objects interface {
 	Put(ctx context.Context, key string, body []byte) error
 	Get(ctx context.Context, key string) ([]byte, error)
 	Delete(ctx context.Context, key string) error
-	// Keys gives the keys that start with prefix.
+	// Keys returns the keys that start with prefix.
 	Keys(ctx context.Context, prefix string) ([]string, error)
 }
 
-// What a site says of itself and its suppliers is two entries of the control state. Lists take
-// megabytes: they are objects, which the second entry names.
+// The organisation's companies and its suppliers are two entries of the control state. Supplier lists take
+// megabytes, so they are stored as objects to which the second entry refers.
 const (
 	stateKind    = "site"
 	keyCompanies = "companies"
 	keySuppliers = "suppliers"
 
-	mostKept = 5
+	maxKeptLists = 5
 )
 
-// holding names the lists of suppliers.
-type holding struct {
-	Kept  []doc.SupplierList `json:"kept,omitempty"`  // the latest first
-	Edits string             `json:"edits,omitempty"` // digest of what people changed
-	Salt  string             `json:"salt,omitempty"`  // of the hashes of forgotten suppliers
+// supplierManifest is the control state entry that refers to the stored supplier lists and manual edits.
+type supplierManifest struct {
+	Kept  []doc.SupplierList `json:"kept,omitempty"`  // newest first
+	Edits string             `json:"edits,omitempty"` // digest of the object with the manual edits
+	Salt  string             `json:"salt,omitempty"`  // for the hashes of deleted suppliers
 }
 
-func (h holding) used() string {
+// activeDigest returns the digest of the active supplier list, or "" if there is none.
+func (h supplierManifest) activeDigest() string {
 	for _, l := range h.Kept {
 		if l.Used {
 			return l.Digest
@@ -57,21 +58,21 @@ func (h holding) used() string {
 	return ""
 }
 
-// edits is what people changed in lists and in what was learned, by the ID of the supplier.
-type edits struct {
+// supplierEdits holds the manual changes to imported and learned suppliers, by supplier ID.
+type supplierEdits struct {
 	Changed   map[string]site.Supplier `json:"changed,omitempty"`
-	Same      map[string]string        `json:"same,omitempty"`      // an ID to that of the supplier that it is
-	Forgotten []string                 `json:"forgotten,omitempty"` // hashes of their keys
-	NotOurs   []string                 `json:"not_ours,omitempty"`  // names that are not to be proposed as ours again
+	Same      map[string]string        `json:"same,omitempty"`      // ID of a merged supplier to the ID it was merged into
+	Forgotten []string                 `json:"forgotten,omitempty"` // hashes of deleted suppliers
+	NotOurs   []string                 `json:"not_ours,omitempty"`  // names not to be proposed as own companies again
 }
 
-// known holds the organisation's companies and its registered suppliers at one moment. It never changes.
-type known struct {
+// supplierSnapshot is an immutable view of the organisation's companies and its registered suppliers.
+type supplierSnapshot struct {
 	companies []site.Company
 	list      []site.Supplier // as it was imported
-	edits     edits
-	holding   holding
-	source    source
+	edits     supplierEdits
+	manifest  supplierManifest
+	source    snapshotVersions
 
 	listed   *index     // list, without the organisation itself and deleted suppliers
 	listSite *site.Site // of listed, at the same positions
@@ -82,13 +83,13 @@ type known struct {
 	site     *site.Site          // for extraction
 }
 
-// source identifies what a known was built from.
-type source struct {
+// snapshotVersions identifies the versions of the data from which a supplierSnapshot was built.
+type snapshotVersions struct {
 	companies, suppliers uint64 // versions of the entries in the control state
 	history              uint64
 }
 
-// idOf gives the ID of a supplier: of what says best who it is.
+// idOf derives the ID of a supplier from a hash of its number or else its first VAT ID or else its name.
 func idOf(s site.Supplier) string {
 	var key string
 	switch {
@@ -103,26 +104,26 @@ func idOf(s site.Supplier) string {
 	return hex.EncodeToString(sum[:10])
 }
 
-// Site gives what this member knows of the site and its suppliers.
-func (b *Books) Site() *site.Site { return b.known.Load().site }
+// Site returns this node's current view of the organisation's companies and suppliers, for use in extraction.
+func (b *Service) Site() *site.Site { return b.known.Load().site }
 
-// Companies gives the companies that the site is.
-func (b *Books) Companies() []site.Company { return b.known.Load().companies }
+// Companies returns the organisation's own companies.
+func (b *Service) Companies() []site.Company { return b.known.Load().companies }
 
-// Names gives what the companies that the site is are called.
-func (b *Books) Names() (out []string) {
+// Names returns the names of the organisation's own companies.
+func (b *Service) Names() (out []string) {
 	for _, c := range b.Companies() {
 		out = append(out, c.Name)
 	}
 	return out
 }
 
-// load brings the suppliers up to date with the control state and the history.
-func (b *Books) load(ctx context.Context) error {
+// reloadSuppliers rebuilds the snapshot if the control state or the invoice history has changed.
+func (b *Service) reloadSuppliers(ctx context.Context) error {
 	b.loading.Lock()
 	defer b.loading.Unlock()
 	old := b.known.Load()
-	next := known{companies: b.ours, list: old.list, edits: old.edits}
+	next := supplierSnapshot{companies: b.ours, list: old.list, edits: old.edits}
 	var complete bool
 	next.source.history, complete = b.history.status()
 	if raw, version, ok := b.cfg.State.Get(stateKind, keyCompanies); ok {
@@ -132,18 +133,18 @@ func (b *Books) load(ctx context.Context) error {
 		}
 	}
 	var err error
-	if next.holding, next.source.suppliers, err = b.holding(); err != nil {
+	if next.manifest, next.source.suppliers, err = b.loadManifest(); err != nil {
 		return err
 	}
-	if used := next.holding.used(); used != old.holding.used() {
+	if used := next.manifest.activeDigest(); used != old.manifest.activeDigest() {
 		next.list = nil
-		if err := b.object(ctx, used, &next.list); err != nil {
+		if err := b.loadObject(ctx, used, &next.list); err != nil {
 			return err
 		}
 	}
-	if next.holding.Edits != old.holding.Edits {
-		next.edits = edits{}
-		if err := b.object(ctx, next.holding.Edits, &next.edits); err != nil {
+	if next.manifest.Edits != old.manifest.Edits {
+		next.edits = supplierEdits{}
+		if err := b.loadObject(ctx, next.manifest.Edits, &next.edits); err != nil {
 			return err
 		}
 	}
@@ -157,13 +158,13 @@ func (b *Books) load(ctx context.Context) error {
 }
 
 // publish indexes k and makes it current. It reuses the indexes of old that are still valid.
-func (b *Books) publish(k known, old *known) {
+func (b *Service) publish(k supplierSnapshot, old *supplierSnapshot) {
 	newCompanies := old.listed == nil || k.source.companies != old.source.companies
 	if newCompanies {
 		b.history.setCompanies(k.companies)
 	}
 	k.listed, k.listSite = old.listed, old.listSite
-	if newCompanies || k.holding.used() != old.holding.used() || !slices.Equal(k.edits.Forgotten, old.edits.Forgotten) {
+	if newCompanies || k.manifest.activeDigest() != old.manifest.activeDigest() || !slices.Equal(k.edits.Forgotten, old.edits.Forgotten) {
 		k.indexList()
 		plain := make([]site.Supplier, len(k.listed.entries))
 		for i, e := range k.listed.entries {
@@ -176,7 +177,9 @@ func (b *Books) publish(k known, old *known) {
 	b.known.Store(&k)
 }
 
-func (b *Books) holding() (h holding, version uint64, err error) {
+// loadManifest returns the supplier manifest from the control state, with its version. The manifest is empty if
+// none is stored.
+func (b *Service) loadManifest() (h supplierManifest, version uint64, err error) {
 	raw, version, ok := b.cfg.State.Get(stateKind, keySuppliers)
 	if ok {
 		if err := json.Unmarshal(raw, &h); err != nil {
@@ -186,26 +189,28 @@ func (b *Books) holding() (h holding, version uint64, err error) {
 	return h, version, nil
 }
 
-// forgot says whether somebody had a supplier forgotten.
-func (k *known) forgot(s site.Supplier) bool {
-	return len(k.edits.Forgotten) > 0 && slices.Contains(k.edits.Forgotten, k.holding.forgotten(s))
+// isDeleted reports whether a user has permanently deleted supplier s.
+func (k *supplierSnapshot) isDeleted(s site.Supplier) bool {
+	return len(k.edits.Forgotten) > 0 && slices.Contains(k.edits.Forgotten, k.manifest.tombstoneHash(s))
 }
 
-// Where objects with suppliers stand: those that are used, and lists that somebody looks at before using them.
+// Key prefixes of supplier objects: lists and edits in use, and lists staged for preview.
 const (
 	objectsPrefix = "suppliers/"
-	readPrefix    = "suppliers-read/"
+	stagedPrefix  = "suppliers-read/"
 )
 
-// object reads an object with suppliers; "" names an empty one.
-func (b *Books) object(ctx context.Context, digest string, into any) error {
+// loadObject decodes the supplier object with the given digest into the value into. An empty digest leaves into
+// unchanged.
+func (b *Service) loadObject(ctx context.Context, digest string, into any) error {
 	if digest == "" {
 		return nil
 	}
-	return b.objectAt(ctx, objectsPrefix+digest, into)
+	return b.loadObjectAt(ctx, objectsPrefix+digest, into)
 }
 
-func (b *Books) objectAt(ctx context.Context, key string, into any) error {
+// loadObjectAt decodes the gzipped JSON object at key into the value into.
+func (b *Service) loadObjectAt(ctx context.Context, key string, into any) error {
 	raw, err := b.cfg.Objects.Get(ctx, key)
 	if err != nil {
 		return fmt.Errorf("read the suppliers: %w", err)
@@ -223,12 +228,13 @@ func (b *Books) objectAt(ctx context.Context, key string, into any) error {
 	return nil
 }
 
-// keep writes an object with suppliers and gives its digest.
-func (b *Books) keep(ctx context.Context, v any) (string, error) {
-	return b.keepAt(ctx, objectsPrefix, v)
+// storeObject stores v as a supplier object and returns its digest.
+func (b *Service) storeObject(ctx context.Context, v any) (string, error) {
+	return b.storeObjectAt(ctx, objectsPrefix, v)
 }
 
-func (b *Books) keepAt(ctx context.Context, prefix string, v any) (string, error) {
+// storeObjectAt stores v as gzipped JSON under prefix followed by its digest, and returns the digest.
+func (b *Service) storeObjectAt(ctx context.Context, prefix string, v any) (string, error) {
 	raw, err := json.Marshal(v)
 	if err != nil {
 		return "", fmt.Errorf("write the suppliers: %w", err)

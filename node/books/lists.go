@@ -7,20 +7,20 @@ import (
 	"github.com/recto-edge/recto/node/extract/site"
 )
 
-// A new list is never all that is known of the suppliers in it: one program exports no accounts, another numbers the same
-// companies in its own way, and people corrected some of them here. So a list adds to the one before it, and changes what
-// people said only where it says something else than before.
-
-// withEarlier completes a list with what the one before it says: with suppliers that it lacks, and with what it leaves
-// out of others.
-func withEarlier(all, earlier []site.Supplier) []site.Supplier {
+// mergeWithEarlier adds to a newly imported list the suppliers and details that only the earlier list has. It may
+// modify all.
+//
+// A new list is rarely complete: one program exports no accounts, another numbers the same companies differently,
+// and users have corrected some suppliers. A list therefore extends its predecessor, and overrides manual edits
+// only where it differs from that predecessor.
+func mergeWithEarlier(all, earlier []site.Supplier) []site.Supplier {
 	if len(earlier) == 0 {
 		return all
 	}
 	now := indexed(all)
 	for _, old := range earlier {
 		if at, ok := now.same(old); ok {
-			complete(&all[at], old)
+			fillMissingDetails(&all[at], old)
 		} else {
 			all = append(all, old)
 		}
@@ -28,9 +28,9 @@ func withEarlier(all, earlier []site.Supplier) []site.Supplier {
 	return all
 }
 
-// complete fills in what a list leaves out of a supplier. An account that was known stays: without it, the next invoice
-// could name any.
-func complete(s *site.Supplier, old site.Supplier) {
+// fillMissingDetails copies into s the details that s lacks and old has. Known accounts are kept if s lists none,
+// because the next invoice could otherwise name any account.
+func fillMissingDetails(s *site.Supplier, old site.Supplier) {
 	for _, f := range []struct{ to, from *[]string }{{&s.VAT, &old.VAT}, {&s.Numbers, &old.Numbers}, {&s.Domains, &old.Domains}, {&s.Phones, &old.Phones}, {&s.Also, &old.Also}} {
 		if len(*f.to) == 0 {
 			*f.to = *f.from
@@ -56,23 +56,24 @@ func complete(s *site.Supplier, old site.Supplier) {
 	s.Blocked = cmp.Or(s.Blocked, old.Blocked)
 }
 
-// carry brings what a new list changes to suppliers that people changed.
-func (e *edits) carry(before, after []site.Supplier) {
+// applyListChanges applies the differences between the supplier lists before and after to the manually edited
+// suppliers.
+func (e *supplierEdits) applyListChanges(before, after []site.Supplier) {
 	if len(e.Changed) == 0 {
 		return
 	}
 	old, now := indexed(before), indexed(after)
 	for id, x := range e.Changed {
 		i, listed := old.byID[id]
-		if !listed && x.Number != "" { // typed in, and numbered by an earlier list
+		if !listed && x.Number != "" { // entered manually and numbered by an earlier list
 			i, listed = old.byID[idOf(x)]
 		}
-		if k, ok := now.same(x); ok && !listed { // somebody typed it in before the list had it
+		if k, ok := now.same(x); ok && !listed { // entered manually before the list contained it
 			if after[k].IsBlocked() {
 				x.Blocked = after[k].Blocked
 			}
 			x.Number = cmp.Or(x.Number, after[k].Number)
-			complete(&x, after[k])
+			fillMissingDetails(&x, after[k])
 			x.Accounts = changedAccounts(x.Accounts, nil, after[k].Accounts)
 			e.Changed[id] = x
 		}
@@ -95,7 +96,7 @@ func (e *edits) carry(before, after []site.Supplier) {
 				*f.to = f.is
 			}
 		}
-		x.VAT, x.Phones, x.Domains, x.Numbers = changed(x.VAT, was.VAT, is.VAT), changed(x.Phones, was.Phones, is.Phones), changed(x.Domains, was.Domains, is.Domains), changed(x.Numbers, was.Numbers, is.Numbers)
+		x.VAT, x.Phones, x.Domains, x.Numbers = applySetDiff(x.VAT, was.VAT, is.VAT), applySetDiff(x.Phones, was.Phones, is.Phones), applySetDiff(x.Domains, was.Domains, is.Domains), applySetDiff(x.Numbers, was.Numbers, is.Numbers)
 		x.Accounts = changedAccounts(x.Accounts, was.Accounts, is.Accounts)
 		if was.DaysToPay != is.DaysToPay {
 			x.DaysToPay = is.DaysToPay
@@ -107,8 +108,9 @@ func (e *edits) carry(before, after []site.Supplier) {
 	}
 }
 
-// changed gives all without what a list has no more, and with what is new on it.
-func changed[T comparable](all, was, is []T) []T {
+// applySetDiff returns a copy of all without the elements that were removed between was and is, and with those
+// that were added.
+func applySetDiff[T comparable](all, was, is []T) []T {
 	all = slices.DeleteFunc(slices.Clone(all), func(v T) bool { return slices.Contains(was, v) && !slices.Contains(is, v) })
 	for _, v := range is {
 		if !slices.Contains(was, v) && !slices.Contains(all, v) {

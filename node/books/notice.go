@@ -9,22 +9,22 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Fields of a notice.
+// Field names and values of the notice document type, which covers payment reminders.
 const (
-	fieldPaper = "paper"
-	fieldAbout = "about_invoice"
+	fieldNoticeKind = "paper"
+	fieldAbout      = "about_invoice"
 
-	paperReminder = "reminder"
+	noticeKindReminder = "reminder"
 )
 
-// byBooks is who made a revision that nobody asked for.
-const byBooks = "worker"
+// systemActor is the actor recorded for revisions that the service creates automatically.
+const systemActor = "worker"
 
-// file puts a notice beside the invoices that it is about. A reminder of one that never came waits for a
-// person: it is the only sign that an invoice was lost.
-func (b *Books) file(next *doc.Record) error {
+// linkNotice links a notice to the invoices that it refers to. A reminder for an invoice that never arrived gets
+// an open question for a reviewer, because it is the only sign that an invoice was lost.
+func (b *Service) linkNotice(next *doc.Record) error {
 	next.Twins = slices.DeleteFunc(next.Twins, func(t doc.Twin) bool { return t.Answer == doc.TwinBeside })
-	seller := paper{Facts: next.Result.Facts()}
+	seller := invoiceFacts{Facts: next.Result.Facts()}
 	numbers := next.Result.Values(fieldAbout)
 	for _, number := range numbers {
 		near, err := b.cfg.Records.Alike(doc.Facts{Number: number})
@@ -32,43 +32,45 @@ func (b *Books) file(next *doc.Record) error {
 			return fmt.Errorf("look for the invoice of a notice: %w", err)
 		}
 		for _, s := range near {
-			if s.State == doc.StateFailed || s.State == doc.StateErased || s.Facts == nil || seller.seller(paper{Facts: *s.Facts}) == twoSellers {
+			if s.State == doc.StateFailed || s.State == doc.StateErased || s.Facts == nil || seller.compareSupplier(invoiceFacts{Facts: *s.Facts}) == supplierDifferent {
 				continue
 			}
-			if len(next.Twins) < mostAsked {
+			if len(next.Twins) < maxSuspectedDuplicates {
 				next.Twins = append(next.Twins, doc.Twin{ID: s.ID, Signs: []string{signNumber}, Answer: doc.TwinBeside})
 			}
 		}
 	}
-	kind := next.Result.Field(fieldPaper)
-	if len(next.Twins) > 0 || len(numbers) == 0 || kind == nil || kind.Value != paperReminder {
+	kind := next.Result.Field(fieldNoticeKind)
+	if len(next.Twins) > 0 || len(numbers) == 0 || kind == nil || kind.Value != noticeKindReminder {
 		return nil
 	}
 	next.Twins = []doc.Twin{{Signs: []string{}}}
 	return nil
 }
 
-// invoiceCame has reminders that wait for their invoice looked at again, where r may be one.
-func (b *Books) invoiceCame(r doc.Record) {
+// signalInvoiceArrived triggers a recheck of the reminders that wait for their invoice, if r is an invoice that is
+// done or in review.
+func (b *Service) signalInvoiceArrived(r doc.Record) {
 	if r.Result == nil || r.Result.Type != doc.TypeBooked || r.State != doc.StateDone && r.State != doc.StateReview {
 		return
 	}
 	select {
-	case b.came <- struct{}{}:
-	default: // they will be
+	case b.invoiceArrived <- struct{}{}:
+	default: // a recheck is already pending
 	}
 }
 
-// fileReminders files reminders beside invoices that came after them: nobody needs to look for these any more.
-func (b *Books) fileReminders(ctx context.Context) error {
-	q := doc.Query{Type: doc.TypeNotice, State: doc.StateReview, Limit: lookedAt, CountTo: 1}
+// linkWaitingReminders links the reminders in review to invoices that arrived after them, so that no reviewer has
+// to search for those invoices.
+func (b *Service) linkWaitingReminders(ctx context.Context) error {
+	q := doc.Query{Type: doc.TypeNotice, State: doc.StateReview, Limit: recentDocumentLimit, CountTo: 1}
 	for more := true; more; more = q.Cursor != "" && ctx.Err() == nil {
 		waiting, err := b.cfg.List.List(ctx, q)
 		if err != nil {
 			return err
 		}
 		for _, s := range waiting.Documents {
-			if err := b.fileReminder(ctx, s.ID); err != nil {
+			if err := b.linkReminder(ctx, s.ID); err != nil {
 				return err
 			}
 		}
@@ -77,7 +79,8 @@ func (b *Books) fileReminders(ctx context.Context) error {
 	return nil
 }
 
-func (b *Books) fileReminder(ctx context.Context, id doc.ID) error {
+// linkReminder links reminder id to its invoice, if that has arrived, and appends the new revision.
+func (b *Service) linkReminder(ctx context.Context, id doc.ID) error {
 	r, err := b.cfg.Records.Get(ctx, id)
 	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateReview || !r.Doubled()) {
 		return nil
@@ -85,22 +88,23 @@ func (b *Books) fileReminder(ctx context.Context, id doc.ID) error {
 	if err != nil {
 		return err
 	}
-	next, err := r.Next(doc.StateReview, byBooks, now())
+	next, err := r.Next(doc.StateReview, systemActor, now())
 	if err != nil {
 		return err
 	}
-	next.Twins = answered(next.Twins)
-	if err := b.file(&next); err != nil || next.Doubled() { // its invoice is still missing
+	next.Twins = answeredDuplicates(next.Twins)
+	if err := b.linkNotice(&next); err != nil || next.Doubled() { // its invoice is still missing
 		return err
 	}
-	if _, err = b.write(ctx, next); doc.CodeOf(err) == doc.Conflict {
-		return nil // another member, or a person, was faster
+	if _, err = b.appendAnswer(ctx, next); doc.CodeOf(err) == doc.Conflict {
+		return nil // another node or a reviewer was faster
 	}
 	return err
 }
 
-// answerNotice takes what a person says of a reminder whose invoice never came.
-func (b *Books) answerNotice(ctx context.Context, r doc.Record, a doc.TwinSaid, by string) (doc.Record, error) {
+// answerNotice records a reviewer's decision about a reminder whose invoice never arrived: process it as the
+// invoice, file it, or reject it because the invoice is missing.
+func (b *Service) answerNotice(ctx context.Context, r doc.Record, a doc.TwinSaid, by string) (doc.Record, error) {
 	if !r.Doubled() {
 		return r, doc.Errorf(doc.Conflict, "nobody asks about document %s", r.ID)
 	}
@@ -118,12 +122,12 @@ func (b *Books) answerNotice(ctx context.Context, r doc.Record, a doc.TwinSaid, 
 	if err != nil {
 		return r, err
 	}
-	next.Once, next.Twins = a.Once, answer(r.Twins, "", a.Answer, by)
+	next.Once, next.Twins = a.Once, withDuplicateAnswer(r.Twins, "", a.Answer, by)
 	switch a.Answer {
 	case doc.TwinBook:
 		next.Type, next.Attempts, next.Twins = doc.TypeBooked, 0, nil
 	case doc.TwinMissing:
-		next.Reason = rejected("the invoice that it is about never came: please send invoice %s", first(r.Result.Values(fieldAbout)))
+		next.Reason = rejectionf("the invoice that it is about never came: please send invoice %s", first(r.Result.Values(fieldAbout)))
 	}
 	return b.decideAndAppend(ctx, next, decision.Request{Dismiss: true})
 }

@@ -12,16 +12,16 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// companyOf gives a company as the configuration has it.
-func companyOf(c doc.Company) site.Company {
+// companyFromConfig converts a company from the configuration to a site.Company.
+func companyFromConfig(c doc.Company) site.Company {
 	return site.Company{Accounts: c.Accounts, Identity: site.Identity{
 		Name: c.Name, Also: c.Also, VAT: c.VAT, Numbers: c.Numbers, Domains: c.Domains, Phones: c.Phones,
 		Street: c.Street, Postcode: c.Postcode, Town: c.Town, Country: c.Country, Currency: c.Currency, Dates: site.DateOrder(c.Dates),
 	}}
 }
 
-// SetCompanies says which companies the site is. Errors: Invalid, Unavailable.
-func (b *Books) SetCompanies(ctx context.Context, all []site.Company) error {
+// SetCompanies replaces the list of the organisation's own companies. Errors: Invalid, Unavailable.
+func (b *Service) SetCompanies(ctx context.Context, all []site.Company) error {
 	out := make([]site.Company, len(all))
 	for i, c := range all {
 		var err error
@@ -37,25 +37,26 @@ func (b *Books) SetCompanies(ctx context.Context, all []site.Company) error {
 	if err := b.cfg.State.Put(ctx, stateKind, keyCompanies, raw, version); err != nil {
 		return err
 	}
-	return b.load(ctx)
+	return b.reloadSuppliers(ctx)
 }
 
 const (
-	lookedAt = 100 // of the latest invoices, for who they are to
-	senders  = 3   // whose papers name a buyer before it is proposed
+	recentDocumentLimit  = 100 // recent documents read per query
+	minProposalSuppliers = 3   // suppliers that must name a buyer before it is proposed
 )
 
-// Proposed gives who the site seems to be: the buyer on papers of several senders that is none of the companies
-// known already. nil: nobody, or nobody yet.
-func (b *Books) Proposed(ctx context.Context) (*site.Company, int, error) {
-	latest, err := b.cfg.List.List(ctx, doc.Query{Type: doc.TypeBooked, Limit: lookedAt, CountTo: lookedAt})
+// Proposed suggests a company that probably belongs to the organisation: the unknown buyer that the most suppliers
+// name on recent invoices. It also returns the number of those suppliers. The company is nil if too few suppliers
+// agree.
+func (b *Service) Proposed(ctx context.Context) (*site.Company, int, error) {
+	latest, err := b.cfg.List.List(ctx, doc.Query{Type: doc.TypeBooked, Limit: recentDocumentLimit, CountTo: recentDocumentLimit})
 	if err != nil {
 		return nil, 0, err
 	}
 	type buyer struct {
 		site.Company
 		from map[string]bool
-		paid map[string]int // papers by currency
+		paid map[string]int // number of invoices by currency
 	}
 	known, buyers := b.known.Load(), map[string]*buyer{}
 	var best *buyer
@@ -66,7 +67,7 @@ func (b *Books) Proposed(ctx context.Context) (*site.Company, int, error) {
 		}
 		c := buyerOf(*r.Result)
 		key := cmp.Or(first(c.VAT), nameKey(c.Name))
-		if c.Name == "" || owns(known.companies, first(c.VAT)) || isOurs(known.companies, c.Name) || sameName(c.Name, s.Facts.Vendor) || slices.Contains(known.edits.NotOurs, nameKey(c.Name)) {
+		if c.Name == "" || isOwnNumber(known.companies, first(c.VAT)) || isOwnCompanyName(known.companies, c.Name) || sameName(c.Name, s.Facts.Vendor) || slices.Contains(known.edits.NotOurs, nameKey(c.Name)) {
 			continue
 		}
 		x := buyers[key]
@@ -76,18 +77,19 @@ func (b *Books) Proposed(ctx context.Context) (*site.Company, int, error) {
 		}
 		x.from[nameKey(s.Facts.Vendor)] = true
 		if x.paid[c.Currency]++; x.paid[c.Currency] > x.paid[x.Currency] {
-			x.Currency = c.Currency // one supplier abroad doesn't say in what we reckon
+			x.Currency = c.Currency // use the most frequent currency, not that of one foreign supplier
 		}
 		if best == nil || len(x.from) > len(best.from) {
 			best = x
 		}
 	}
-	if best == nil || len(best.from) < senders {
+	if best == nil || len(best.from) < minProposalSuppliers {
 		return nil, 0, nil
 	}
 	return &best.Company, len(best.from), nil
 }
 
+// first returns the first element of all, or "" if all is empty.
 func first(all []string) string {
 	if len(all) == 0 {
 		return ""
@@ -95,7 +97,7 @@ func first(all []string) string {
 	return all[0]
 }
 
-// buyerOf gives who an invoice is to, as far as that is certain.
+// buyerOf returns the buyer of an invoice as a company, built from the extracted buyer fields.
 func buyerOf(r doc.Result) site.Company {
 	get := func(name string) string {
 		if f := r.Field(name); f != nil {
@@ -113,10 +115,11 @@ func buyerOf(r doc.Result) site.Company {
 	return c
 }
 
-// Decline keeps a company from being proposed again: it is none of the site's.
-func (b *Books) Decline(ctx context.Context, name string) error {
+// Decline records that the named company does not belong to the organisation, so that Proposed does not suggest it
+// again.
+func (b *Service) Decline(ctx context.Context, name string) error {
 	name = clip(name)
-	return b.change(ctx, func(_ *known, e *edits) error {
+	return b.updateEdits(ctx, func(_ *supplierSnapshot, e *supplierEdits) error {
 		if !slices.Contains(e.NotOurs, nameKey(name)) {
 			e.NotOurs = append(e.NotOurs, nameKey(name))
 		}
@@ -124,13 +127,15 @@ func (b *Books) Decline(ctx context.Context, name string) error {
 	})
 }
 
-func owns(ours []site.Company, number string) bool {
+// isOwnNumber reports whether number is a VAT ID or bank account of one of the organisation's companies.
+func isOwnNumber(ours []site.Company, number string) bool {
 	return number != "" && slices.ContainsFunc(ours, func(c site.Company) bool {
 		return slices.Contains(c.VAT, number) || slices.Contains(c.Accounts, number)
 	})
 }
 
-func isOurs(ours []site.Company, name string) bool {
+// isOwnCompanyName reports whether name matches the name or an alias of one of the organisation's companies.
+func isOwnCompanyName(ours []site.Company, name string) bool {
 	key := nameKey(name)
 	return slices.ContainsFunc(ours, func(c site.Company) bool {
 		return nameKey(c.Name) == key || slices.ContainsFunc(c.Also, func(a string) bool { return nameKey(a) == key })

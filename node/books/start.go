@@ -8,29 +8,30 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// settled is how long reviews gather before what they teach is put together.
-const settled = 2 * time.Second
+// debounceDelay is how long changes are collected before they are processed together. It is also the delay before
+// a retry.
+const debounceDelay = 2 * time.Second
 
-// atOnce is how many records are read at a time.
-const atOnce = 500
+// historyScanBatch is the number of records read at a time when the history is loaded.
+const historyScanBatch = 500
 
-// Start takes up what was said and learned, now and whenever it changes, until Close.
-func (b *Books) Start() {
+// Start loads the suppliers and the invoice history in the background and keeps them up to date until Close.
+func (b *Service) Start() {
 	b.work.Go(b.watchReminders)
-	b.work.Retry(b.recall, func(err error) { b.log.Warn("cannot load the suppliers of finished invoices yet", "error", err) })
+	b.work.Retry(b.loadHistory, func(err error) { b.log.Warn("cannot load the suppliers of finished invoices yet", "error", err) })
 	changed, cancel := b.cfg.State.Watch(stateKind)
 	b.work.Go(func(ctx context.Context) {
 		defer cancel()
-		again := time.NewTimer(0) // the first time at once, and after failures
+		again := time.NewTimer(0) // fires immediately, then after changes and failures
 		defer again.Stop()
 		pending := true
 		for {
 			select {
 			case <-changed:
-			case <-b.taught:
+			case <-b.historyChanged:
 				if !pending { // a stream of new suppliers must not put the update off
 					pending = true
-					again.Reset(settled)
+					again.Reset(debounceDelay)
 				}
 				continue
 			case <-again.C:
@@ -38,42 +39,42 @@ func (b *Books) Start() {
 			case <-ctx.Done():
 				return
 			}
-			if err := b.load(ctx); err != nil {
+			if err := b.reloadSuppliers(ctx); err != nil {
 				b.log.Warn("cannot take up the list of suppliers; trying again", "error", err)
-				again.Reset(settled)
+				again.Reset(debounceDelay)
 			}
 		}
 	})
 }
 
-// Close ends what Start began.
-func (b *Books) Close() { b.work.Stop() }
+// Close stops the background tasks and waits for them.
+func (b *Service) Close() { b.work.Stop() }
 
-// watchReminders files reminders whose invoices come.
-func (b *Books) watchReminders(ctx context.Context) {
+// watchReminders links waiting reminders to their invoices whenever new invoices arrive, until ctx is cancelled.
+func (b *Service) watchReminders(ctx context.Context) {
 	for {
-		err := b.fileReminders(ctx)
-		if doc.CodeOf(err) == doc.Unavailable && background.Pause(ctx, settled) {
-			continue // the suppliers are not loaded yet, or the log is away
+		err := b.linkWaitingReminders(ctx)
+		if doc.CodeOf(err) == doc.Unavailable && background.Pause(ctx, debounceDelay) {
+			continue // the suppliers are not loaded yet, or the log is unavailable
 		}
 		if err != nil && ctx.Err() == nil {
 			b.log.Warn("cannot look for the invoices of reminders; trying again with the next one", "error", err)
 		}
 		select {
-		case <-b.came:
+		case <-b.invoiceArrived:
 		case <-ctx.Done():
 			return
 		}
-		if !background.Pause(ctx, settled) { // many come at once
+		if !background.Pause(ctx, debounceDelay) { // invoices arrive in bursts
 			return
 		}
 	}
 }
 
-// recall fills the history from all finished invoices in the index.
-func (b *Books) recall(ctx context.Context) error {
+// loadHistory fills the history from all finished invoices in the index.
+func (b *Service) loadHistory(ctx context.Context) error {
 	for after, more := doc.ID(""), true; more; more = after != "" {
-		found, last, err := b.cfg.List.Select(ctx, doc.Query{Type: doc.TypeBooked, State: doc.StateDone}, after, atOnce)
+		found, last, err := b.cfg.List.Select(ctx, doc.Query{Type: doc.TypeBooked, State: doc.StateDone}, after, historyScanBatch)
 		if err != nil {
 			return err
 		}
@@ -83,14 +84,14 @@ func (b *Books) recall(ctx context.Context) error {
 		}
 	}
 	b.history.finishScan()
-	return b.load(ctx)
+	return b.reloadSuppliers(ctx)
 }
 
 // loadTimeout is how long a request waits for the suppliers after a start.
 const loadTimeout = 10 * time.Second
 
 // WaitLoaded waits briefly for the suppliers and the history of invoices. Errors: Unavailable.
-func (b *Books) WaitLoaded(ctx context.Context) error {
+func (b *Service) WaitLoaded(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
 	defer cancel()
 	for !b.loaded.Load() {
@@ -103,16 +104,17 @@ func (b *Books) WaitLoaded(ctx context.Context) error {
 
 // Changed applies a revision from the log. Call it before the index shows the revision: an invoice that anybody
 // sees as finished is then already in the history.
-func (b *Books) Changed(now doc.Record) {
+func (b *Service) Changed(now doc.Record) {
 	if b.history.follow(now) {
-		b.teach()
+		b.signalHistoryChanged()
 	}
-	b.invoiceCame(now)
+	b.signalInvoiceArrived(now)
 }
 
-func (b *Books) teach() {
+// signalHistoryChanged schedules a reload of the suppliers, without blocking.
+func (b *Service) signalHistoryChanged() {
 	select {
-	case b.taught <- struct{}{}:
-	default: // it is on its way
+	case b.historyChanged <- struct{}{}:
+	default: // a reload is already pending
 	}
 }

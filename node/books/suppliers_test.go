@@ -81,14 +81,14 @@ func (c cellar) Keys(_ context.Context, prefix string) (out []string, err error)
 	return out, nil
 }
 
-func officeBooks(t testing.TB) (*Books, *member, *office) {
+func officeBooks(t testing.TB) (*Service, *member, *office) {
 	t.Helper()
 	o := &office{state: map[string][]byte{}, versions: map[string]uint64{}, objects: map[string][]byte{}}
 	m := &member{shelf: newShelf()}
 	d := &decision.Decider{Types: invoices{}, Records: m}
 	b, err := New(Config{Records: m, Slots: m.shelf, Decider: d, State: o, Objects: cellar{o}, Logger: slog.New(slog.DiscardHandler)})
 	if err == nil {
-		d.Ledger, err = b, b.load(t.Context())
+		d.Ledger, err = b, b.reloadSuppliers(t.Context())
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -109,9 +109,9 @@ func anker() site.Supplier {
 	}
 }
 
-func use(t testing.TB, b *Books, name string, all ...site.Supplier) {
+func use(t testing.TB, b *Service, name string, all ...site.Supplier) {
 	t.Helper()
-	digest, err := b.keepAt(t.Context(), readPrefix, all)
+	digest, err := b.storeObjectAt(t.Context(), stagedPrefix, all)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -120,7 +120,7 @@ func use(t testing.TB, b *Books, name string, all ...site.Supplier) {
 	}
 }
 
-func names(t *testing.T, b *Books, text string) string {
+func names(t *testing.T, b *Service, text string) string {
 	t.Helper()
 	page, err := b.Suppliers(text, "")
 	if err != nil {
@@ -219,7 +219,7 @@ func TestListsAndEdits(t *testing.T) {
 	use(t, b, "a.csv", anker(), brise)
 	moved := anker()
 	moved.Name, moved.Accounts = "Anker Werkzeuge GmbH", []site.Account{{Number: newAccount, From: site.FromList, Trusted: true}}
-	got := b.compare(b.known.Load(), []site.Supplier{moved, {Number: "70007", Identity: site.Identity{Name: "Kranz OHG"}}})
+	got := b.diffImport(b.known.Load(), []site.Supplier{moved, {Number: "70007", Identity: site.Identity{Name: "Kranz OHG"}}})
 	if got.New != 1 || got.Changed != 1 || got.Missing != 1 || len(got.Accounts) != 1 || got.Accounts[0].Now[0] != newAccount {
 		t.Errorf("a new list: %+v", got)
 	}
@@ -251,7 +251,7 @@ func TestListsAndEdits(t *testing.T) {
 	if all := names(t, b, ""); all != "Brise Kontor GmbH" {
 		t.Errorf("after forgetting one, and importing him again: %s", all)
 	}
-	if n := len(o.objects); n > mostKept+1 {
+	if n := len(o.objects); n > maxKeptLists+1 {
 		t.Errorf("%d objects are kept", n)
 	}
 }
@@ -270,7 +270,7 @@ func TestListOfAnotherProgram(t *testing.T) {
 	}
 	other := site.Supplier{Number: "ANKER", Identity: site.Identity{Name: "Anker Werkzeuge", VAT: []string{"DE136695976"}, Town: "Kiel"}}
 	kranz := site.Supplier{Number: "KRANZ", Identity: site.Identity{Name: "Kranz OHG"}}
-	if got := b.compare(b.known.Load(), []site.Supplier{other, kranz}); got.New != 1 || got.Changed != 1 || got.Missing != 1 || len(got.Accounts) != 0 {
+	if got := b.diffImport(b.known.Load(), []site.Supplier{other, kranz}); got.New != 1 || got.Changed != 1 || got.Missing != 1 || len(got.Accounts) != 0 {
 		t.Errorf("the preview: %+v", got)
 	}
 	use(t, b, "sage.csv", other, kranz)
@@ -286,7 +286,7 @@ func TestListOfAnotherProgram(t *testing.T) {
 		t.Errorf("another account: %s", r.State)
 	}
 	other.Accounts = []site.Account{{Number: newAccount, From: site.FromList, Trusted: true}}
-	if got := b.compare(b.known.Load(), []site.Supplier{other}); len(got.Accounts) != 1 {
+	if got := b.diffImport(b.known.Load(), []site.Supplier{other}); len(got.Accounts) != 1 {
 		t.Errorf("a list with another account: %+v", got)
 	}
 	use(t, b, "sage.csv", other)
@@ -296,7 +296,7 @@ func TestListOfAnotherProgram(t *testing.T) {
 }
 
 // supplierID returns the ID of the only supplier that a search finds.
-func supplierID(t *testing.T, b *Books, text string) string {
+func supplierID(t *testing.T, b *Service, text string) string {
 	t.Helper()
 	page, err := b.Suppliers(text, "")
 	if err != nil || len(page.Suppliers) != 1 {
@@ -346,7 +346,7 @@ func TestLearnsFromReviews(t *testing.T) {
 	reviewed.State, reviewed.Review = doc.StateDone, &doc.Review{Labels: map[string]string{"seller_name": "Brise Kontor GmbH"}}
 	learn := func(r doc.Record) {
 		b.Changed(r)
-		if err := b.load(t.Context()); err != nil {
+		if err := b.reloadSuppliers(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 	}

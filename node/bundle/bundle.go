@@ -1,9 +1,9 @@
-// Package bundle packs what a site without Internet installs into one file, and says whether such a file is whole, from
-// whom it is, and how old.
+// Package bundle packs the files for an offline installation into one signed file, and verifies the integrity,
+// origin and build time of such a file.
 //
-// A bundle is a tar. Its first two entries are SHA256SUMS, which names every other file, and SHA256SUMS.minisig, the
-// maker's signature of that, with version and time: so minisign and sha256sum can check it, too. Package bundle
-// guarantees that not a byte that was changed, added or left out passes.
+// A bundle is a tar archive. Its first two entries are SHA256SUMS, which lists every other file, and
+// SHA256SUMS.minisig, the publisher's signature of that list with the version and build time, so minisign and
+// sha256sum can verify it too. The package guarantees that any changed, added or missing byte is detected.
 package bundle
 
 import (
@@ -29,24 +29,25 @@ import (
 )
 
 const (
-	sumsName = "SHA256SUMS"
-	signName = sumsName + ".minisig"
-	mostSums = 1 << 20 // bytes
-	timeForm = time.RFC3339
+	sumsName        = "SHA256SUMS"
+	signName        = sumsName + ".minisig"
+	maxMetadataSize = 1 << 20 // bytes
+	timeLayout      = time.RFC3339
 )
 
-// Release is what a bundle brings.
+// Release describes the contents of a bundle.
 type Release struct {
 	Version string
-	Built   time.Time // when its source was finished
+	Built   time.Time // time of the source revision
 	Files   []string
 }
 
-func (r Release) comment() string {
-	return "recto " + r.Version + " " + r.Built.UTC().Format(timeForm)
+// trustedComment returns the signed minisign comment that carries the version and build time of r.
+func (r Release) trustedComment() string {
+	return "recto " + r.Version + " " + r.Built.UTC().Format(timeLayout)
 }
 
-// NewKey makes a key that signs bundles. Both parts are as minisign has them.
+// NewKey generates a key pair for signing bundles, in minisign's text format.
 func NewKey() (secret, public []byte, err error) {
 	p, s, err := minisign.GenerateKey(rand.Reader)
 	if err != nil {
@@ -58,7 +59,8 @@ func NewKey() (secret, public []byte, err error) {
 	return secret, public, err
 }
 
-// Write packs all files below a folder. The key is one as minisign has it, without a password.
+// Write packs all files below dir into a signed bundle and writes it to w. The key is an unencrypted minisign
+// private key.
 func Write(w io.Writer, dir string, r Release, key []byte) error {
 	var secret minisign.PrivateKey
 	if err := secret.UnmarshalText(key); err != nil {
@@ -95,7 +97,7 @@ func Write(w io.Writer, dir string, r Release, key []byte) error {
 		_, err := io.Copy(tw, body)
 		return err
 	}
-	sign := minisign.SignWithComments(secret, sums.Bytes(), r.comment(), "signature of a Recto bundle")
+	sign := minisign.SignWithComments(secret, sums.Bytes(), r.trustedComment(), "signature of a Recto bundle")
 	err = errors.Join(entry(sumsName, int64(sums.Len()), bytes.NewReader(sums.Bytes())), entry(signName, int64(len(sign)), bytes.NewReader(sign)))
 	for _, name := range names {
 		if err != nil {
@@ -120,26 +122,26 @@ func Write(w io.Writer, dir string, r Release, key []byte) error {
 	return tw.Close()
 }
 
-// Verify reads a bundle to its end. Whatever is not as its maker signed it is an Invalid error. key is the maker's
-// public key as minisign has it, with or without its comment.
+// Verify reads a bundle to its end and checks its signature and all checksums. Any deviation from what was signed
+// is an Invalid error. The key is the publisher's minisign public key, with or without its comment line.
 func Verify(r io.Reader, key string) (Release, error) {
 	var public minisign.PublicKey
 	if err := public.UnmarshalText([]byte(strings.TrimSpace(key))); err != nil {
 		return Release{}, doc.Errorf(doc.Invalid, "this is not the public key of a maker of bundles: %w", err)
 	}
 	tr := tar.NewReader(r)
-	sums, err := small(tr, sumsName)
+	sums, err := readMetadataEntry(tr, sumsName)
 	if err != nil {
 		return Release{}, err
 	}
-	sign, err := small(tr, signName)
+	sign, err := readMetadataEntry(tr, signName)
 	if err != nil {
 		return Release{}, err
 	}
 	if !minisign.Verify(public, sums, sign) {
 		return Release{}, doc.Errorf(doc.Invalid, "the signature is not that of the key: do not install this bundle")
 	}
-	out, err := release(sign)
+	out, err := parseRelease(sign)
 	if err != nil {
 		return out, err
 	}
@@ -172,16 +174,18 @@ func Verify(r io.Reader, key string) (Release, error) {
 	return out, nil
 }
 
-func small(tr *tar.Reader, name string) ([]byte, error) {
+// readMetadataEntry returns the content of the next tar entry, which must have the given name and at most
+// maxMetadataSize bytes.
+func readMetadataEntry(tr *tar.Reader, name string) ([]byte, error) {
 	h, err := tr.Next()
-	if err != nil || h.Name != name || h.Size > mostSums {
+	if err != nil || h.Name != name || h.Size > maxMetadataSize {
 		return nil, doc.Errorf(doc.Invalid, "this is not a bundle of Recto, or it was cut")
 	}
 	return io.ReadAll(tr)
 }
 
-// release reads what the maker signed of version and time.
-func release(sign []byte) (r Release, err error) {
+// parseRelease returns the version and build time from the trusted comment of a minisign signature.
+func parseRelease(sign []byte) (r Release, err error) {
 	var s minisign.Signature
 	if err := s.UnmarshalText(sign); err != nil {
 		return r, doc.Errorf(doc.Invalid, "the signature cannot be read: %w", err)
@@ -191,7 +195,7 @@ func release(sign []byte) (r Release, err error) {
 		return r, doc.Errorf(doc.Invalid, "this key signed something else than a bundle of Recto")
 	}
 	r.Version = words[1]
-	if r.Built, err = time.Parse(timeForm, words[2]); err != nil {
+	if r.Built, err = time.Parse(timeLayout, words[2]); err != nil {
 		return r, doc.Errorf(doc.Invalid, "this key signed something else than a bundle of Recto")
 	}
 	return r, nil

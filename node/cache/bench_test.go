@@ -87,7 +87,7 @@ func BenchmarkIndex(b *testing.B) {
 	})
 	b.Run("Some see: overview", func(b *testing.B) {
 		for b.Loop() {
-			if _, err := some.count(noon); err != nil {
+			if _, err := some.scanOverview(noon); err != nil {
 				b.Fatal(err)
 			}
 		}

@@ -10,16 +10,14 @@ import (
 	bolterrors "go.etcd.io/bbolt/errors"
 )
 
-// What occurs inside a word is to be found, too, so no list of words answers a search.
-// Instead rows that follow each other form blocks, and of each block it is noted which
-// three letters occur together anywhere in it, as bits that several share. Any three digits
-// occur in every block: of numbers five are noted, too. A search looks
-// at the rows of those blocks alone that have all bits of what is asked for. After a
-// document has changed a note may say too much, never too little.
+// Searches match substrings, so a word index cannot answer them. Instead, consecutive rows form blocks, and each
+// block has a Bloom filter of the trigrams that occur in it. Because any three digits occur in every block, runs
+// of five digits are added too. A search scans only the blocks whose filter has all the bits of the query. After a
+// document changes, a filter may give false positives but never false negatives.
 //
 //	key of the block's first row, {0} for the first block → number of rows (4 bytes), bits
 //
-// As with keys by state, the place in the log up to which the notes are right is kept.
+// As for the state index, the log position up to which the filters are valid is stored.
 var (
 	bucketBlocks = []byte("blocks")
 	keyBlocks    = []byte("blocks")
@@ -27,17 +25,17 @@ var (
 )
 
 const (
-	blockRows = 128    // at most; a block with more is cut in two
-	blockBits = 64_000 // another number makes the notes of earlier versions anew
+	blockRows = 128    // maximum; a larger block is split in two
+	blockBits = 64_000 // changing this rebuilds existing filters
 	rowsSize  = 4
 	blockSize = rowsSize + blockBits/8
 )
 
-// bits are what a block has to have, or gets.
-type bits []uint32
+// bloomBits is a list of bit positions to test or set in a block's Bloom filter.
+type bloomBits []uint32
 
-// add takes in a piece of text, whose bit is the same in every process: FNV-1a.
-func (b *bits) add(mark byte, piece []byte) {
+// add appends the bit for piece in the namespace mark. It uses FNV-1a, so the bit is the same in every process.
+func (b *bloomBits) add(mark byte, piece []byte) {
 	h := (uint32(2166136261) ^ uint32(mark)) * 16777619
 	for _, c := range piece {
 		h = (h ^ uint32(c)) * 16777619
@@ -46,75 +44,81 @@ func (b *bits) add(mark byte, piece []byte) {
 }
 
 const (
-	letters = 3 // that stand together
-	digits  = 5 // with the signs between them
+	textGramLength   = 3
+	numberGramLength = 5 // including separators
 )
 
-func (b *bits) addText(text []byte) {
-	for i := range max(len(text)-letters+1, 0) {
-		b.add('w', text[i:i+letters])
+// addText appends the bits for all trigrams of text and for every five consecutive characters of its numbers.
+func (b *bloomBits) addText(text []byte) {
+	for i := range max(len(text)-textGramLength+1, 0) {
+		b.add('w', text[i:i+textGramLength])
 	}
 	run := 0
 	for i, c := range text {
 		if run++; (c < '0' || c > '9') && c != '.' && c != ',' {
 			run = 0
 		}
-		if run >= digits {
-			b.add('n', text[i+1-digits:i+1])
+		if run >= numberGramLength {
+			b.add('n', text[i+1-numberGramLength:i+1])
 		}
 	}
 }
 
-// addWhole takes in what is asked for as a whole. One bit alone is often set by chance.
-func (b *bits) addWhole(mark byte, piece []byte) {
+// addExact appends four bits for a value that is only matched exactly. A single bit would too often be set by
+// chance.
+func (b *bloomBits) addExact(mark byte, piece []byte) {
 	for i := range byte(4) {
 		b.add(mark^i<<5, piece)
 	}
 }
 
-func bitsOf(r row) bits {
-	b := make(bits, 0, len(r.text)+3)
+// rowBloomBits returns the Bloom filter bits of a row: its text, type, channel and reviewed flag.
+func rowBloomBits(r row) bloomBits {
+	b := make(bloomBits, 0, len(r.text)+3)
 	b.addText(r.text)
-	b.addWhole('t', r.kind)
-	b.addWhole('c', r.channel)
+	b.addExact('t', r.kind)
+	b.addExact('c', r.channel)
 	if bytes.Contains(r.summary, reviewedMark) {
-		b.addWhole('r', nil)
+		b.addExact('r', nil)
 	}
 	return b
 }
 
-// wanted is what a block must have for one of its rows to match: all bits of one of these; none: any may.
-type wanted []bits
+// bloomQuery lists alternative bit sets. A block can contain a match only if it has all bits of one alternative. A
+// nil bloomQuery means that the filters cannot rule out any block.
+type bloomQuery []bloomBits
 
-func (w wanted) in(block []byte) bool {
-	return slices.ContainsFunc(w, func(b bits) bool { return b.in(block) })
+// mayMatch reports whether block has all bits of at least one alternative of w.
+func (w bloomQuery) mayMatch(block []byte) bool {
+	return slices.ContainsFunc(w, func(b bloomBits) bool { return b.allSetIn(block) })
 }
 
-// mostWanted bounds the ways in which words in several forms can stand together. The forms of further words
-// say nothing about blocks.
-const mostWanted = 16
+// maxBloomAlternatives limits the combinations of search terms that have several spellings. A term that would
+// exceed it is not used to rule out blocks.
+const maxBloomAlternatives = 16
 
-func (f filter) wanted() wanted {
-	var b bits
+// blockQuery returns the Bloom filter query for f, or nil if f cannot rule out any block.
+func (f filter) blockQuery() bloomQuery {
+	var b bloomBits
 	if len(f.kind) > 0 {
-		b.addWhole('t', f.kind)
+		b.addExact('t', f.kind)
 	}
 	if len(f.channel) > 0 {
-		b.addWhole('c', f.channel)
+		b.addExact('c', f.channel)
 	}
 	if f.reviewed {
-		b.addWhole('r', nil)
+		b.addExact('r', nil)
 	}
 	if len(f.tag) > 0 {
 		b.addText(f.tag)
 	}
-	all := wanted{b}
+	all := bloomQuery{b}
 	for _, term := range f.query {
 		word := term.Values
-		if len(all)*len(word) > mostWanted {
+		if len(all)*len(word) > maxBloomAlternatives {
 			continue
 		}
-		var next wanted
+		var next bloomQuery
 		for _, one := range all {
 			for _, form := range word {
 				with := slices.Clone(one)
@@ -124,14 +128,14 @@ func (f filter) wanted() wanted {
 		}
 		all = next
 	}
-	if slices.ContainsFunc(all, func(b bits) bool { return len(b) == 0 }) {
+	if slices.ContainsFunc(all, func(b bloomBits) bool { return len(b) == 0 }) {
 		return nil
 	}
 	return all
 }
 
-// in says whether a block has all of the bits.
-func (b bits) in(block []byte) bool {
+// allSetIn reports whether the Bloom filter of block has all the bits in b.
+func (b bloomBits) allSetIn(block []byte) bool {
 	for _, i := range b {
 		if block[rowsSize+i/8]&(1<<(i%8)) == 0 {
 			return false
@@ -140,14 +144,16 @@ func (b bits) in(block []byte) bool {
 	return true
 }
 
-func (b bits) set(block []byte) {
+// setIn sets the bits of b in the Bloom filter of block.
+func (b bloomBits) setIn(block []byte) {
 	for _, i := range b {
 		block[rowsSize+i/8] |= 1 << (i % 8)
 	}
 }
 
-// note takes a row into the notes of its block; fresh: there was no such row before.
-func (t *indexTx) note(key, line []byte, fresh bool) error {
+// addToBlock adds an encoded row to the Bloom filter of its block and splits the block if it is too large. The
+// flag fresh means that the row is new rather than updated.
+func (t *indexTx) addToBlock(key, line []byte, fresh bool) error {
 	r, err := decodeRow(line)
 	if err != nil {
 		return err
@@ -160,13 +166,13 @@ func (t *indexTx) note(key, line []byte, fresh bool) error {
 	if start == nil {
 		start = firstBlock
 	}
-	b := bitsOf(r)
-	if !fresh && len(old) == blockSize && b.in(old) {
+	b := rowBloomBits(r)
+	if !fresh && len(old) == blockSize && b.allSetIn(old) {
 		return nil
 	}
 	block := make([]byte, blockSize)
 	copy(block, old)
-	b.set(block)
+	b.setIn(block)
 	if fresh {
 		binary.BigEndian.PutUint32(block, binary.BigEndian.Uint32(block)+1)
 	}
@@ -174,11 +180,11 @@ func (t *indexTx) note(key, line []byte, fresh bool) error {
 	if binary.BigEndian.Uint32(block) <= blockRows {
 		return t.blocks.Put(start, block)
 	}
-	return t.cut(start)
+	return t.splitBlock(start)
 }
 
-// cut makes two blocks of the one that begins at start.
-func (t *indexTx) cut(start []byte) error {
+// splitBlock splits the block that begins at key start into two halves and rebuilds their filters.
+func (t *indexTx) splitBlock(start []byte) error {
 	next, _ := t.blocks.Cursor().Seek(append(bytes.Clone(start), 0))
 	next = bytes.Clone(next)
 	var keys [][]byte
@@ -187,7 +193,7 @@ func (t *indexTx) cut(start []byte) error {
 		keys = append(keys, bytes.Clone(k))
 	}
 	if len(keys) == 0 {
-		return t.blocks.Delete(start) // cannot be: the row that was taken in is one of them
+		return t.blocks.Delete(start) // unreachable: the block contains the row just added
 	}
 	half := len(keys) / 2
 	for _, part := range []struct {
@@ -201,7 +207,7 @@ func (t *indexTx) cut(start []byte) error {
 			if err != nil {
 				return err
 			}
-			bitsOf(r).set(block)
+			rowBloomBits(r).setIn(block)
 		}
 		if err := t.blocks.Put(part.start, block); err != nil {
 			return err
@@ -210,7 +216,7 @@ func (t *indexTx) cut(start []byte) error {
 	return nil
 }
 
-// prepareBlocks makes the notes where they are missing or out of date.
+// prepareBlocks rebuilds the Bloom filters if they are missing or out of date.
 func prepareBlocks(tx *bbolt.Tx) error {
 	meta := tx.Bucket(bucketMeta)
 	if have := tx.Bucket(bucketBlocks); have != nil && getUint(meta, keyBlocks) == getUint(meta, keyApplied) {
@@ -241,19 +247,19 @@ func prepareBlocks(tx *bbolt.Tx) error {
 			}
 			start, block, n = bytes.Clone(k), make([]byte, blockSize), 0
 		}
-		bitsOf(r).set(block)
+		rowBloomBits(r).setIn(block)
 		n++
 		return nil
 	})
 	return errors.Join(err, put(), putUint(meta, keyBlocks, getUint(meta, keyApplied)))
 }
 
-// newestWith walks through the rows of the blocks that have all of some bits.
-func newestWith(tx *bbolt.Tx, b wanted) walk {
+// newestMatchingBlocks returns an iterator, newest first, over the rows of the blocks that may match b.
+func newestMatchingBlocks(tx *bbolt.Tx, b bloomQuery) rowIterator {
 	blocks, rows := tx.Bucket(bucketBlocks).Cursor(), tx.Bucket(bucketRows).Cursor()
-	var start, end []byte // of the block whose rows are given; nil start: of none
+	var start, end []byte // key range of the current block; nil start: none
 	var block []byte
-	next := func() ([]byte, []byte) { // of a block
+	next := func() ([]byte, []byte) { // moves to the next older block
 		if end == nil && block == nil {
 			return blocks.Last()
 		}
@@ -271,7 +277,7 @@ func newestWith(tx *bbolt.Tx, b wanted) walk {
 			if first, block = next(); first == nil {
 				return nil, nil
 			}
-			if len(block) != blockSize || !b.in(block) {
+			if len(block) != blockSize || !b.mayMatch(block) {
 				end = first
 				continue
 			}

@@ -10,20 +10,19 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Beside the rows stand their keys by state, so that a list of the few documents in
-// review costs these few, and not all that are done:
+// The state index lists the row keys by document state, so that listing the few documents in review does not scan
+// all finished documents:
 //
 //	state (1 byte: index in doc.States), row key → nothing
 //
-// A program that knows nothing of them may have changed rows meanwhile. So the place in
-// the log up to which they are right is kept, and they are made anew when it is another
-// one than that of the rows.
+// A version without this index may have changed the rows. The log position up to which the index is valid is
+// therefore stored, and the index is rebuilt if it differs from that of the rows.
 var (
 	bucketByState = []byte("bystate")
 	keyByState    = []byte("bystate")
 )
 
-// prepareByState makes the keys by state where they are missing or out of date.
+// prepareByState rebuilds the state index if it is missing or out of date.
 func prepareByState(tx *bbolt.Tx) error {
 	meta := tx.Bucket(bucketMeta)
 	if tx.Bucket(bucketByState) != nil && getUint(meta, keyByState) == getUint(meta, keyApplied) {
@@ -49,15 +48,17 @@ func prepareByState(tx *bbolt.Tx) error {
 	return putUint(meta, keyByState, getUint(meta, keyApplied))
 }
 
+// stateKey returns the state index key for r: its listed state followed by its row key.
 func stateKey(r doc.Record, rowKey []byte) []byte {
 	return append([]byte{byte(slices.Index(doc.States, r.Listed()))}, rowKey...)
 }
 
-// walk gives the rows that a list looks at, newest first, and nil at the end.
-type walk func() (k, v []byte)
+// rowIterator returns the key and value of the next row on each call, newest first, and a nil key at the end.
+type rowIterator func() (k, v []byte)
 
-// newest walks through all rows, from the one before key after on.
-func newest(tx *bbolt.Tx, after []byte) walk {
+// newestRows returns an iterator over all rows, newest first. If after is not empty, it starts with the row before
+// that key.
+func newestRows(tx *bbolt.Tx, after []byte) rowIterator {
 	c := tx.Bucket(bucketRows).Cursor()
 	begun := false
 	return func() (k, v []byte) {
@@ -74,8 +75,8 @@ func newest(tx *bbolt.Tx, after []byte) walk {
 	}
 }
 
-// newestIn is newest for the rows in one state.
-func newestIn(tx *bbolt.Tx, state byte, after []byte) walk {
+// newestRowsInState is like newestRows but returns only the rows in one state.
+func newestRowsInState(tx *bbolt.Tx, state byte, after []byte) rowIterator {
 	c, rows := tx.Bucket(bucketByState).Cursor(), tx.Bucket(bucketRows)
 	end := []byte{state + 1}
 	if len(after) > 0 {

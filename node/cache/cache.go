@@ -154,7 +154,7 @@ func (d *DB) loadFile() (err error) {
 	if err := b.Update(d.prepare); err != nil {
 		return err
 	}
-	if err := errors.Join(preparePlaces(b, d), prepareHistory(b, d), b.Update(d.dropErasedValues)); err != nil {
+	if err := errors.Join(prepareSortIndexes(b, d), prepareDuplicateIndex(b, d), b.Update(d.dropErasedValues)); err != nil {
 		return err
 	}
 	if err := b.View(func(tx *bbolt.Tx) error { return errors.Join(d.index.load(tx), d.values.load(tx)) }); err != nil {

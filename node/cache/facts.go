@@ -15,30 +15,29 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Documents of a vendor, of some days or of some amounts stand beside each other among the
-// keys that sorted lists have (see places.go). So they are found there and counted, and no
-// row is looked at but those that are shown.
-
-// span is what a filter asks for in one of these orders.
-type span struct {
+// sortRange is the range of one sort index that a filter selects.
+//
+// Documents of one supplier, date range or amount range are adjacent in the sort indexes, so they can be found and
+// counted there, and only the rows that are shown have to be read.
+type sortRange struct {
 	mark     byte
-	from, to float64 // both belong to it
-	text     []byte  // occurs in the name
+	from, to float64 // inclusive
+	text     []byte  // substring of the supplier name
 }
 
-// narrow is how many documents a span may have to be looked at one by one; with more, the
-// newest first are.
-const narrow = 8192
+// maxNarrowRange is the largest number of documents in a sortRange that are read individually. For a larger range,
+// the rows are scanned newest first instead.
+const maxNarrowRange = 8192
 
-// spans gives one span for each fact that is asked for.
-func (f filter) spans() []span {
-	var out []span
-	none := math.Nextafter(lastPlace, 0)
+// sortRanges returns one sortRange for each of the supplier, date and amount conditions in f.
+func (f filter) sortRanges() []sortRange {
+	var out []sortRange
+	none := math.Nextafter(sortLast, 0)
 	if f.facts.Vendor != "" {
-		out = append(out, span{mark: 'v', text: []byte(strings.ToLower(f.facts.Vendor))})
+		out = append(out, sortRange{mark: 'v', text: []byte(strings.ToLower(f.facts.Vendor))})
 	}
 	if f.facts.IssuedFrom+f.facts.IssuedTo != "" {
-		s := span{mark: 'i', from: math.Inf(-1), to: -1}
+		s := sortRange{mark: 'i', from: math.Inf(-1), to: -1}
 		if f.facts.IssuedTo != "" {
 			s.from = -dayNumber(f.facts.IssuedTo)
 		}
@@ -48,7 +47,7 @@ func (f filter) spans() []span {
 		out = append(out, s)
 	}
 	if f.facts.Least+f.facts.Most != "" {
-		s := span{mark: 'a', from: math.Inf(-1), to: none}
+		s := sortRange{mark: 'a', from: math.Inf(-1), to: none}
 		if most, err := strconv.ParseFloat(f.facts.Most, 64); err == nil {
 			s.from = -most
 		}
@@ -60,16 +59,17 @@ func (f filter) spans() []span {
 	return out
 }
 
-// each calls fn with the complement of each document's row key, until that says no.
-func (s span) each(tx *bbolt.Tx, fn func(complement []byte) bool) {
-	c := tx.Bucket(bucketPlaces).Cursor()
-	end := placeAt(s.mark, s.to)
+// forEach calls fn with the bitwise complement of the row key of each document in the range, until fn returns
+// false.
+func (s sortRange) forEach(tx *bbolt.Tx, fn func(complement []byte) bool) {
+	c := tx.Bucket(bucketSortKeys).Cursor()
+	end := sortKeyPrefix(s.mark, s.to)
 	var behind []byte
-	k, _ := c.Seek(placeAt(s.mark, s.from))
+	k, _ := c.Seek(sortKeyPrefix(s.mark, s.from))
 	for len(k) > len(end)+rowKeySize && bytes.Compare(k[:len(end)], end) <= 0 {
 		name := k[:len(k)-rowKeySize-1]
 		if !bytes.Contains(name[len(end):], s.text) {
-			behind = append(append(behind[:0], name...), 1) // all others of this name
+			behind = append(append(behind[:0], name...), 1) // skip the other documents with this name
 			k, _ = c.Seek(behind)
 			continue
 		}
@@ -80,10 +80,10 @@ func (s span) each(tx *bbolt.Tx, fn func(complement []byte) bool) {
 	}
 }
 
-// placeAt is how the keys begin of documents with a number in an order.
-func placeAt(mark byte, number float64) []byte {
+// sortKeyPrefix returns the key prefix of the documents with the given numeric value in the sort index mark.
+func sortKeyPrefix(mark byte, number float64) []byte {
 	n := math.Float64bits(number)
-	if n>>63 == 1 { // bytes are to be in the order of numbers
+	if n>>63 == 1 { // make the byte order match the numeric order
 		n = ^n
 	} else {
 		n |= 1 << 63
@@ -91,14 +91,15 @@ func placeAt(mark byte, number float64) []byte {
 	return binary.BigEndian.AppendUint64([]byte{mark}, n)
 }
 
-// among walks through the rows of the narrowest span, newest first; nil when none is narrow.
-func (f filter) among(tx *bbolt.Tx) walk {
+// narrowestRangeRows returns an iterator, newest first, over the rows of the smallest sortRange of f, or nil if no
+// range has at most maxNarrowRange documents.
+func (f filter) narrowestRangeRows(tx *bbolt.Tx) rowIterator {
 	var best [][]byte
 	found := false
-	for _, s := range f.spans() {
+	for _, s := range f.sortRanges() {
 		var keys [][]byte
-		s.each(tx, func(k []byte) bool { keys = append(keys, k); return len(keys) <= narrow })
-		if len(keys) <= narrow && (!found || len(keys) < len(best)) {
+		s.forEach(tx, func(k []byte) bool { keys = append(keys, k); return len(keys) <= maxNarrowRange })
+		if len(keys) <= maxNarrowRange && (!found || len(keys) < len(best)) {
 			best, found = keys, true
 		}
 	}
@@ -116,17 +117,17 @@ func (f filter) among(tx *bbolt.Tx) walk {
 	}
 }
 
-// byFact gives the page of a list that asks for one fact and for nothing else; false for
-// any other list.
-func (s *scan) byFact(tx *bbolt.Tx) (bool, error) {
-	rest, spans := s.filter, s.filter.spans()
+// scanSingleRange fills the result page directly from a sort index if the query has exactly one supplier, date or
+// amount condition and no other. It returns false for any other query.
+func (s *scan) scanSingleRange(tx *bbolt.Tx) (bool, error) {
+	rest, spans := s.filter, s.filter.sortRanges()
 	rest.facts = doc.ByFacts{}
 	if len(spans) != 1 || !rest.counted() || rest.state >= 0 {
 		return false, nil
 	}
 	after := complement(s.after)
-	var page [][]byte // the newest behind after, one more than the page shows
-	spans[0].each(tx, func(k []byte) bool {
+	var page [][]byte // the newest keys past the cursor, one more than the page size
+	spans[0].forEach(tx, func(k []byte) bool {
 		s.out.Matched++
 		if len(after) > 0 && bytes.Compare(k, after) <= 0 || len(page) > s.limit && bytes.Compare(k, page[s.limit]) > 0 {
 			return true
@@ -157,9 +158,9 @@ func (s *scan) byFact(tx *bbolt.Tx) (bool, error) {
 
 var factsMark = []byte(`"facts":{`)
 
-// factsOf gives the facts in a summary without decoding the rest; false when there are none.
-// The mark cannot stand in a name, where quotes are escaped.
-func factsOf(summary []byte) (f doc.Facts, ok bool) {
+// decodeFacts decodes only the facts from a JSON summary, and reports false if there are none. The marker cannot
+// occur inside a string, where quotes are escaped.
+func decodeFacts(summary []byte) (f doc.Facts, ok bool) {
 	from := bytes.Index(summary, factsMark)
 	if from < 0 {
 		return f, false

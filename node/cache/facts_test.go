@@ -67,11 +67,11 @@ func TestFactsOf(t *testing.T) {
 		`{"id":"1","facts":{"vendor":"A } \" \\","gross":"1.00"},"priority":"high"}`: `A } " \`,
 		`{"name":"\"facts\":{\"vendor\":\"wrong\"}","facts":{"vendor":"right"}}`:     "right",
 	} {
-		if f, ok := factsOf([]byte(text)); !ok || f.Vendor != want {
+		if f, ok := decodeFacts([]byte(text)); !ok || f.Vendor != want {
 			t.Errorf("%s: %+v, %v", text, f, ok)
 		}
 	}
-	if _, ok := factsOf([]byte(`{"name":"\"facts\":{}"}`)); ok {
+	if _, ok := decodeFacts([]byte(`{"name":"\"facts\":{}"}`)); ok {
 		t.Error("facts are found in a name")
 	}
 }

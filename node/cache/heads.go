@@ -13,23 +13,23 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Whoever compares all documents with what is kept of them elsewhere needs no record, only
-// at which revision each is. That stands by itself, a few bytes a document in the order of
-// their IDs:
+// The heads index holds only the state and revision of each document, a few bytes each in ID order, so that all
+// documents can be compared with an external copy without reading their records:
 //
 //	ID → state (1 byte: index in doc.States), revision (uvarint)
 //
-// As with keys by state, the place in the log up to which this is right is kept.
+// As for the state index, the log position up to which it is valid is stored.
 var (
 	bucketHeads = []byte("heads")
 	keyHeads    = []byte("heads")
 )
 
-func headOf(r doc.Record) []byte {
+// encodeHead returns the heads index value for r: its state and revision.
+func encodeHead(r doc.Record) []byte {
 	return binary.AppendUvarint([]byte{byte(slices.Index(doc.States, r.State))}, r.Revision)
 }
 
-// prepareHeads makes them where they are missing or out of date.
+// prepareHeads rebuilds the heads index if it is missing or out of date.
 func prepareHeads(tx *bbolt.Tx, d *DB) error {
 	meta := tx.Bucket(bucketMeta)
 	if tx.Bucket(bucketHeads) != nil && getUint(meta, keyHeads) == getUint(meta, keyApplied) {
@@ -42,20 +42,20 @@ func prepareHeads(tx *bbolt.Tx, d *DB) error {
 	if err != nil {
 		return err
 	}
-	heads.FillPercent = 1 // they come in order
+	heads.FillPercent = 1 // keys are inserted in order
 	docs := tx.Bucket(bucketDocs)
 	err = docs.ForEach(func(k, _ []byte) error {
 		r, _, err := getRecord(docs, d, doc.ID(k))
 		if err != nil {
 			return err
 		}
-		return heads.Put(k, headOf(r))
+		return heads.Put(k, encodeHead(r))
 	})
 	return errors.Join(err, putUint(meta, keyHeads, getUint(meta, keyApplied)))
 }
 
-// Heads gives the next documents behind id whose ID begins with part, by ID, at most limit.
-// Of each it gives ID, revision and state alone.
+// Heads returns, in ID order, up to limit documents whose ID follows id and begins with part. Only the ID,
+// revision and state of each record are set.
 func (x *Index) Heads(part string, id doc.ID, limit int) ([]doc.Record, error) {
 	var out []doc.Record
 	err := x.db.view(func(tx *bbolt.Tx) error {

@@ -14,46 +14,47 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// What is booked has two more keys, by which the same paper is found in another file:
+// The duplicate index has two keys per invoice, by which the same invoice is found in another file:
 //
 //	'n', hash of the number, complement of the row key → nothing
-//	's', hash of day and sum, complement of the row key → nothing
+//	's', hash of date and total, complement of the row key → nothing
 //
-// The supplier is no part of them: a scan spells its name in another way, so that names are
-// compared and not looked up. As with keys by state, the place in the log up to which they
-// are right is kept.
+// The supplier is not part of the keys: OCR may spell its name differently, so names are compared rather than
+// looked up. As for the state index, the log position up to which the index is valid is stored.
 var (
-	bucketHistory = []byte("history")
-	keyHistory    = []byte("history")
+	bucketDuplicates = []byte("history")
+	keyDuplicates    = []byte("history")
 )
 
 const (
-	byNumber, bySum = 'n', 's'
-	historyHash     = 8 // bytes
+	byNumber, bySum   = 'n', 's'
+	duplicateHashSize = 8 // bytes
 )
 
-// mostAlike bounds the documents that one question looks at, the newest first: of one day and sum there may be
-// very many, of one number hardly.
-var mostAlike = map[byte]int{byNumber: 500, bySum: 100}
+// maxDuplicateCandidates limits, per kind of key, the documents that one lookup examines, newest first. Very many
+// documents may share a date and total, but few share a number.
+var maxDuplicateCandidates = map[byte]int{byNumber: 500, bySum: 100}
 
-// historyOf gives the keys of a document in the history.
-func historyOf(rowKey []byte, kind string, f *doc.Facts) [][]byte {
+// duplicateKeys returns the duplicate index keys of a document, or nil if it is not an invoice or has no facts.
+func duplicateKeys(rowKey []byte, kind string, f *doc.Facts) [][]byte {
 	if kind != doc.TypeBooked || f == nil {
 		return nil
 	}
 	var out [][]byte
-	for _, p := range historyPrefixes(*f) {
+	for _, p := range duplicateKeyPrefixes(*f) {
 		out = append(out, append(p, complement(rowKey)...))
 	}
 	return out
 }
 
-func historyPrefixes(f doc.Facts) [][]byte {
+// duplicateKeyPrefixes returns the duplicate index key prefixes for the number and for the date and total in f,
+// omitting those that are missing.
+func duplicateKeyPrefixes(f doc.Facts) [][]byte {
 	var out [][]byte
 	add := func(mark byte, text string) {
 		if text != "" {
 			sum := sha256.Sum256([]byte(text))
-			out = append(out, append([]byte{mark}, sum[:historyHash]...))
+			out = append(out, append([]byte{mark}, sum[:duplicateHashSize]...))
 		}
 	}
 	add(byNumber, doc.NumberKey(f.Number))
@@ -61,8 +62,8 @@ func historyPrefixes(f doc.Facts) [][]byte {
 	return out
 }
 
-// recall puts a document into the history in the place of what it was before.
-func (t *indexTx) recall(before, now [][]byte) error {
+// updateDuplicateKeys replaces a document's old keys (before) in the duplicate index with its new keys (now).
+func (t *indexTx) updateDuplicateKeys(before, now [][]byte) error {
 	for _, k := range before {
 		if err := t.history.Delete(k); err != nil {
 			return err
@@ -76,38 +77,39 @@ func (t *indexTx) recall(before, now [][]byte) error {
 	return nil
 }
 
-func historyOfRecord(r doc.Record) [][]byte {
+// recordDuplicateKeys returns the duplicate index keys of r, or nil if it has no extraction result.
+func recordDuplicateKeys(r doc.Record) [][]byte {
 	if r.Result == nil {
 		return nil
 	}
 	f := r.Result.Facts()
-	return historyOf(rowKey(r), r.Result.Type, &f)
+	return duplicateKeys(rowKey(r), r.Result.Type, &f)
 }
 
-// Alike gives ID, state and facts of documents that are booked, or would be, with the number of f
-// or with its day and sum: the newest, by when they were received.
+// Alike returns candidate duplicates: the most recently received invoices, in any state, with the same number as f
+// or the same date and total. Only the ID, state, type and facts of each summary are set.
 func (x *Index) Alike(f doc.Facts) ([]doc.Summary, error) {
 	var out []doc.Summary
 	err := x.db.view(func(tx *bbolt.Tx) error {
-		c, rows := tx.Bucket(bucketHistory).Cursor(), tx.Bucket(bucketRows)
+		c, rows := tx.Bucket(bucketDuplicates).Cursor(), tx.Bucket(bucketRows)
 		seen := map[doc.ID]bool{}
-		for _, prefix := range historyPrefixes(f) {
+		for _, prefix := range duplicateKeyPrefixes(f) {
 			n := 0
-			for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix) && n < mostAlike[prefix[0]]; k, _ = c.Next() {
+			for k, _ := c.Seek(prefix); bytes.HasPrefix(k, prefix) && n < maxDuplicateCandidates[prefix[0]]; k, _ = c.Next() {
 				n++
 				key := complement(k[len(prefix):])
 				line, id := rows.Get(key), doc.ID(key[8:])
 				if line == nil || seen[id] {
-					continue // the key was made of facts that were found in another way
+					continue // stale key, or already found under the other prefix
 				}
 				seen[id] = true
 				r, err := decodeRow(line)
 				if err != nil {
 					return err
 				}
-				facts, ok := factsOf(r.summary)
-				if !ok { // erased since, or written before facts stood in rows
-					s, err := summaryOf(tx, x.db, r)
+				facts, ok := decodeFacts(r.summary)
+				if !ok { // erased since, or a legacy row without facts
+					s, err := decodeSummary(tx, x.db, r)
 					if err != nil {
 						return err
 					}
@@ -127,50 +129,50 @@ func (x *Index) Alike(f doc.Facts) ([]doc.Summary, error) {
 	return out, nil
 }
 
-// prepareHistory makes the keys where they are missing or out of date, some at a time.
-func prepareHistory(b *bbolt.DB, d *DB) error {
+// prepareDuplicateIndex rebuilds the duplicate index, in batches, if it is missing or out of date.
+func prepareDuplicateIndex(b *bbolt.DB, d *DB) error {
 	var applied uint64
 	current := false
 	err := b.View(func(tx *bbolt.Tx) error {
 		applied = getUint(tx.Bucket(bucketMeta), keyApplied)
-		current = tx.Bucket(bucketHistory) != nil && getUint(tx.Bucket(bucketMeta), keyHistory) == applied
+		current = tx.Bucket(bucketDuplicates) != nil && getUint(tx.Bucket(bucketMeta), keyDuplicates) == applied
 		return nil
 	})
 	if err != nil || current {
 		return err
 	}
 	err = b.Update(func(tx *bbolt.Tx) error {
-		if err := tx.DeleteBucket(bucketHistory); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
+		if err := tx.DeleteBucket(bucketDuplicates); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
 			return err
 		}
-		_, err := tx.CreateBucket(bucketHistory)
+		_, err := tx.CreateBucket(bucketDuplicates)
 		return err
 	})
 	for from := []byte{}; from != nil && err == nil; {
 		var keys [][]byte
-		if keys, from, err = someHistory(b, d, from); err != nil {
+		if keys, from, err = nextDuplicateKeyBatch(b, d, from); err != nil {
 			break
 		}
-		for some := range slices.Chunk(keys, placesAtOnce) {
+		for some := range slices.Chunk(keys, rebuildBatchKeys) {
 			err = errors.Join(err, b.Update(func(tx *bbolt.Tx) error {
-				t := indexTx{history: tx.Bucket(bucketHistory)}
-				return t.recall(nil, some)
+				t := indexTx{history: tx.Bucket(bucketDuplicates)}
+				return t.updateDuplicateKeys(nil, some)
 			}))
 		}
 	}
 	if err != nil {
 		return err
 	}
-	return b.Update(func(tx *bbolt.Tx) error { return putUint(tx.Bucket(bucketMeta), keyHistory, applied) })
+	return b.Update(func(tx *bbolt.Tx) error { return putUint(tx.Bucket(bucketMeta), keyDuplicates, applied) })
 }
 
-// someHistory gives the keys of the next documents from a row on, in their order, and the row
-// behind them; nil at the end.
-func someHistory(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []byte, err error) {
+// nextDuplicateKeyBatch returns the sorted duplicate index keys for a batch of rows starting at row key from, and
+// the key of the next row, which is nil at the end.
+func nextDuplicateKeyBatch(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []byte, err error) {
 	err = b.View(func(tx *bbolt.Tx) error {
 		c := tx.Bucket(bucketRows).Cursor()
 		k, v := c.Seek(from)
-		for ; k != nil && len(keys) < 20*placesAtOnce; k, v = c.Next() {
+		for ; k != nil && len(keys) < 20*rebuildBatchKeys; k, v = c.Next() {
 			r, err := decodeRow(v)
 			if err != nil {
 				return err
@@ -182,12 +184,12 @@ func someHistory(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []byte, e
 			if err := json.Unmarshal(r.summary, &s); err != nil {
 				return fmt.Errorf("%w: %w", ErrDamaged, err)
 			}
-			if s.Facts == nil { // written before facts stood in rows
-				if s, err = summaryOf(tx, d, r); err != nil {
+			if s.Facts == nil { // a legacy row without facts
+				if s, err = decodeSummary(tx, d, r); err != nil {
 					return err
 				}
 			}
-			keys = append(keys, historyOf(k, s.Type, s.Facts)...)
+			keys = append(keys, duplicateKeys(k, s.Type, s.Facts)...)
 		}
 		next = bytes.Clone(k)
 		return nil

@@ -83,7 +83,7 @@ func TestAlike(t *testing.T) {
 		t.Fatal(err)
 	}
 	db = open()
-	if err := db.update(func(tx *bbolt.Tx) error { return tx.DeleteBucket(bucketHistory) }); err != nil {
+	if err := db.update(func(tx *bbolt.Tx) error { return tx.DeleteBucket(bucketDuplicates) }); err != nil {
 		t.Fatal(err)
 	}
 	if err := db.Close(); err != nil {
@@ -150,7 +150,7 @@ func TestAlikeOfTheFirstVersions(t *testing.T) {
 				return err
 			}
 		}
-		return tx.DeleteBucket(bucketHistory)
+		return tx.DeleteBucket(bucketDuplicates)
 	}); err != nil {
 		t.Fatal(err)
 	}

@@ -24,8 +24,8 @@ type Index struct {
 	mu      sync.Mutex
 	changed chan struct{} // closed when applied grows
 
-	counting sync.Mutex         // held while documents are counted for who sees some of them
-	counted  map[string]counted // by what they see
+	counting sync.Mutex                // held while documents are counted for who sees some of them
+	counted  map[string]cachedOverview // by what they see
 }
 
 // Change is one message of the log.
@@ -68,7 +68,7 @@ func (d *DB) prepare(tx *bbolt.Tx) error {
 		}
 	}
 	if getUint(meta, keyApplied) == 0 { // else preparePlaces does it
-		for _, name := range [][]byte{bucketPlaces, bucketHistory} {
+		for _, name := range [][]byte{bucketSortKeys, bucketDuplicates} {
 			if _, err := tx.CreateBucketIfNotExists(name); err != nil {
 				return err
 			}
@@ -109,7 +109,7 @@ func (x *Index) ApplyAll(changes []Change) error {
 			}
 			last = c.Seq
 		}
-		return errors.Join(t.counts.flush(), putUint(meta, keyApplied, last), putUint(meta, keyByState, last), putUint(meta, keyBlocks, last), putUint(meta, keyHeads, last), putUint(meta, keyPlaces, last), putUint(meta, keyHistory, last))
+		return errors.Join(t.counts.flush(), putUint(meta, keyApplied, last), putUint(meta, keyByState, last), putUint(meta, keyBlocks, last), putUint(meta, keyHeads, last), putUint(meta, keySortKeys, last), putUint(meta, keyDuplicates, last))
 	})
 	if err != nil {
 		return fmt.Errorf("index: %w", err)
@@ -221,7 +221,7 @@ func (x *Index) Reset() error {
 			}
 		}
 		meta := tx.Bucket(bucketMeta)
-		return errors.Join(tx.DeleteBucket(bucketByState), tx.DeleteBucket(bucketBlocks), tx.DeleteBucket(bucketHeads), tx.DeleteBucket(bucketPlaces), tx.DeleteBucket(bucketHistory),
+		return errors.Join(tx.DeleteBucket(bucketByState), tx.DeleteBucket(bucketBlocks), tx.DeleteBucket(bucketHeads), tx.DeleteBucket(bucketSortKeys), tx.DeleteBucket(bucketDuplicates),
 			meta.Delete(keyApplied), meta.Delete(keySwept), x.db.prepare(tx))
 	})
 	if errors.Is(err, ErrDamaged) {
@@ -245,7 +245,7 @@ type indexTx struct {
 
 func newIndexTx(tx *bbolt.Tx, d *DB) *indexTx {
 	return &indexTx{db: d, docs: tx.Bucket(bucketDocs), rows: tx.Bucket(bucketRows), byState: tx.Bucket(bucketByState), kids: tx.Bucket(bucketKids),
-		blocks: tx.Bucket(bucketBlocks), heads: tx.Bucket(bucketHeads), places: tx.Bucket(bucketPlaces), history: tx.Bucket(bucketHistory), counts: newCounts(tx.Bucket(bucketCounts))}
+		blocks: tx.Bucket(bucketBlocks), heads: tx.Bucket(bucketHeads), places: tx.Bucket(bucketSortKeys), history: tx.Bucket(bucketDuplicates), counts: newCounts(tx.Bucket(bucketCounts))}
 }
 
 func (t *indexTx) apply(r doc.Record) error {
@@ -261,10 +261,10 @@ func (t *indexTx) apply(r doc.Record) error {
 	}
 	var places, history [][]byte
 	if known {
-		history = historyOfRecord(old)
+		history = recordDuplicateKeys(old)
 		t.counts.add(old, -1)
 		k := rowKey(old)
-		if places, err = t.placesAt(k); err != nil {
+		if places, err = t.sortKeysOfRow(k); err != nil {
 			return err
 		}
 		if err := errors.Join(t.rows.Delete(k), t.byState.Delete(stateKey(old, k))); err != nil {
@@ -282,11 +282,11 @@ func (t *indexTx) apply(r doc.Record) error {
 	key := rowKey(r)
 	t.counts.add(r, +1)
 	err = errors.Join(t.rows.Put(key, line), t.byState.Put(stateKey(r, key), nil), t.docs.Put([]byte(r.ID), t.db.enc.EncodeAll(body, key[:8:8])))
-	err = errors.Join(err, t.heads.Put([]byte(r.ID), headOf(r)), t.note(key, line, !known))
+	err = errors.Join(err, t.heads.Put([]byte(r.ID), encodeHead(r)), t.addToBlock(key, line, !known))
 	if err == nil {
 		var now [][]byte
-		now, err = t.placesAt(key)
-		err = errors.Join(err, t.place(places, now), t.recall(history, historyOfRecord(r)))
+		now, err = t.sortKeysOfRow(key)
+		err = errors.Join(err, t.updateSortKeys(places, now), t.updateDuplicateKeys(history, recordDuplicateKeys(r)))
 	}
 	if r.State == doc.StateErased {
 		err = errors.Join(err, t.dropValues(r))

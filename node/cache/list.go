@@ -43,7 +43,7 @@ func (x *Index) list(q doc.Query, f filter) (doc.List, error) {
 		return doc.List{}, err
 	}
 	if q.Order != "" && q.Order != doc.Newest {
-		return x.sorted(q, f)
+		return x.listSorted(q, f)
 	}
 	after, err := base64.RawURLEncoding.DecodeString(q.Cursor)
 	if err != nil || len(after) != 0 && (len(after) < 9 || !doc.ID(after[8:]).Valid()) {
@@ -80,7 +80,7 @@ type scan struct {
 
 func (s *scan) run(tx *bbolt.Tx) error {
 	s.tx = tx
-	if done, err := s.byFact(tx); done || err != nil {
+	if done, err := s.scanSingleRange(tx); done || err != nil {
 		return err
 	}
 	var from []byte
@@ -89,14 +89,14 @@ func (s *scan) run(tx *bbolt.Tx) error {
 		s.out.Matched = s.count(tx.Bucket(bucketCounts), s.filter.state)
 		from = s.after
 	}
-	next := newest(tx, from)
-	if b := s.filter.wanted(); len(b) > 0 {
-		next = s.filter.orOnPages(tx, newestWith(tx, b))
+	next := newestRows(tx, from)
+	if b := s.filter.blockQuery(); len(b) > 0 {
+		next = s.filter.withFullTextMatches(tx, newestMatchingBlocks(tx, b))
 	}
 	if s.few(tx.Bucket(bucketCounts)) {
-		next = newestIn(tx, byte(s.filter.state), from)
+		next = newestRowsInState(tx, byte(s.filter.state), from)
 	}
-	if some := s.filter.among(tx); some != nil {
+	if some := s.filter.narrowestRangeRows(tx); some != nil {
 		next = some
 	}
 	for k, v := next(); k != nil; k, v = next() {
@@ -108,12 +108,12 @@ func (s *scan) run(tx *bbolt.Tx) error {
 		if string(k) < s.filter.since {
 			break // all that follow are older
 		}
-		if ok, err := s.filter.admits(tx, s.db, k, r); err != nil {
+		if ok, err := s.filter.matchesInScope(tx, s.db, k, r); err != nil {
 			return err
 		} else if !ok {
 			continue
 		}
-		if ok, err := s.filter.known(tx, s.db, r); !ok || err != nil {
+		if ok, err := s.filter.matchesDetails(tx, s.db, r); !ok || err != nil {
 			if err != nil {
 				return err
 			}
@@ -157,7 +157,7 @@ func (s *scan) take(k []byte, r row) (bool, error) {
 		}
 		return true, nil
 	}
-	sum, err := s.filter.shown(s.tx, s.db, k, r)
+	sum, err := s.filter.listSummary(s.tx, s.db, k, r)
 	if err != nil {
 		return false, err
 	}

@@ -7,17 +7,17 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// Notes are small facts that a part of the node keeps by key, and can find out again
-// when the file was begun anew.
+// Notes is a key-value namespace in the cache file for one component of the node. It must hold only small values
+// that can be recomputed if the file is recreated.
 type Notes struct {
 	db     *DB
 	bucket []byte
 }
 
-// Notes gives the notes of one part, named for good.
+// Notes returns the key-value namespace of the component named part. The name is stored and must not change.
 func (d *DB) Notes(part string) *Notes { return &Notes{d, []byte("notes " + part)} }
 
-// Get gives the values of keys, nil for those without one.
+// Get returns the values of keys, with nil for each missing key.
 func (n *Notes) Get(keys ...string) ([][]byte, error) {
 	out := make([][]byte, len(keys))
 	err := n.db.view(func(tx *bbolt.Tx) error {
@@ -33,7 +33,7 @@ func (n *Notes) Get(keys ...string) ([][]byte, error) {
 	return out, nil
 }
 
-// Put writes notes, all or none of them; a nil value removes one.
+// Put writes all entries atomically. A nil value deletes its key.
 func (n *Notes) Put(notes map[string][]byte) error {
 	err := n.db.update(func(tx *bbolt.Tx) error {
 		b, err := tx.CreateBucketIfNotExists(n.bucket)
@@ -55,7 +55,7 @@ func (n *Notes) Put(notes map[string][]byte) error {
 	return nil
 }
 
-// After gives up to limit keys that begin with prefix and come after key, in their order.
+// After returns, in order, up to limit keys that begin with prefix and sort after key.
 func (n *Notes) After(prefix, key string, limit int) ([]string, error) {
 	var out []string
 	err := n.db.view(func(tx *bbolt.Tx) error {

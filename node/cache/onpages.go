@@ -8,9 +8,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// orOnPages walks through the rows of values and through those of documents on whose pages the query may stand, newest
-// first, each once.
-func (f filter) orOnPages(tx *bbolt.Tx, values walk) walk {
+// withFullTextMatches merges the iterator values with the rows of the documents whose page text may match the
+// query. It yields each row once, newest first.
+func (f filter) withFullTextMatches(tx *bbolt.Tx, values rowIterator) rowIterator {
 	if f.pages == nil {
 		return values
 	}
@@ -24,7 +24,7 @@ func (f filter) orOnPages(tx *bbolt.Tx, values walk) walk {
 				key, row = k, v
 				k, v = values()
 			} else {
-				key, row = page, rows.Get(page) // none: it is not in the index yet
+				key, row = page, rows.Get(page) // nil if the document is not indexed yet
 			}
 			if order <= 0 {
 				page = f.pages.Next()
@@ -37,9 +37,10 @@ func (f filter) orOnPages(tx *bbolt.Tx, values walk) walk {
 	}
 }
 
-// shown gives a row as the list shows it: with the place on the pages, where the values do not say why it was found.
-func (f filter) shown(tx *bbolt.Tx, db *DB, key []byte, r row) (doc.Summary, error) {
-	s, err := summaryOf(tx, db, r)
+// listSummary returns the summary of a row for a result list, with its name masked if the access scope requires
+// it, and with an excerpt of the page text if the query did not match the field values.
+func (f filter) listSummary(tx *bbolt.Tx, db *DB, key []byte, r row) (doc.Summary, error) {
+	s, err := decodeSummary(tx, db, r)
 	if name, masked := f.maskedName(tx, db, key, r); masked {
 		s.Name = name
 	}

@@ -12,39 +12,40 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Lists that begin with the largest amount, or the first vendor, have keys of their own, so
-// that a page costs what the page costs and not all documents:
+// Each sort order, such as by amount or by supplier, has its own index, so that the cost of a page does not depend
+// on the number of documents:
 //
-//	order (1 byte), place in it, complement of the row key → nothing
+//	order (1 byte), sort value, complement of the row key → nothing
 //
-// The complement puts the newest first among equals. As with keys by state, the place in the
-// log up to which they are right is kept.
+// The complement puts the newest first among equal values. As for the state index, the log position up to which
+// the indexes are valid is stored.
 var (
-	bucketPlaces = []byte("places")
-	keyPlaces    = []byte("places")
-	placed       = []place{{doc.ByAmount, 'a'}, {doc.ByIssued, 'i'}, {doc.LeastSure, 'u'}, {doc.ByVendor, 'v'}}
+	bucketSortKeys = []byte("places")
+	keySortKeys    = []byte("places")
+	sortIndexes    = []sortIndex{{doc.ByAmount, 'a'}, {doc.ByIssued, 'i'}, {doc.LeastSure, 'u'}, {doc.ByVendor, 'v'}}
 )
 
-// place is an order and the byte that its keys begin with.
-type place struct {
+// sortIndex pairs a sort order with the byte that starts its index keys.
+type sortIndex struct {
 	order doc.Order
 	mark  byte
 }
 
 const (
-	rowKeySize   = 8 + 26 // time, ID
-	placeText    = 200    // bytes of a name that count
-	placesAtOnce = 20_000 // keys that are made at a time
+	rowKeySize       = 8 + 26 // time, ID
+	maxSortText      = 200    // bytes of a name that are used for sorting
+	rebuildBatchKeys = 20_000 // keys written per transaction
 )
 
-// placeOf gives the key of a document in one order, by its row key and what the row shows.
-func placeOf(order doc.Order, mark byte, key []byte, s doc.Summary) []byte {
-	r := rank(order, key, s)
-	b := append(placeAt(mark, r.number), r.text[:min(len(r.text), placeText)]...)
+// sortKey returns the index key of a document for one sort order, from its row key and summary.
+func sortKey(order doc.Order, mark byte, key []byte, s doc.Summary) []byte {
+	r := newSortEntry(order, key, s)
+	b := append(sortKeyPrefix(mark, r.number), r.text[:min(len(r.text), maxSortText)]...)
 	b = append(b, 0)
 	return append(b, complement(key)...)
 }
 
+// complement returns a copy of key with all bits inverted, which reverses its sort order.
 func complement(key []byte) []byte {
 	out := make([]byte, len(key))
 	for i, c := range key {
@@ -53,25 +54,26 @@ func complement(key []byte) []byte {
 	return out
 }
 
-// placesAt gives the keys of the document whose row stands under key.
-func (t *indexTx) placesAt(key []byte) ([][]byte, error) {
+// sortKeysOfRow returns one key per sort index for the row stored under key.
+func (t *indexTx) sortKeysOfRow(key []byte) ([][]byte, error) {
 	r, err := decodeRow(t.rows.Get(key))
 	if err != nil {
 		return nil, err
 	}
-	s, err := summaryOf(t.rows.Tx(), t.db, r)
+	s, err := decodeSummary(t.rows.Tx(), t.db, r)
 	if err != nil {
 		return nil, err
 	}
-	out := make([][]byte, len(placed))
-	for i, p := range placed {
-		out[i] = placeOf(p.order, p.mark, key, s)
+	out := make([][]byte, len(sortIndexes))
+	for i, p := range sortIndexes {
+		out[i] = sortKey(p.order, p.mark, key, s)
 	}
 	return out, nil
 }
 
-// place changes the keys of a document; before is nil for a new one.
-func (t *indexTx) place(before, now [][]byte) error {
+// updateSortKeys replaces a document's old sort index keys (before, nil for a new document) with its new keys
+// (now).
+func (t *indexTx) updateSortKeys(before, now [][]byte) error {
 	for i, k := range now {
 		if before != nil {
 			if bytes.Equal(before[i], k) {
@@ -88,24 +90,24 @@ func (t *indexTx) place(before, now [][]byte) error {
 	return nil
 }
 
-// preparePlaces makes the keys where they are missing or out of date, some at a time: those
-// of a million documents take much memory.
-func preparePlaces(b *bbolt.DB, d *DB) error {
+// prepareSortIndexes rebuilds the sort indexes if they are missing or out of date. It works in batches, because
+// the keys of a million documents need much memory.
+func prepareSortIndexes(b *bbolt.DB, d *DB) error {
 	var applied uint64
 	current := false
 	err := b.View(func(tx *bbolt.Tx) error {
 		applied = getUint(tx.Bucket(bucketMeta), keyApplied)
-		current = tx.Bucket(bucketPlaces) != nil && getUint(tx.Bucket(bucketMeta), keyPlaces) == applied
+		current = tx.Bucket(bucketSortKeys) != nil && getUint(tx.Bucket(bucketMeta), keySortKeys) == applied
 		return nil
 	})
 	if err != nil || current {
 		return err
 	}
 	err = b.Update(func(tx *bbolt.Tx) error {
-		if err := tx.DeleteBucket(bucketPlaces); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
+		if err := tx.DeleteBucket(bucketSortKeys); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
 			return err
 		}
-		_, err := tx.CreateBucket(bucketPlaces)
+		_, err := tx.CreateBucket(bucketSortKeys)
 		return err
 	})
 	if err != nil {
@@ -113,12 +115,12 @@ func preparePlaces(b *bbolt.DB, d *DB) error {
 	}
 	for from := []byte{}; from != nil; {
 		var keys [][]byte
-		if keys, from, err = somePlaces(b, d, from); err != nil {
+		if keys, from, err = nextSortKeyBatch(b, d, from); err != nil {
 			return err
 		}
-		for some := range slices.Chunk(keys, placesAtOnce) {
+		for some := range slices.Chunk(keys, rebuildBatchKeys) {
 			err := b.Update(func(tx *bbolt.Tx) error {
-				places := tx.Bucket(bucketPlaces)
+				places := tx.Bucket(bucketSortKeys)
 				for _, k := range some {
 					if err := places.Put(k, nil); err != nil {
 						return err
@@ -131,18 +133,18 @@ func preparePlaces(b *bbolt.DB, d *DB) error {
 			}
 		}
 	}
-	return b.Update(func(tx *bbolt.Tx) error { return putUint(tx.Bucket(bucketMeta), keyPlaces, applied) })
+	return b.Update(func(tx *bbolt.Tx) error { return putUint(tx.Bucket(bucketMeta), keySortKeys, applied) })
 }
 
-// somePlaces gives the keys of the next documents from a row on, in their order, and the row
-// behind them; nil at the end.
-func somePlaces(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []byte, err error) {
+// nextSortKeyBatch returns the sorted index keys for a batch of rows starting at row key from, and the key of the
+// next row, which is nil at the end.
+func nextSortKeyBatch(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []byte, err error) {
 	err = b.View(func(tx *bbolt.Tx) error {
 		t := indexTx{db: d, rows: tx.Bucket(bucketRows)}
 		c := t.rows.Cursor()
 		k, _ := c.Seek(from)
-		for ; k != nil && len(keys) < 20*placesAtOnce; k, _ = c.Next() {
-			some, err := t.placesAt(k)
+		for ; k != nil && len(keys) < 20*rebuildBatchKeys; k, _ = c.Next() {
+			some, err := t.sortKeysOfRow(k)
 			if err != nil {
 				return err
 			}
@@ -155,8 +157,8 @@ func somePlaces(b *bbolt.DB, d *DB, from []byte) (keys [][]byte, next []byte, er
 	return keys, next, err
 }
 
-// inPlace walks through all rows in an order other than the newest first.
-func inPlace(tx *bbolt.Tx, order doc.Order) walk {
+// rowsInOrder returns an iterator over all rows in the given order, which must not be the default of newest first.
+func rowsInOrder(tx *bbolt.Tx, order doc.Order) rowIterator {
 	rows := tx.Bucket(bucketRows)
 	if order == doc.Oldest {
 		c := rows.Cursor()
@@ -168,12 +170,12 @@ func inPlace(tx *bbolt.Tx, order doc.Order) walk {
 		}
 	}
 	var mark byte
-	for _, p := range placed {
+	for _, p := range sortIndexes {
 		if p.order == order {
 			mark = p.mark
 		}
 	}
-	c := tx.Bucket(bucketPlaces).Cursor()
+	c := tx.Bucket(bucketSortKeys).Cursor()
 	step := func() ([]byte, []byte) { return c.Seek([]byte{mark}) }
 	return func() (k, v []byte) {
 		at, _ := step()
@@ -186,11 +188,11 @@ func inPlace(tx *bbolt.Tx, order doc.Order) walk {
 	}
 }
 
-// page gives a page of a sorted list whose matches the counters know, and says how many rows
-// it looked at.
-func (f filter) page(tx *bbolt.Tx, db *DB, order doc.Order, from, limit int) (out doc.List, looked int, err error) {
+// pageFromSortIndex reads one page of a sorted list directly from the sort index, for a filter whose total is
+// known from the state counters. It also returns the number of rows examined.
+func (f filter) pageFromSortIndex(tx *bbolt.Tx, db *DB, order doc.Order, from, limit int) (out doc.List, looked int, err error) {
 	out = doc.List{Documents: []doc.Summary{}, Matched: (&scan{}).count(tx.Bucket(bucketCounts), f.state)}
-	next := inPlace(tx, order)
+	next := rowsInOrder(tx, order)
 	for passed := 0; len(out.Documents) < limit; {
 		k, v := next()
 		if k == nil {
@@ -207,7 +209,7 @@ func (f filter) page(tx *bbolt.Tx, db *DB, order doc.Order, from, limit int) (ou
 		if passed++; passed <= from {
 			continue
 		}
-		s, err := summaryOf(tx, db, r)
+		s, err := decodeSummary(tx, db, r)
 		if err != nil {
 			return out, looked, err
 		}

@@ -89,7 +89,7 @@ func TestSortedListsReadWhatTheyShow(t *testing.T) {
 				}
 			}
 			err := d.view(func(tx *bbolt.Tx) error {
-				_, looked, err := newFilter(doc.Query{}).page(tx, d, order, 0, 50)
+				_, looked, err := newFilter(doc.Query{}).pageFromSortIndex(tx, d, order, 0, 50)
 				if looked != 50 {
 					t.Errorf("%s: a page by %s looks at %d rows, want the 50 that it shows", when, order, looked)
 				}
@@ -102,9 +102,9 @@ func TestSortedListsReadWhatTheyShow(t *testing.T) {
 	}
 	check("new")
 	for when, change := range map[string]func(*bbolt.Tx) error{
-		"made by an earlier version": func(tx *bbolt.Tx) error { return tx.DeleteBucket(bucketPlaces) },
+		"made by an earlier version": func(tx *bbolt.Tx) error { return tx.DeleteBucket(bucketSortKeys) },
 		"written by an earlier version": func(tx *bbolt.Tx) error {
-			places, meta := tx.Bucket(bucketPlaces), tx.Bucket(bucketMeta)
+			places, meta := tx.Bucket(bucketSortKeys), tx.Bucket(bucketMeta)
 			k, _ := places.Cursor().First()
 			return errors.Join(places.Delete(k), putUint(meta, keyApplied, getUint(meta, keyApplied)+1))
 		},

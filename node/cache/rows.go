@@ -101,7 +101,7 @@ type filter struct {
 var reviewedMark = []byte(`"reviewed":true`)
 
 func newFilter(q doc.Query) filter {
-	f := filter{state: -1, kind: []byte(q.Type), channel: []byte(q.Channel), query: search.Parse(q.Text), reviewed: q.Reviewed, facts: q.ByFacts, bucket: q.Bucket, tag: []byte(strings.ToLower(q.Tag)), since: timeOf(q.Since), until: timeOf(q.Until)}
+	f := filter{state: -1, kind: []byte(q.Type), channel: []byte(q.Channel), query: search.Parse(q.Text), reviewed: q.Reviewed, facts: q.ByFacts, bucket: q.Bucket, tag: []byte(strings.ToLower(q.Tag)), since: timeKeyPrefix(q.Since), until: timeKeyPrefix(q.Until)}
 	if q.State != "" {
 		f.state = slices.Index(doc.States, q.State)
 	}

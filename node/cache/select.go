@@ -10,13 +10,13 @@ import (
 	"github.com/recto-edge/recto/node/search/pages"
 )
 
-// maxLooked is how many rows one Select looks at: a reader that takes long keeps the
-// file from using its free pages again.
-const maxLooked = 5000
+// maxSelectRows is the number of rows that one Select examines. A long read transaction prevents the file from
+// reusing its free pages.
+const maxSelectRows = 5000
 
-// Select gives the next documents behind id that match q, in the order of their IDs, at
-// most limit of them; "" is before the first. It says how far it looked: "" when nothing
-// is left. Cursor and Limit of q mean nothing here.
+// Select returns, in ID order, up to limit documents that match q and follow id; an empty id starts at the
+// beginning. It also returns the last ID examined, which is "" when no documents are left. The Cursor and Limit of
+// q are ignored.
 func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, last doc.ID, err error) {
 	x, f := v.x, newFilter(q)
 	f.sight = v.sight
@@ -31,7 +31,7 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 			k, v = c.Next()
 		}
 		for looked := 0; k != nil; k, v = c.Next() {
-			if len(found) == limit || looked == maxLooked {
+			if len(found) == limit || looked == maxSelectRows {
 				return nil
 			}
 			looked++
@@ -41,7 +41,7 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 			if err != nil {
 				return err
 			}
-			if ok, err := f.admits(tx, x.db, key, r); err != nil {
+			if ok, err := f.matchesInScope(tx, x.db, key, r); err != nil {
 				return err
 			} else if !ok {
 				continue
@@ -51,7 +51,7 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 				return err
 			}
 			if (q.Bucket == "" || q.Bucket == rec.Bucket()) && q.Match(rec.Result.Facts()) {
-				rec.Name = f.sight.Name(rec, lookupIn(tx, x.db))
+				rec.Name = f.sight.Name(rec, recordLookup(tx, x.db))
 				found = append(found, rec)
 			}
 		}
@@ -68,13 +68,13 @@ func (v View) Select(q doc.Query, id doc.ID, limit int) (found []doc.Record, las
 	return found, last, nil
 }
 
-// during says whether the document of a row was received when the filter asks for.
-func (f filter) during(rowKey []byte) bool {
+// inTimeRange reports whether the document with the given row key was received within the filter's time range.
+func (f filter) inTimeRange(rowKey []byte) bool {
 	return string(rowKey) >= f.since && (f.until == "" || string(rowKey) < f.until)
 }
 
-// timeOf is the beginning of the keys of documents received at t; "" for no time.
-func timeOf(t time.Time) string {
+// timeKeyPrefix returns the row key prefix of documents received at t, or "" if t is zero.
+func timeKeyPrefix(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}

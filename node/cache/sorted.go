@@ -13,30 +13,31 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// notFromBuckets are the ways by which most documents come.
-var notFromBuckets = []string{"http", "folder", "cli"}
+// nonBucketChannels lists the common channels whose documents never come from a bucket.
+var nonBucketChannels = []string{"http", "folder", "cli"}
 
-// known says whether bucket, tags and facts of a row's document are what the filter asks for.
-func (f filter) known(tx *bbolt.Tx, db *DB, r row) (bool, error) {
+// matchesDetails reports whether a row satisfies the filter's bucket, tag and fact conditions. It decodes only as
+// much of the row as necessary.
+func (f filter) matchesDetails(tx *bbolt.Tx, db *DB, r row) (bool, error) {
 	if f.facts == (doc.ByFacts{}) && f.bucket == "" && len(f.tag) == 0 {
 		return true, nil
 	}
-	if facts, ok := factsOf(r.summary); ok && f.bucket == "" && len(f.tag) == 0 {
+	if facts, ok := decodeFacts(r.summary); ok && f.bucket == "" && len(f.tag) == 0 {
 		return f.facts.Match(facts), nil
 	}
-	s, err := summaryOf(tx, db, r)
+	s, err := decodeSummary(tx, db, r)
 	if err != nil {
 		return false, err
 	}
-	return f.suits(tx, db, s)
+	return f.matchesSummary(tx, db, s)
 }
 
-// suits is known for a row whose summary is decoded.
-func (f filter) suits(tx *bbolt.Tx, db *DB, s doc.Summary) (bool, error) {
+// matchesSummary reports whether a decoded summary satisfies the filter's bucket, tag and fact conditions.
+func (f filter) matchesSummary(tx *bbolt.Tx, db *DB, s doc.Summary) (bool, error) {
 	if len(f.tag) > 0 && !slices.ContainsFunc(s.Tags, func(tag string) bool { return strings.ToLower(tag) == string(f.tag) }) {
 		return false, nil
 	}
-	if f.bucket != "" && s.Bucket == "" && !slices.Contains(notFromBuckets, s.Channel) { // written before buckets stood in rows
+	if f.bucket != "" && s.Bucket == "" && !slices.Contains(nonBucketChannels, s.Channel) { // a legacy row without the bucket
 		rec, _, err := getRecord(tx.Bucket(bucketDocs), db, s.ID)
 		if err != nil {
 			return false, err
@@ -46,14 +47,13 @@ func (f filter) suits(tx *bbolt.Tx, db *DB, s doc.Summary) (bool, error) {
 	return (f.bucket == "" || f.bucket == s.Bucket) && (f.facts == (doc.ByFacts{}) || s.Facts != nil && f.facts.Match(*s.Facts)), nil
 }
 
-// summaryOf decodes the summary of a row. Rows that were written before facts stood in
-// them get theirs from the record.
-func summaryOf(tx *bbolt.Tx, db *DB, r row) (doc.Summary, error) {
+// decodeSummary decodes the summary of a row. If the row has no facts, it takes them from the document's record.
+func decodeSummary(tx *bbolt.Tx, db *DB, r row) (doc.Summary, error) {
 	var s doc.Summary
 	if err := json.Unmarshal(r.summary, &s); err != nil {
 		return s, fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
-	if s.Facts != nil || s.Pages == 0 && !doc.States[r.state].Settled() { // not read yet
+	if s.Facts != nil || s.Pages == 0 && !doc.States[r.state].Settled() { // not extracted yet
 		return s, nil
 	}
 	rec, found, err := getRecord(tx.Bucket(bucketDocs), db, s.ID)
@@ -64,25 +64,25 @@ func summaryOf(tx *bbolt.Tx, db *DB, r row) (doc.Summary, error) {
 	return s, err
 }
 
-// ranked is a document's row key with what it is sorted by.
-type ranked struct {
+// sortEntry is a document's row key together with the number and text by which it is sorted.
+type sortEntry struct {
 	key, text string
 	number    float64
 }
 
-// lastPlace is the number of documents that have none.
-const lastPlace = 1e300
+// sortLast is the sort number of documents that lack the value being sorted by, which puts them last.
+const sortLast = 1e300
 
-// dayNumber is 20261123 for 2026-11-23.
+// dayNumber converts an ISO date to a sortable number: 20261123 for 2026-11-23.
 func dayNumber(day string) float64 {
 	n, _ := strconv.Atoi(strings.ReplaceAll(day, "-", ""))
 	return float64(n)
 }
 
-// rank gives the document its place; the smallest come first.
-func rank(order doc.Order, key []byte, s doc.Summary) ranked {
-	const last = lastPlace
-	r := ranked{key: string(key)}
+// newSortEntry returns the sort values of a document for the given order. Smaller values sort first.
+func newSortEntry(order doc.Order, key []byte, s doc.Summary) sortEntry {
+	const last = sortLast
+	r := sortEntry{key: string(key)}
 	facts := doc.Facts{}
 	if s.Facts != nil {
 		facts = *s.Facts
@@ -92,7 +92,7 @@ func rank(order doc.Order, key []byte, s doc.Summary) ranked {
 		r.number = float64(s.ReceivedAt.UnixMilli())
 	case doc.ByAmount:
 		if r.number = last; doc.IsDecimal(facts.Gross) {
-			amount, _ := strconv.ParseFloat(facts.Gross, 64) // a decimal always is one
+			amount, _ := strconv.ParseFloat(facts.Gross, 64) // a decimal always parses
 			r.number = -amount
 		}
 	case doc.ByVendor:
@@ -111,10 +111,10 @@ func rank(order doc.Order, key []byte, s doc.Summary) ranked {
 	return r
 }
 
-// sorted gives a page of the documents that match, in another order than that in which
-// they came; a cursor is a place in the order. All that match are looked at, but for lists
-// of everything or of a common state.
-func (x *Index) sorted(q doc.Query, f filter) (doc.List, error) {
+// listSorted returns a page of the matching documents in an order other than newest first. The cursor is an
+// offset. It examines all matches, except in unfiltered lists and lists of a common state, which use the sort
+// index.
+func (x *Index) listSorted(q doc.Query, f filter) (doc.List, error) {
 	out := doc.List{Documents: []doc.Summary{}}
 	if !slices.Contains(doc.Orders, q.Order) {
 		return out, doc.Errorf(doc.Invalid, "unknown order %q", q.Order)
@@ -126,18 +126,18 @@ func (x *Index) sorted(q doc.Query, f filter) (doc.List, error) {
 	err = x.db.view(func(tx *bbolt.Tx) (err error) {
 		few := (&scan{filter: f}).few(tx.Bucket(bucketCounts))
 		if f.counted() && !few {
-			out, _, err = f.page(tx, x.db, q.Order, from, limitOf(q))
+			out, _, err = f.pageFromSortIndex(tx, x.db, q.Order, from, limitOf(q))
 			return err
 		}
-		var all []ranked
-		next := newest(tx, nil)
-		if b := f.wanted(); len(b) > 0 {
-			next = f.orOnPages(tx, newestWith(tx, b))
+		var all []sortEntry
+		next := newestRows(tx, nil)
+		if b := f.blockQuery(); len(b) > 0 {
+			next = f.withFullTextMatches(tx, newestMatchingBlocks(tx, b))
 		}
 		if few {
-			next = newestIn(tx, byte(f.state), nil)
+			next = newestRowsInState(tx, byte(f.state), nil)
 		}
-		if some := f.among(tx); some != nil {
+		if some := f.narrowestRangeRows(tx); some != nil {
 			next = some
 		}
 		for k, v := next(); k != nil && string(k) >= f.since; k, v = next() {
@@ -145,24 +145,24 @@ func (x *Index) sorted(q doc.Query, f filter) (doc.List, error) {
 			if err != nil {
 				return err
 			}
-			if ok, err := f.admits(tx, x.db, k, r); err != nil {
+			if ok, err := f.matchesInScope(tx, x.db, k, r); err != nil {
 				return err
 			} else if !ok {
 				continue
 			}
-			s, err := summaryOf(tx, x.db, r)
+			s, err := decodeSummary(tx, x.db, r)
 			if err != nil {
 				return err
 			}
-			ok, err := f.suits(tx, x.db, s)
+			ok, err := f.matchesSummary(tx, x.db, s)
 			if err != nil {
 				return err
 			}
 			if ok {
-				all = append(all, rank(q.Order, k, s))
+				all = append(all, newSortEntry(q.Order, k, s))
 			}
 		}
-		slices.SortStableFunc(all, func(a, b ranked) int {
+		slices.SortStableFunc(all, func(a, b sortEntry) int {
 			return cmp.Or(cmp.Compare(a.number, b.number), strings.Compare(a.text, b.text))
 		})
 		out.Matched = len(all)
@@ -178,14 +178,14 @@ func (x *Index) sorted(q doc.Query, f filter) (doc.List, error) {
 	return out, nil
 }
 
-// addRows adds the documents of a page to a list.
-func (f filter) addRows(tx *bbolt.Tx, db *DB, page []ranked, out *doc.List) error {
+// addRows appends the summaries of the documents in page to out.
+func (f filter) addRows(tx *bbolt.Tx, db *DB, page []sortEntry, out *doc.List) error {
 	for _, p := range page {
 		r, err := decodeRow(tx.Bucket(bucketRows).Get([]byte(p.key)))
 		if err != nil {
 			return err
 		}
-		s, err := f.shown(tx, db, []byte(p.key), r)
+		s, err := f.listSummary(tx, db, []byte(p.key), r)
 		if err != nil {
 			return err
 		}

@@ -13,33 +13,33 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
-// View is the index as somebody sees it: what they may not see is not there.
+// View is the index restricted to an access scope. Documents outside the scope appear not to exist.
 type View struct {
 	x     *Index
 	sight sight.Sight
 }
 
-// For gives the index as s sees it.
+// For returns a View of the index that is restricted to access scope s.
 func (x *Index) For(s sight.Sight) View { return View{x, s} }
 
-// List is View.List for the node itself.
+// List is View.List without an access scope, for the node's own use.
 func (x *Index) List(q doc.Query) (doc.List, error) { return x.For(sight.Sight{}).List(q) }
 
-// Select is View.Select for the node itself.
+// Select is View.Select without an access scope, for the node's own use.
 func (x *Index) Select(q doc.Query, id doc.ID, limit int) ([]doc.Record, doc.ID, error) {
 	return x.For(sight.Sight{}).Select(q, id, limit)
 }
 
-// senderMark is before the sender in a summary. It cannot stand in a name, where quotes are escaped.
+// senderMark precedes the sender in a JSON summary. It cannot occur inside a string, where quotes are escaped.
 var senderMark = []byte(`"sender":`)
 
-// admits says whether a row is what the filter asks for, as far as that stands in front of it, and whether who asks may
-// see its document.
-func (f filter) admits(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
-	if !f.matches(key, r) || !f.during(key) {
+// matchesInScope reports whether a row satisfies the conditions that need no decoded summary, including the time
+// range, and is within the caller's access scope.
+func (f filter) matchesInScope(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
+	if !f.matches(key, r) || !f.inTimeRange(key) {
 		return false, nil
 	}
-	if seen, err := f.sees(tx, db, key, r); !seen || err != nil {
+	if seen, err := f.inScope(tx, db, key, r); !seen || err != nil {
 		return false, err
 	}
 	if len(f.query) == 0 {
@@ -56,8 +56,9 @@ func (f filter) admits(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
 // partsMark occurs in the summary of a document that contains others.
 var partsMark = []byte(`"parts":`)
 
-// sees reports whether the document of a row is in the scope. Most rows are decided without decoding the record.
-func (f filter) sees(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
+// inScope reports whether the document of a row is in the access scope. Most rows are decided without decoding the
+// record.
+func (f filter) inScope(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
 	if !f.sight.Limited() {
 		return true, nil
 	}
@@ -65,11 +66,11 @@ func (f filter) sees(tx *bbolt.Tx, db *DB, key []byte, r row) (bool, error) {
 	if byType && !bytes.Contains(r.summary, partsMark) {
 		return true, nil
 	}
-	if sender, ok := textAfter(r.summary, senderMark); ok && !byType { // rows of earlier versions have no sender
+	if sender, ok := jsonStringAfter(r.summary, senderMark); ok && !byType { // rows of earlier versions have no sender
 		return f.sight.Sees("", sender), nil
 	}
 	rec, _, err := getRecord(tx.Bucket(bucketDocs), db, doc.ID(key[8:]))
-	return err == nil && f.sight.SeesRecord(rec, lookupIn(tx, db)), err
+	return err == nil && f.sight.SeesRecord(rec, recordLookup(tx, db)), err
 }
 
 // maskedName returns the name to show for a row if that differs from the stored name.
@@ -77,7 +78,7 @@ func (f filter) maskedName(tx *bbolt.Tx, db *DB, key []byte, r row) (name string
 	if !f.sight.Limited() || string(r.channel) != sight.BatchChannel {
 		return "", false
 	}
-	lookup := lookupIn(tx, db)
+	lookup := recordLookup(tx, db)
 	rec, ok := lookup(doc.ID(key[8:]))
 	if !ok {
 		return sight.MaskedName(""), true
@@ -86,15 +87,16 @@ func (f filter) maskedName(tx *bbolt.Tx, db *DB, key []byte, r row) (name string
 	return name, name != rec.Name
 }
 
-func lookupIn(tx *bbolt.Tx, db *DB) sight.Lookup {
+// recordLookup returns a function that loads document records by ID within tx.
+func recordLookup(tx *bbolt.Tx, db *DB) sight.Lookup {
 	return func(id doc.ID) (doc.Record, bool) {
 		rec, found, err := getRecord(tx.Bucket(bucketDocs), db, id)
 		return rec, found && err == nil
 	}
 }
 
-// textAfter gives the text that follows a mark in a summary, without decoding the rest.
-func textAfter(summary, mark []byte) (text string, ok bool) {
+// jsonStringAfter returns the JSON string that follows mark in a summary, without decoding the rest.
+func jsonStringAfter(summary, mark []byte) (text string, ok bool) {
 	at := bytes.Index(summary, mark)
 	if at < 0 {
 		return "", false
@@ -106,7 +108,7 @@ func textAfter(summary, mark []byte) (text string, ok bool) {
 			escaped = true
 			i++
 		case '"':
-			if !escaped { // as nearly all are; every row is looked at
+			if !escaped { // fast path: this runs for every row
 				return string(body[1:i]), true
 			}
 			err := json.Unmarshal(body[:i+1], &text)
@@ -118,19 +120,19 @@ func textAfter(summary, mark []byte) (text string, ok bool) {
 
 var updatedMark = []byte(`"updated_at":`)
 
-// counted is an overview that is given again for a while.
-type counted struct {
+// cachedOverview is a computed overview and the time until which it is reused.
+type cachedOverview struct {
 	doc.Overview
 	until time.Time
 }
 
 const (
-	countedFor  = 20  // times as long as counting took: pages ask often, and there may be millions of documents
-	mostCounted = 500 // are kept
+	overviewTTLFactor  = 20 // multiple of the time that counting took: pages poll often, and there may be millions of rows
+	maxCachedOverviews = 500
 )
 
-// Overview counts the documents that are seen, as of now. For who sees all of them it costs next to nothing; for others
-// it looks at every row, one person's at a time.
+// Overview returns the document counts within the access scope as of now. Without a restriction this is nearly
+// free. With one it scans every row, for one scope at a time, and caches the result.
 func (v View) Overview(now time.Time) (doc.Overview, error) {
 	if !v.sight.Limited() {
 		return v.x.Overview(now)
@@ -141,17 +143,18 @@ func (v View) Overview(now time.Time) (doc.Overview, error) {
 	if c, ok := v.x.counted[key]; ok && begun.Before(c.until) {
 		return c.Overview, nil
 	}
-	o, err := v.count(now)
+	o, err := v.scanOverview(now)
 	if err == nil {
-		if v.x.counted == nil || len(v.x.counted) >= mostCounted {
-			v.x.counted = map[string]counted{}
+		if v.x.counted == nil || len(v.x.counted) >= maxCachedOverviews {
+			v.x.counted = map[string]cachedOverview{}
 		}
-		v.x.counted[key] = counted{o, begun.Add(countedFor * time.Since(begun))}
+		v.x.counted[key] = cachedOverview{o, begun.Add(overviewTTLFactor * time.Since(begun))}
 	}
 	return o, err
 }
 
-func (v View) count(now time.Time) (doc.Overview, error) {
+// scanOverview computes the overview for the view's access scope by scanning all rows.
+func (v View) scanOverview(now time.Time) (doc.Overview, error) {
 	o := doc.Overview{ByState: map[doc.State]int{}}
 	f, hour, day := filter{sight: v.sight}, now.Unix()/3600, now.UTC().Truncate(24*time.Hour)
 	err := v.x.db.view(func(tx *bbolt.Tx) error {
@@ -160,7 +163,7 @@ func (v View) count(now time.Time) (doc.Overview, error) {
 			if err != nil {
 				return err
 			}
-			if seen, err := f.sees(tx, v.x.db, k, r); !seen || err != nil {
+			if seen, err := f.inScope(tx, v.x.db, k, r); !seen || err != nil {
 				return err
 			}
 			state := doc.States[r.state]
@@ -173,7 +176,7 @@ func (v View) count(now time.Time) (doc.Overview, error) {
 			if !received.Before(day) {
 				o.Today++
 			}
-			if text, ok := textAfter(r.summary, updatedMark); ok && state.Settled() {
+			if text, ok := jsonStringAfter(r.summary, updatedMark); ok && state.Settled() {
 				if at, err := time.Parse(time.RFC3339, text); err == nil && now.Sub(at) < time.Hour {
 					o.LastHour++
 				}

@@ -1,8 +1,9 @@
-// Package chain numbers what a member writes down, so that nobody can change, remove or slip in an entry unnoticed.
+// Package chain implements per-node hash chains, so that no log entry can be modified, removed or inserted
+// undetected.
 //
-// Each entry names the digest of the one before. The last one also lies on the member's own disk, written before the
-// store has it: so after a crash no other takes its number. The other members hear where the entries end: so a cut end
-// is noticed, too. What entries say is none of its business.
+// Each entry contains the digest of the previous entry. The last entry is written to the node's own disk before it
+// goes to the store, so its number is never reused after a crash. Each node publishes the end of its chain to the
+// others, so truncation is detected too. The package does not interpret the entries.
 package chain
 
 import (
@@ -25,35 +26,36 @@ import (
 	"github.com/recto-edge/recto/node/blob"
 )
 
-// Link is how an entry hangs on the one before.
+// Link is the header that chains an entry to the previous entry of the same node.
 type Link struct {
 	Member string    `json:"member"`
 	Number uint64    `json:"number"` // 1 for the first
-	Prev   string    `json:"prev"`   // SHA-256 of the entry before, as it is stored; empty for the first
+	Prev   string    `json:"prev"`   // SHA-256 of the previous entry as stored; empty for the first
 	At     time.Time `json:"at"`
 }
 
-// Digest is what the next entry says of this one.
+// Digest returns the hex SHA-256 of a stored entry, which the next entry records as Prev.
 func Digest(entry []byte) string {
 	sum := sha256.Sum256(entry)
 	return hex.EncodeToString(sum[:])
 }
 
-// State is what all members agree on.
+// State is the replicated state that all nodes share.
 type State interface {
 	Get(kind, key string) (value []byte, version uint64, ok bool)
 	List(kind string) map[string][]byte
 	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
 }
 
-// Last is the entry at the end, as the member's own disk keeps it.
+// Last is the most recent entry of a chain, as stored on the node's own disk.
 type Last struct {
 	Number  uint64          `json:"number"`
 	Key     string          `json:"key"`
 	Entry   json.RawMessage `json:"entry"`
-	Account json.RawMessage `json:"account,omitempty"` // what the member keeps beside it
+	Account json.RawMessage `json:"account,omitempty"` // caller state saved with the entry
 }
 
+// digest returns the digest of the entry, or "" if the chain is empty.
 func (l Last) digest() string {
 	if l.Number == 0 {
 		return ""
@@ -61,44 +63,48 @@ func (l Last) digest() string {
 	return Digest(l.Entry)
 }
 
-// Config says whose entries they are, and where they are kept.
+// Config identifies the writing node and where its chain is stored.
 type Config struct {
 	Member string
-	File   string // on the member's own disk
+	File   string // local file for the last entry
 	Store  blob.Store
 	State  State
 	Ends   Ends
-	Name   string // of the whole, in messages: "the ledger of what leaves"
-	// Later gives the last entry of this member that the store has behind one that its disk knows; nil: there is none.
+	Name   string // name of the log in messages, such as "the egress log"
+	// Later returns this node's last entry in the store if it is newer than behind, the last entry on disk, and
+	// nil otherwise.
 	Later func(ctx context.Context, behind Last) (*Last, error)
-	// Account gives what is kept beside the last entry, and Resume takes it back after a restart; both may be nil.
+	// Account returns caller state to save with the last entry, and Resume restores it after a restart. Both may
+	// be nil.
 	Account func() []byte
 	Resume  func([]byte) error
 	Logger  *slog.Logger
 }
 
-// Writer writes this member's entries, one after the other. Its methods may be called from any goroutine.
+// Writer appends entries to this node's hash chain. It is safe for concurrent use.
 type Writer struct {
 	cfg Config
 
-	mu      sync.Mutex
-	ready   bool
-	last    Last
-	pending bool   // whether last has reached the store is not known
-	told    uint64 // number that the shared state knows
+	mu        sync.Mutex
+	ready     bool
+	last      Last
+	pending   bool   // last may not have reached the store
+	published uint64 // last entry number published to the shared state
 }
 
-// New makes a writer. It touches nothing yet.
+// New returns a Writer. It performs no I/O.
 func New(cfg Config) *Writer { return &Writer{cfg: cfg} }
 
-// Begin learns once where this member's entries end.
+// Begin finds the end of this node's chain from the local file and the store. After it has succeeded once, it does
+// nothing.
 func (w *Writer) Begin(ctx context.Context) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.begin(ctx)
+	return w.loadLocked(ctx)
 }
 
-func (w *Writer) begin(ctx context.Context) error {
+// loadLocked implements Load. The caller must hold w.mu.
+func (w *Writer) loadLocked(ctx context.Context) error {
 	if w.ready {
 		return nil
 	}
@@ -116,7 +122,7 @@ func (w *Writer) begin(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if later != nil { // this disk is lost, or older than what the member did
+	if later != nil { // the local file is lost or out of date
 		w.last, w.ready = *later, true
 		return nil
 	}
@@ -132,12 +138,12 @@ func (w *Writer) begin(ctx context.Context) error {
 	return nil
 }
 
-// Append writes the next entry, which make gives with its key. After an error it may be there all the same: then it is
-// written again before the one after it.
+// Append calls make to build the next entry and its key, stores the entry and returns its number. After an error
+// the entry may exist nevertheless; it is then written again before the next entry.
 func (w *Writer) Append(ctx context.Context, make func(Link) (key string, entry []byte, err error)) (uint64, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if err := w.settle(ctx); err != nil {
+	if err := w.flushLocked(ctx); err != nil {
 		return 0, err
 	}
 	next := Last{Number: w.last.Number + 1}
@@ -160,47 +166,49 @@ func (w *Writer) Append(ctx context.Context, make func(Link) (key string, entry 
 	if err := durable.WriteFile(w.cfg.File, bytes.NewReader(own)); err != nil {
 		return 0, err
 	}
-	return next.Number, w.put(ctx)
+	return next.Number, w.storeLast(ctx)
 }
 
-// Settle brings the last entry into the store, if it may not be there.
+// Settle writes the last entry to the store if it may not be there yet.
 func (w *Writer) Settle(ctx context.Context) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.settle(ctx)
+	return w.flushLocked(ctx)
 }
 
-func (w *Writer) settle(ctx context.Context) error {
-	if err := w.begin(ctx); err != nil || !w.pending {
+// flushLocked implements Flush. The caller must hold w.mu.
+func (w *Writer) flushLocked(ctx context.Context) error {
+	if err := w.loadLocked(ctx); err != nil || !w.pending {
 		return err
 	}
-	return w.put(ctx)
+	return w.storeLast(ctx)
 }
 
-func (w *Writer) put(ctx context.Context) error {
+// storeLast writes the last entry to the store and records whether it is still pending. The caller must hold w.mu.
+func (w *Writer) storeLast(ctx context.Context) error {
 	err := w.cfg.Store.Put(ctx, w.last.Key, bytes.NewReader(w.last.Entry), int64(len(w.last.Entry)))
 	w.pending = err != nil
 	return err
 }
 
-// End says where this member's entries end, as it knows itself. Number is 0 before Begin.
+// End returns the end of this node's chain. Its Number is 0 until the chain is loaded.
 func (w *Writer) End() End {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return End{Number: w.last.Number, Digest: w.last.digest(), At: time.Now().UTC()}
 }
 
-// End is where the entries of a member ended when it last said so.
+// End identifies the last entry of a node's chain at the time it was published.
 type End struct {
 	Number uint64    `json:"number"`
 	Digest string    `json:"digest"`
 	At     time.Time `json:"at"`
 }
 
-// Ends is where the shared state keeps the ends of all members: a kind, and what stands before a member's ID.
+// Ends locates the published chain ends in the shared state: the kind, and the key prefix before each node's ID.
 type Ends struct{ Kind, Prefix string }
 
-// Of gives them by member.
+// Of returns the published chain ends by node ID.
 func (e Ends) Of(s State) (map[string]End, error) {
 	out := map[string]End{}
 	for key, raw := range s.List(e.Kind) {
@@ -217,11 +225,12 @@ func (e Ends) Of(s State) (map[string]End, error) {
 	return out, nil
 }
 
-// TellEnd tells the other members where this one's entries end.
-func (w *Writer) TellEnd(ctx context.Context) {
+// PublishEnd writes the end of this node's chain to the shared state, if it has changed and the last entry is
+// stored. A failure is only logged.
+func (w *Writer) PublishEnd(ctx context.Context) {
 	end := w.End()
 	w.mu.Lock()
-	known := end.Number == w.told || w.pending
+	known := end.Number == w.published || w.pending
 	w.mu.Unlock()
 	if known {
 		return
@@ -238,5 +247,5 @@ func (w *Writer) TellEnd(ctx context.Context) {
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.told = end.Number
+	w.published = end.Number
 }

@@ -6,15 +6,15 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Connections says how all connections to other systems are.
+// Connections returns the status of all connections to external systems.
 func (c *Client) Connections(ctx context.Context) ([]doc.Connection, error) {
 	var out []doc.Connection
 	err := c.get(ctx, prefix+"/connections", nil, &out)
 	return out, err
 }
 
-// Call makes a call that this client has no method for: with in as JSON, unless it is nil, and the answer
-// in out, unless that is nil.
+// Call makes an API request for which the client has no dedicated method. It sends in as JSON and decodes the
+// response into out; either may be nil.
 func (c *Client) Call(ctx context.Context, method, path string, in, out any) error {
 	if in == nil {
 		return c.call(ctx, request{method: method, path: path}, out)

@@ -12,8 +12,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Export opens documents as a file; the caller closes it. A file that breaks off ends
-// with an error.
+// Export returns the selected documents as a file in the requested format. The caller must close it. Reading a
+// truncated export ends with an error.
 func (c *Client) Export(ctx context.Context, ask doc.Export) (io.ReadCloser, error) {
 	res, err := c.open(ctx, request{method: http.MethodGet, path: prefix + "/export", query: exportQuery(ask)})
 	if err != nil {
@@ -22,7 +22,7 @@ func (c *Client) Export(ctx context.Context, ask doc.Export) (io.ReadCloser, err
 	return res.Body, nil
 }
 
-// Datev opens the bookings of invoices; the caller closes them.
+// Datev returns the bookings of the selected invoices in DATEV format. The caller must close the result.
 func (c *Client) Datev(ctx context.Context, ask doc.Export, set doc.Datev) (io.ReadCloser, error) {
 	raw, err := json.Marshal(set)
 	if err != nil {
@@ -38,7 +38,7 @@ func (c *Client) Datev(ctx context.Context, ask doc.Export, set doc.Datev) (io.R
 	return res.Body, nil
 }
 
-// exportQuery says which documents, and how.
+// exportQuery encodes the document selection and format options of an export as URL query parameters.
 func exportQuery(ask doc.Export) url.Values {
 	q := url.Values{}
 	for name, value := range map[string]string{
@@ -68,7 +68,7 @@ func exportQuery(ask doc.Export) url.Values {
 	return q
 }
 
-// UBL opens an invoice as e-invoice; the caller closes it.
+// UBL returns an invoice as a UBL e-invoice. The caller must close the result.
 func (c *Client) UBL(ctx context.Context, id doc.ID) (io.ReadCloser, error) {
 	res, err := c.open(ctx, request{method: http.MethodGet, path: documents + "/" + segment(string(id)) + "/ubl"})
 	if err != nil {

@@ -9,32 +9,33 @@ import (
 
 const keepingPath = prefix + "/keeping"
 
-// Keeping is how long documents stay, what comes due, and what is on hold.
+// Keeping is the retention status: the retention periods, the documents that are about to expire and the legal
+// holds.
 type Keeping struct {
 	doc.Keeping
 	Outlook []doc.KeepOutlook `json:"outlook"`
 	Holds   []doc.Hold        `json:"holds"`
-	Waiting []doc.Erasing     `json:"waiting"` // for a second person
+	Waiting []doc.Erasing     `json:"waiting"` // erasures awaiting two-person approval
 }
 
-// Keeping says how long documents stay.
+// Keeping returns the retention settings and status.
 func (c *Client) Keeping(ctx context.Context) (Keeping, error) {
 	var out Keeping
 	err := c.get(ctx, keepingPath, nil, &out)
 	return out, err
 }
 
-// SetKeeping changes it.
+// SetKeeping changes the retention settings.
 func (c *Client) SetKeeping(ctx context.Context, k doc.Keeping) error {
 	return c.send(ctx, http.MethodPut, keepingPath, k, nil)
 }
 
-// Hold keeps a document whatever its time says.
+// Hold places a legal hold on a document, which keeps it beyond its retention period.
 func (c *Client) Hold(ctx context.Context, id doc.ID, reason string) error {
 	return c.send(ctx, http.MethodPut, documents+"/"+segment(string(id))+"/hold", map[string]string{"reason": reason}, nil)
 }
 
-// Release ends a hold.
+// Release lifts the legal hold on a document.
 func (c *Client) Release(ctx context.Context, id doc.ID) error {
 	return c.call(ctx, request{method: http.MethodDelete, path: documents + "/" + segment(string(id)) + "/hold"}, nil)
 }

@@ -16,24 +16,24 @@ type User struct {
 	ChangedAt time.Time  `json:"changed_at"`
 	Invited   bool       `json:"invited,omitempty"` // has not chosen a password yet
 	SeenAt    *time.Time `json:"seen_at,omitempty"`
-	// Sees is which documents the user sees; nil: all.
+	// Sees is the user's access scope. If it is nil, the user sees all documents.
 	Sees *sight.Sight `json:"sees,omitempty"`
 }
 
-// UserLink opens the page on which a user chooses a password, once.
+// UserLink is a single-use link to the page on which a user chooses a password.
 type UserLink struct {
 	URL     string    `json:"url"`
 	Expires time.Time `json:"expires"`
 }
 
-// Users gives all users.
+// Users returns all users.
 func (c *Client) Users(ctx context.Context) ([]User, error) {
 	var out []User
 	err := c.get(ctx, prefix+"/users", nil, &out)
 	return out, err
 }
 
-// AddUser adds a user, who chooses a password with the link of LinkUser.
+// AddUser adds a user, who then chooses a password through the link from LinkUser.
 func (c *Client) AddUser(ctx context.Context, name, role string) (User, error) {
 	in := struct {
 		Name string `json:"name"`
@@ -44,14 +44,14 @@ func (c *Client) AddUser(ctx context.Context, name, role string) (User, error) {
 	return out, err
 }
 
-// LinkUser makes the one-time link of a user.
+// LinkUser creates the single-use link with which a user chooses a password.
 func (c *Client) LinkUser(ctx context.Context, name string) (UserLink, error) {
 	var out UserLink
 	err := c.call(ctx, request{method: http.MethodPost, path: prefix + "/users/" + segment(name) + "/link"}, &out)
 	return out, err
 }
 
-// SetRole gives a user another role; they have to sign in again.
+// SetRole changes a user's role. The user must then sign in again.
 func (c *Client) SetRole(ctx context.Context, name, role string) error {
 	in := struct {
 		Role string `json:"role"`
@@ -59,7 +59,7 @@ func (c *Client) SetRole(ctx context.Context, name, role string) error {
 	return c.send(ctx, http.MethodPut, prefix+"/users/"+segment(name), in, nil)
 }
 
-// LimitUser sets which documents a user sees; the zero value: all.
+// LimitUser sets a user's access scope. The zero value allows all documents.
 func (c *Client) LimitUser(ctx context.Context, name string, s sight.Sight) error {
 	return c.send(ctx, http.MethodPut, prefix+"/users/"+segment(name)+"/sees", s, nil)
 }
@@ -69,7 +69,7 @@ func (c *Client) DeleteUser(ctx context.Context, name string) error {
 	return c.call(ctx, request{method: http.MethodDelete, path: prefix + "/users/" + segment(name)}, nil)
 }
 
-// RequireSecond says who must have a second factor: admins, all, or "" for nobody.
+// RequireSecond sets which users must use a second factor (MFA): "admins", "all", or "" for none.
 func (c *Client) RequireSecond(ctx context.Context, who string) error {
 	in := struct {
 		Required string `json:"required"`
@@ -77,7 +77,7 @@ func (c *Client) RequireSecond(ctx context.Context, who string) error {
 	return c.send(ctx, http.MethodPut, prefix+"/second-factor", in, nil)
 }
 
-// DropSecond takes a user's second factor away, whose phone is lost.
+// DropSecond resets a user's second factor, for example after the phone is lost.
 func (c *Client) DropSecond(ctx context.Context, name string) error {
 	return c.call(ctx, request{method: http.MethodDelete, path: prefix + "/users/" + segment(name) + "/second"}, nil)
 }

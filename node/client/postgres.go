@@ -11,41 +11,42 @@ import (
 )
 
 const (
-	copyPath      = prefix + "/postgres"
+	postgresPath  = prefix + "/postgres"
 	reconcilePoll = 300 * time.Millisecond
 )
 
-// Postgres says how the copy of documents in a database is.
+// Postgres returns the status of the replication of documents to a PostgreSQL database.
 func (c *Client) Postgres(ctx context.Context) (doc.Postgres, error) {
 	var out doc.Postgres
-	err := c.get(ctx, copyPath, nil, &out)
+	err := c.get(ctx, postgresPath, nil, &out)
 	return out, err
 }
 
-// SetPostgres has documents copied to a database, after a trial.
+// SetPostgres tests the connection to a PostgreSQL database and then starts copying documents to it.
 func (c *Client) SetPostgres(ctx context.Context, in doc.PostgresSetting) (doc.Postgres, error) {
 	var out doc.Postgres
-	err := c.send(ctx, http.MethodPut, copyPath, in, &out)
+	err := c.send(ctx, http.MethodPut, postgresPath, in, &out)
 	return out, err
 }
 
-// TestPostgres tries a database and changes nothing; without dsn the one that is set.
+// TestPostgres runs a connection test on a database without changing anything. An empty dsn tests the configured
+// database.
 func (c *Client) TestPostgres(ctx context.Context, dsn string) (doc.Postgres, error) {
 	var out doc.Postgres
-	err := c.send(ctx, http.MethodPost, copyPath+"/test", doc.PostgresSetting{DSN: dsn}, &out)
+	err := c.send(ctx, http.MethodPost, postgresPath+"/test", doc.PostgresSetting{DSN: dsn}, &out)
 	return out, err
 }
 
-// PostgresOff ends copying. What was copied stays.
+// PostgresOff stops copying documents to the database. It deletes no copied data.
 func (c *Client) PostgresOff(ctx context.Context) error {
-	return c.call(ctx, request{method: http.MethodDelete, path: copyPath}, nil)
+	return c.call(ctx, request{method: http.MethodDelete, path: postgresPath}, nil)
 }
 
-// Reconcile has the copy compared with the documents, tells how far it is, and gives what
-// came of it.
+// Reconcile compares the PostgreSQL copy with the documents, calls tell with the progress until the comparison
+// ends, and returns the result.
 func (c *Client) Reconcile(ctx context.Context, how doc.ReconcileSetting, tell func(doc.Reconciled)) (doc.Reconciled, error) {
 	var out doc.Reconciled
-	if err := c.send(ctx, http.MethodPost, copyPath+"/reconcile", how, &out); err != nil {
+	if err := c.send(ctx, http.MethodPost, postgresPath+"/reconcile", how, &out); err != nil {
 		return out, err
 	}
 	for begun := out.At; out.Running; tell(out) {
@@ -55,7 +56,7 @@ func (c *Client) Reconcile(ctx context.Context, how doc.ReconcileSetting, tell f
 		case <-time.After(reconcilePoll):
 		}
 		out = doc.Reconciled{}
-		if err := c.get(ctx, copyPath+"/reconcile", nil, &out); err != nil {
+		if err := c.get(ctx, postgresPath+"/reconcile", nil, &out); err != nil {
 			return out, err
 		}
 		if !out.At.Equal(begun) {
@@ -65,9 +66,9 @@ func (c *Client) Reconcile(ctx context.Context, how doc.ReconcileSetting, tell f
 	return out, nil
 }
 
-// PostgresSQL gives what makes roles and tables, for psql.
+// PostgresSQL returns a psql script that creates the roles and tables for the PostgreSQL copy.
 func (c *Client) PostgresSQL(ctx context.Context) (string, error) {
-	res, err := c.open(ctx, request{method: http.MethodGet, path: copyPath + "/sql"})
+	res, err := c.open(ctx, request{method: http.MethodGet, path: postgresPath + "/sql"})
 	if err != nil {
 		return "", err
 	}

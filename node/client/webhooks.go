@@ -7,54 +7,55 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-const webhooks = prefix + "/webhooks"
+const webhooksPath = prefix + "/webhooks"
 
-// Webhooks lists the systems that are told of documents, and how far each is.
+// Webhooks returns all webhooks with their delivery progress.
 func (c *Client) Webhooks(ctx context.Context) ([]doc.Webhook, error) {
 	var out []doc.Webhook
-	err := c.get(ctx, webhooks, nil, &out)
+	err := c.get(ctx, webhooksPath, nil, &out)
 	return out, err
 }
 
-// AddWebhook has another system told of documents. The answer has its secret, this once.
+// AddWebhook adds a webhook that notifies another system of documents. Only this response includes its signing
+// secret.
 func (c *Client) AddWebhook(ctx context.Context, in doc.WebhookSetting) (doc.Webhook, error) {
 	var out doc.Webhook
-	err := c.send(ctx, http.MethodPost, webhooks, in, &out)
+	err := c.send(ctx, http.MethodPost, webhooksPath, in, &out)
 	return out, err
 }
 
-// RemoveWebhook ends one.
+// RemoveWebhook deletes a webhook.
 func (c *Client) RemoveWebhook(ctx context.Context, name string) error {
-	return c.call(ctx, request{method: http.MethodDelete, path: webhooks + "/" + segment(name)}, nil)
+	return c.call(ctx, request{method: http.MethodDelete, path: webhooksPath + "/" + segment(name)}, nil)
 }
 
-// TestWebhook sends a message that says it is a test.
+// TestWebhook sends a test message to a webhook.
 func (c *Client) TestWebhook(ctx context.Context, name string) (doc.WebhookTrial, error) {
 	var out doc.WebhookTrial
-	err := c.call(ctx, request{method: http.MethodPost, path: webhooks + "/" + segment(name) + "/test"}, &out)
+	err := c.call(ctx, request{method: http.MethodPost, path: webhooksPath + "/" + segment(name) + "/test"}, &out)
 	return out, err
 }
 
-// ReplayWebhook has messages sent again.
+// ReplayWebhook redelivers earlier messages to a webhook.
 func (c *Client) ReplayWebhook(ctx context.Context, name string, in doc.WebhookReplay) error {
-	return c.send(ctx, http.MethodPost, webhooks+"/"+segment(name)+"/replay", in, nil)
+	return c.send(ctx, http.MethodPost, webhooksPath+"/"+segment(name)+"/replay", in, nil)
 }
 
-// RotateWebhook makes a new secret; the old one holds for a day.
+// RotateWebhook generates a new signing secret for a webhook. The old secret stays valid for one day.
 func (c *Client) RotateWebhook(ctx context.Context, name string) (doc.Webhook, error) {
 	var out doc.Webhook
-	err := c.call(ctx, request{method: http.MethodPost, path: webhooks + "/" + segment(name) + "/secret"}, &out)
+	err := c.call(ctx, request{method: http.MethodPost, path: webhooksPath + "/" + segment(name) + "/secret"}, &out)
 	return out, err
 }
 
-// PauseWebhook has nothing sent until that ends.
+// PauseWebhook pauses or resumes delivery to a webhook.
 func (c *Client) PauseWebhook(ctx context.Context, name string, paused bool) error {
-	return c.call(ctx, request{method: http.MethodPost, path: webhooks + "/" + segment(name) + pauseOrResume(paused)}, nil)
+	return c.call(ctx, request{method: http.MethodPost, path: webhooksPath + "/" + segment(name) + pauseOrResume(paused)}, nil)
 }
 
-// SendWebhook sends what a document says now, once more.
+// SendWebhook delivers the current state of one document to a webhook again.
 func (c *Client) SendWebhook(ctx context.Context, name string, id doc.ID) (doc.WebhookDelivery, error) {
 	var out doc.WebhookDelivery
-	err := c.call(ctx, request{method: http.MethodPost, path: webhooks + "/" + segment(name) + "/documents/" + segment(string(id))}, &out)
+	err := c.call(ctx, request{method: http.MethodPost, path: webhooksPath + "/" + segment(name) + "/documents/" + segment(string(id))}, &out)
 	return out, err
 }

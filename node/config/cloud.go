@@ -6,14 +6,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Cloud holds keys of models for this member alone, by the name of the provider. Those of
-// all members are given with recto cloud key.
+// Cloud holds LLM API keys for this node only, by provider name. Keys for all nodes are set with "recto cloud
+// key".
 type Cloud struct {
-	// Keys may be left out and given in the environment: RECTO_CLOUD_KEY_GPT_4O.
+	// Keys can also be set in the environment instead, for example as RECTO_CLOUD_KEY_GPT_4O.
 	Keys map[string]string `toml:"keys"`
 }
 
-// Key gives the key of a provider, or "".
+// Key returns the API key of a provider from the configuration or the environment, or "" if there is none.
 func (c Cloud) Key(provider string) string {
 	if key := c.Keys[provider]; key != "" {
 		return key

@@ -10,17 +10,16 @@ import (
 	"github.com/recto-edge/recto/node/members"
 )
 
-// Cluster says how this machine and the other members of its cluster reach
-// each other, and which cluster it joins at its first start.
+// Cluster configures how this node and the other nodes of its cluster reach each other, and which cluster it joins
+// at its first start.
 type Cluster struct {
-	// Listen is the address for the other members, host:port; they use the port
-	// after it, too. Empty: the host of the node's listen and port 8421,
-	// or a free one where another program has that.
+	// Listen is the host:port for traffic from other nodes; the next port is used too. The default is the host of
+	// the node's listen address with port 8421, or a free port if that is in use.
 	Listen string `toml:"listen"`
-	// Advertise is what the others call that address: host or host:port. Empty:
-	// found from Listen and the interface that reaches the cluster.
+	// Advertise is the host or host:port at which other nodes reach this node. The default is derived from Listen
+	// and the interface that reaches the cluster.
 	Advertise string `toml:"advertise"`
-	// Name is how people call this machine. Empty: its host name.
+	// Name is the node's display name. The default is its host name.
 	Name string `toml:"name"`
 	// Join is the comma-separated addresses (host:port) of the nodes to join at the first
 	// start, and Token the output of recto token create, or the path of a file with it. A
@@ -64,7 +63,7 @@ func (c Cluster) validate() error {
 	return nil
 }
 
-// Address says where this member is reached, and what it is called.
+// Address returns this node's name and its API and cluster addresses.
 func (c Config) Address() members.Address {
 	return members.Address{Name: c.Cluster.Name, API: c.Listen, PlainHTTP: c.PlainHTTP, Peer: c.Cluster.Listen, Advertise: c.Cluster.Advertise}
 }

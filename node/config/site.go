@@ -2,7 +2,8 @@ package config
 
 import "github.com/recto-edge/recto/node/doc"
 
-// Site says who the site is, until somebody says so in the browser or with recto site.
+// Site describes the organisation's own company. It applies until the companies are set in the UI or with "recto
+// site".
 type Site struct {
 	Name     string   `toml:"name"`
 	VAT      []string `toml:"vat_ids"`
@@ -12,7 +13,7 @@ type Site struct {
 	Currency string   `toml:"currency"` // EUR
 }
 
-// Companies gives the company that is configured; none where there is none.
+// Companies returns the configured company as a list, or nil if none is configured.
 func (s Site) Companies() []doc.Company {
 	if s.Name == "" {
 		return nil

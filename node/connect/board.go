@@ -1,5 +1,5 @@
-// Package connect owns what all connections to other systems have in common. It guarantees that
-// each member knows how every connection of the site is, a few seconds after any member found out.
+// Package connect contains what all connections to external systems have in common. It guarantees that every node
+// has the status of every connection within a few seconds of any node observing it.
 package connect
 
 import (
@@ -14,74 +14,77 @@ import (
 )
 
 const (
-	lookPeriod  = 2 * time.Second // between two looks at each part
-	askPatience = time.Second     // for another member
-	maxAnswer   = 4 << 20         // bytes
+	statusPollInterval = 2 * time.Second
+	peerTimeout        = time.Second // for a status request to another node
+	maxPeerResponse    = 4 << 20     // bytes
 )
 
-// Path is where members ask each other.
+// Path is the cluster-internal route on which a node serves the status of its connections.
 const Path = "/connections"
 
-// Part tells how the connections of one kind are, as this member sees them. It bounds its own time.
-type Part func(ctx context.Context) []doc.Connection
+// StatusFunc returns the status of the connections of one kind as seen from this node. It must enforce its own
+// timeout.
+type StatusFunc func(ctx context.Context) []doc.Connection
 
-// Members is the way to the other members.
+// Members lists and queries the other nodes of the cluster.
 type Members interface {
 	Up() []string
 	Get(ctx context.Context, id, path string, limit int64, into any) error
 }
 
-// Board knows how all connections are. Some trouble is seen by one member alone: the one that works
-// for all, or whose folder it is. So each member looks at its own side, and asks the others for theirs.
-type Board struct {
+// Monitor aggregates the status of all connections across the cluster. Some errors are visible to only one node,
+// such as the node that runs a leader task or owns a folder, so each node polls both its own connections and the
+// other nodes.
+type Monitor struct {
 	members Members
-	parts   []Part
-	readers *background.Group
+	sources []StatusFunc
+	pollers *background.Group
 
 	mu     sync.Mutex
-	own    [][]doc.Connection          // by part
-	others map[string][]doc.Connection // by member
-	since  map[string]stretch
+	own    [][]doc.Connection          // by source
+	others map[string][]doc.Connection // by node
+	since  map[string]stateSince
 }
 
-// stretch is since when a connection has been in a state.
-type stretch struct {
+// stateSince is the state of a connection and the time at which it entered that state.
+type stateSince struct {
 	state doc.ConnectionState
 	from  time.Time
 }
 
-// NewBoard makes a board that knows nothing before Start.
-func NewBoard(members Members, parts ...Part) *Board {
-	return &Board{members: members, parts: parts, readers: background.New(), own: make([][]doc.Connection, len(parts)), since: map[string]stretch{}}
+// NewMonitor returns a Monitor for the given status sources. It has no data until Start is called.
+func NewMonitor(members Members, parts ...StatusFunc) *Monitor {
+	return &Monitor{members: members, sources: parts, pollers: background.New(), own: make([][]doc.Connection, len(parts)), since: map[string]stateSince{}}
 }
 
-// Start looks from now on, until Stop. A part that takes its time holds up no other.
-func (b *Board) Start() {
-	for i, part := range b.parts {
-		b.readers.Every(lookPeriod, func(ctx context.Context) {
+// Start polls the status sources and the other nodes in the background until Stop. A slow source does not delay
+// the others.
+func (b *Monitor) Start() {
+	for i, part := range b.sources {
+		b.pollers.Every(statusPollInterval, func(ctx context.Context) {
 			now := part(ctx)
 			if ctx.Err() == nil {
-				b.change(func() { b.own[i] = now })
+				b.applyUpdate(func() { b.own[i] = now })
 			}
 		})
 	}
-	b.readers.Every(lookPeriod, b.ask)
+	b.pollers.Every(statusPollInterval, b.pollPeers)
 }
 
-// Stop ends what Start began, and waits for it.
-func (b *Board) Stop() { b.readers.Stop() }
+// Stop stops polling and waits for the pollers to exit.
+func (b *Monitor) Stop() { b.pollers.Stop() }
 
-// ask hears from the other members. One that does not answer is not counted.
-func (b *Board) ask(ctx context.Context) {
+// pollPeers fetches the connection status from all other live nodes. Nodes that do not respond are left out.
+func (b *Monitor) pollPeers(ctx context.Context) {
 	var wg sync.WaitGroup
 	var mu sync.Mutex
 	heard := map[string][]doc.Connection{}
 	for _, id := range b.members.Up() {
 		wg.Go(func() {
-			ctx, cancel := context.WithTimeout(ctx, askPatience)
+			ctx, cancel := context.WithTimeout(ctx, peerTimeout)
 			defer cancel()
 			var theirs []doc.Connection
-			if b.members.Get(ctx, id, Path, maxAnswer, &theirs) == nil { // an earlier version has no such path
+			if b.members.Get(ctx, id, Path, maxPeerResponse, &theirs) == nil { // older versions do not have this route
 				mu.Lock()
 				heard[id] = theirs
 				mu.Unlock()
@@ -90,22 +93,23 @@ func (b *Board) ask(ctx context.Context) {
 	}
 	wg.Wait()
 	if ctx.Err() == nil {
-		b.change(func() { b.others = heard })
+		b.applyUpdate(func() { b.others = heard })
 	}
 }
 
-// change takes up news, and notes when the state of a connection changed.
-func (b *Board) change(news func()) {
+// applyUpdate runs the function news under the lock and then records when each connection entered its current
+// state.
+func (b *Monitor) applyUpdate(news func()) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	news()
-	since := map[string]stretch{}
-	for _, c := range b.merged() {
+	since := map[string]stateSince{}
+	for _, c := range b.mergeReports() {
 		s := b.since[c.ID()]
 		if s.state != c.State {
-			s = stretch{c.State, time.Now().UTC().Truncate(time.Second)}
+			s = stateSince{c.State, time.Now().UTC().Truncate(time.Second)}
 		}
-		if c.Since != nil && c.Since.Before(s.from) { // whoever saw it first is right
+		if c.Since != nil && c.Since.Before(s.from) { // the earliest observation wins
 			s.from = *c.Since
 		}
 		since[c.ID()] = s
@@ -113,14 +117,15 @@ func (b *Board) change(news func()) {
 	b.since = since
 }
 
-// merged gives all connections, each as the member sees it that sees the worst, since the earliest time that any names.
-func (b *Board) merged() []doc.Connection {
+// mergeReports returns all connections, sorted, each with the worst state that any node reports and the earliest
+// time reported for that state. The caller must hold b.mu.
+func (b *Monitor) mergeReports() []doc.Connection {
 	worst := map[string]doc.Connection{}
 	add := func(list []doc.Connection) {
 		for _, c := range list {
 			known, ok := worst[c.ID()]
 			switch {
-			case !ok || rank(c.State) > rank(known.State):
+			case !ok || stateSeverity(c.State) > stateSeverity(known.State):
 				worst[c.ID()] = c
 			case c.State == known.State && c.Since != nil && (known.Since == nil || c.Since.Before(*known.Since)):
 				known.Since = c.Since
@@ -144,27 +149,29 @@ func (b *Board) merged() []doc.Connection {
 	return out
 }
 
-// rank orders states by how much they say: a member that has just started knows nothing yet.
-func rank(s doc.ConnectionState) int {
+// stateSeverity ranks connection states for merging. The starting state is lowest, because a node that has just
+// started has no information yet.
+func stateSeverity(s doc.ConnectionState) int {
 	return slices.Index([]doc.ConnectionState{doc.ConnectionStarting, doc.ConnectionOK, doc.ConnectionPaused, doc.ConnectionOff, doc.ConnectionTrouble}, s)
 }
 
-// All gives all connections of the site, on every member the same but for a few seconds.
-func (b *Board) All() []doc.Connection {
+// All returns the status of all connections in the cluster. Every node returns the same, apart from a lag of a few
+// seconds.
+func (b *Monitor) All() []doc.Connection {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.dated(b.merged())
+	return b.annotate(b.mergeReports())
 }
 
-// Own gives those that this member knows of by itself, for the others.
-func (b *Board) Own() []doc.Connection {
+// Own returns the status of the connections as this node itself observes them, for serving to other nodes.
+func (b *Monitor) Own() []doc.Connection {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.dated(slices.Concat(b.own...))
+	return b.annotate(slices.Concat(b.own...))
 }
 
-// dated adds since when each is as it is, and the sentence that says everything.
-func (b *Board) dated(list []doc.Connection) []doc.Connection {
+// annotate sets the Since time and the summary Text of each connection in list, and returns list.
+func (b *Monitor) annotate(list []doc.Connection) []doc.Connection {
 	for i := range list {
 		c := &list[i]
 		if s := b.since[c.ID()]; s.state == c.State {
@@ -175,12 +182,12 @@ func (b *Board) dated(list []doc.Connection) []doc.Connection {
 	return list
 }
 
-// Figures gives, by name of figure, kind and name, how the connections are, for metrics.
-func (b *Board) Figures() map[string]map[[2]string]float64 {
+// Figures returns the "up" and "waiting" gauges, each keyed by connection kind and name.
+func (b *Monitor) Figures() map[string]map[[2]string]float64 {
 	up, waiting := map[[2]string]float64{}, map[[2]string]float64{}
 	for _, c := range b.All() {
 		key := [2]string{c.Kind, c.Name}
-		if _, other := up[key]; !other { // another member may watch a folder of the same name
+		if _, other := up[key]; !other { // another node may watch a folder with the same name
 			up[key] = 1
 		}
 		if c.Broken() {

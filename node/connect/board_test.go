@@ -14,7 +14,7 @@ import (
 )
 
 // site is members that know each other, each with a board.
-type site map[string]*connect.Board
+type site map[string]*connect.Monitor
 
 // member is the way of one of them to the others.
 type member struct {
@@ -53,7 +53,7 @@ func TestBoard_AllMembersSayTheSame(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		var broken atomic.Bool
-		copies := func(here bool) connect.Part {
+		copies := func(here bool) connect.StatusFunc {
 			return func(context.Context) []doc.Connection {
 				c := doc.Connection{Kind: doc.KindPostgres, Name: "postgres", State: doc.ConnectionOK}
 				if here && broken.Load() {
@@ -62,7 +62,7 @@ func TestBoard_AllMembersSayTheSame(t *testing.T) {
 				return []doc.Connection{c}
 			}
 		}
-		folder := func(id string) connect.Part {
+		folder := func(id string) connect.StatusFunc {
 			return func(context.Context) []doc.Connection {
 				return []doc.Connection{{Kind: doc.KindFolder, Name: "/scans", Member: id, State: doc.ConnectionOK}}
 			}
@@ -70,7 +70,7 @@ func TestBoard_AllMembersSayTheSame(t *testing.T) {
 		hangs := func(ctx context.Context) []doc.Connection { <-ctx.Done(); return nil }
 		s := site{}
 		for _, id := range []string{"a", "b", "c"} {
-			s[id] = connect.NewBoard(member{s, id}, copies(id == "b"), folder(id), hangs)
+			s[id] = connect.NewMonitor(member{s, id}, copies(id == "b"), folder(id), hangs)
 		}
 		for _, b := range s {
 			b.Start()
@@ -121,7 +121,7 @@ func TestBoard_AllMembersSaySinceWhen(t *testing.T) {
 		}
 		s := site{}
 		for _, id := range []string{"a", "b"} {
-			s[id] = connect.NewBoard(member{s, id}, part)
+			s[id] = connect.NewMonitor(member{s, id}, part)
 		}
 		s["a"].Start()
 		defer s["a"].Stop()

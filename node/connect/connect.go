@@ -17,98 +17,102 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// Kind is one way to other systems, as its folder describes it before any node runs.
+// Kind describes one type of connection to external systems, such as webhooks: its name, pages, command and
+// constructor. Each connection package declares a Kind.
 type Kind struct {
-	Name    string            // webhook: of its command, its entries in the shared state, its actions in the audit log, and its metrics
-	Path    string            // of its page: /destinations/webhooks
-	Files   fs.FS             // en.json, de.json and fr.json with texts, and a template for each page of its own
-	Command Command           // recto webhook
-	Figures map[string]string // what its metrics mean: recto_webhook_waiting{webhook="erp"}
+	Name    string            // such as webhook; names its command, shared state entries, audit actions and metrics
+	Path    string            // path of its page: /destinations/webhooks
+	Files   fs.FS             // translations (en.json, de.json, fr.json) and a template for each of its pages
+	Command Command           // its subcommand: recto webhook
+	Figures map[string]string // help texts of its metrics, such as recto_webhook_waiting{webhook="erp"}
 	Open    func(Site) Connection
-	Early   bool   // documents arrive by it: it starts before the document log is up, and stops as the API does
-	Adds    string // address of a page on which people add documents in its way; empty: there is none
+	Early   bool   // it receives documents: it starts before the document log and stops with the API
+	Adds    string // path of a page on which users add documents through it; empty: none
 }
 
-// Section is what the kind adds to the pages.
+// Section returns the UI section that the kind adds to the web pages.
 func (k Kind) Section() ui.Section {
 	return ui.Section{Name: k.Name, Path: k.Path, Adds: k.Adds, Files: k.Files}
 }
 
-// Connection is a kind in a running node.
+// Connection is the running instance of a Kind on a node.
 type Connection interface {
-	Routes() []api.Route // of the API and of its pages
-	Start()              // once the document log is up; it does not wait for the other side
+	Routes() []api.Route // API routes and pages
+	Start()              // called once the document log is up; does not wait for the remote system
 	Stop()
-	Now(ctx context.Context) []doc.Connection // how it is with each system; it asks none of them
-	Values() map[string]map[string]float64    // of Figures, by name of the system; of those that this member works for
+	Now(ctx context.Context) []doc.Connection // last known status of each system; contacts none of them
+	Values() map[string]map[string]float64    // metrics by name and system, for the systems that this node serves
 }
 
-// Site is what a node lends to its connections.
+// Site holds the services that a node provides to its connections.
 type Site struct {
-	State    State // that all members share; values are sealed
+	State    State // shared by all nodes; values are encrypted
 	Log      Log
-	Document func(ctx context.Context, id doc.ID) (doc.Record, error) // its latest revision in this member's index
-	// Documents lists those that match, as this member's index knows them.
+	Document func(ctx context.Context, id doc.ID) (doc.Record, error) // latest revision in this node's index
+	// Documents lists the documents that match q, from this node's index.
 	Documents func(ctx context.Context, q doc.Query) (doc.List, error)
-	// Original gives the bytes that were delivered. Whoever asks closes them.
+	// Original opens the file as it was uploaded. The caller must close it.
 	Original func(ctx context.Context, id doc.ID) (io.ReadCloser, error)
-	// Unlock has a document read that waits for its password; by is who gave it.
+	// Unlock supplies the password for a held, encrypted document so that it is processed; by is the user who
+	// supplied it.
 	Unlock func(ctx context.Context, id doc.ID, password, by string) error
 	Types  func(ctx context.Context) ([]doc.Type, error)
-	// OnDuty says whether this member works for all. The context it gives ends when that is over; done
-	// ends it before.
+	// OnDuty reports whether this node runs the leader task. The returned context is cancelled when leadership
+	// ends or done is called.
 	OnDuty func(ctx context.Context) (duty context.Context, done func(), yes bool)
-	How    func() []doc.Connection // all connections, as Board knows them
-	Alarms func() []doc.Alarm      // of nodes and disks
-	// Waiting says what waits for people.
-	Waiting func(ctx context.Context) (Waiting, error)
-	// In gives the words of the pages in a language, for messages to people.
+	How    func() []doc.Connection // status of all connections, from the Monitor
+	Alarms func() []doc.Alarm      // node and disk alerts
+	// Waiting returns the numbers of documents that await review or have failed.
+	Waiting func(ctx context.Context) (ReviewBacklog, error)
+	// In returns the UI translations for a language, for use in notifications.
 	In func(language string) Language
-	// Backup writes everything that the site keeps, or what came after a time.
+	// Backup writes a full backup to w, or an incremental backup if after is not zero.
 	Backup func(ctx context.Context, w io.Writer, after time.Time) error
-	// Copied says how far the copy in Postgres is, and since when; on is false where there is none.
+	// Copied returns the log position up to which documents have been copied to PostgreSQL, and since when. If no
+	// copy is configured, on is false.
 	Copied  func(ctx context.Context) (at record.Position, since time.Time, on bool)
-	Deliver Deliver               // for kinds by which documents arrive
-	Journal func() *audit.Journal // of who did what; nil: there is none
+	Deliver Intake            // for kinds that receive documents
+	Journal func() *audit.Log // the audit log; nil: none
 	Logger  *slog.Logger
 }
 
-// State is what all members agree on.
+// State is the replicated state that all nodes share.
 type State interface {
 	Get(kind, key string) (value []byte, version uint64, ok bool)
 	List(kind string) map[string][]byte
 	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
 	Delete(ctx context.Context, kind, key string) error
-	// Watch tells of changes of a kind, until stop is called.
+	// Watch signals changes to the entries of a kind until stop is called.
 	Watch(kind string) (changed <-chan struct{}, stop func())
 }
 
 // Log is the document log.
 type Log interface {
-	// End is behind the last revision.
+	// End returns the position after the last revision.
 	End(ctx context.Context) (record.Position, error)
-	// Behind gives the next revisions behind a place, none at the end. When the log is
-	// another one by now, or was cut, they are its first, and so is the place from.
+	// Behind returns the next revisions after position at, or none at the end of the log. If the log has been
+	// recreated or truncated, it returns the log's first revisions, and from is its start instead of at.
 	Behind(ctx context.Context, at record.Position) (revs []record.Revision, from record.Position, err error)
-	// Wait returns when this member's index has the revision at a place, or ctx ends.
+	// Wait blocks until this node's index contains the revision with sequence number seq, or ctx is done.
 	Wait(ctx context.Context, seq uint64) error
 	Lag(ctx context.Context, at record.Position) (record.Lag, error)
 }
 
-// Command is what a person types.
+// Command is the CLI subcommand of a Kind.
 type Command struct {
 	Args, Summary string
 	Run           func(ctx context.Context, s Shell, args []string) error
 }
 
-// Shell is where a command reads and writes.
+// Shell is the environment of a Command: its output streams and helper functions.
 type Shell struct {
 	Out, Err io.Writer
-	// Talk parses flags, and gives the way to the node and the arguments that are left.
+	// Talk parses the flags, including those that more defines, and returns an API client and the remaining
+	// arguments, whose number must be between least and most.
 	Talk func(args []string, least, most int, more func(*flag.FlagSet)) (*client.Client, []string, error)
-	// JSON prints a value.
+	// JSON prints v as JSON.
 	JSON func(v any) error
 }
 
-// ErrUsage is given by a command whose arguments are wrong, and that has said so.
+// ErrUsage is returned by a command that has already printed a usage message for invalid arguments.
 var ErrUsage = errors.New("usage")

@@ -10,43 +10,45 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// deedsPeriod is how often a system is given who did what.
-const deedsPeriod = 3 * time.Second
+// auditPollInterval is the minimum interval between reads of the audit log for one system.
+const auditPollInterval = 3 * time.Second
 
-// Deeds gives who did what since the last call, also while the system was away, and a place for ToldDeeds. A system that
-// was just added has what came since then.
-func (t *Task) Deeds(ctx context.Context) ([]doc.Deed, audit.Place, error) {
-	if t.site.Journal == nil || time.Since(t.looked) < deedsPeriod {
-		return nil, audit.Place{}, nil
+// Deeds returns the audit events since the previous call, including those written while the system was
+// unreachable, and a cursor to pass to AckAuditEvents. A newly added system starts at the time it was added. Calls
+// within auditPollInterval return nothing.
+func (t *Task) Deeds(ctx context.Context) ([]doc.Deed, audit.Cursor, error) {
+	if t.site.Journal == nil || time.Since(t.lastAuditPoll) < auditPollInterval {
+		return nil, audit.Cursor{}, nil
 	}
-	if t.now.Deeds == nil {
+	if t.progress.Deeds == nil {
 		since := time.Now().UTC()
 		if t.first {
-			since = t.now.Of
+			since = t.progress.Of
 		}
-		t.now.Deeds, t.dirty = &audit.Place{Since: since}, true
-		t.save(ctx, true)
+		t.progress.Deeds, t.dirty = &audit.Cursor{Since: since}, true
+		t.saveCheckpoint(ctx, true)
 	}
 	if t.feed == nil {
-		t.feed = t.site.Journal().Follow(*t.now.Deeds)
+		t.feed = t.site.Journal().Follow(*t.progress.Deeds)
 	}
-	t.looked = time.Now()
+	t.lastAuditPoll = time.Now()
 	return t.feed.Next(ctx)
 }
 
-// ToldDeeds says that the system has all deeds up to a place: what comes behind is given again after a failure.
-func (t *Task) ToldDeeds(p audit.Place) { t.now.Deeds, t.dirty = &p, true }
+// AckAuditEvents records that the system has received all audit events up to p. Later events are delivered again
+// after a failure.
+func (t *Task) AckAuditEvents(p audit.Cursor) { t.progress.Deeds, t.dirty = &p, true }
 
-// Backup writes everything that the site keeps, or what came after a time.
+// Backup writes a full backup to w, or an incremental backup if after is not zero.
 func (t *Task) Backup(ctx context.Context, w io.Writer, after time.Time) error {
 	return t.site.Backup(ctx, w, after)
 }
 
-// Name is what the admin called the system.
+// Name returns the name that the administrator gave the system.
 func (t *Task) Name() string { return t.name }
 
-// People are those who sign in.
+// People returns the node's user and authentication service.
 func (t *Task) People() *auth.Auth { return t.site.Deliver.Auth }
 
-// State is what all members agree on.
+// State returns the replicated state that all nodes share.
 func (t *Task) State() State { return t.site.State }

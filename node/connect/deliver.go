@@ -9,40 +9,42 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Deliver is what a node lends to connections by which documents arrive.
-type Deliver struct {
+// Intake holds the services that a node provides to connections that receive documents.
+type Intake struct {
 	Listen doc.Listen
-	Member string // what people call this machine
-	// Submit answers when the bytes are durable. When r ends with an error, nothing is kept.
+	Member string // display name of this node
+	// Submit stores a document and returns once it is durable. If reading r fails, nothing is stored.
 	Submit func(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error)
-	// Unfinished says what of a file is missing, as far as its format tells; "" when it is whole.
+	// Unfinished describes what is missing from a truncated file, as far as its format shows. It returns "" for a
+	// complete file.
 	Unfinished func(r io.ReaderAt, size int64) string
-	// Foreign says why a file is of no format that is read; nil where it may be.
+	// Foreign returns an error if a file is in an unsupported format, and nil if it may be supported.
 	Foreign func(r io.ReaderAt, size int64) error
-	// Temporary says whether a name is one that programs give to what is not finished.
+	// Temporary reports whether name is typical of a temporary or partially written file.
 	Temporary func(name string) bool
 	Auth      *auth.Auth
-	TLS       func() (*tls.Config, error) // with the certificate of the node
-	MaxBytes  int64                       // of one file
+	TLS       func() (*tls.Config, error) // with the node's certificate
+	MaxBytes  int64                       // per file
 	Spool     func() (Spool, error)
-	Room      func() (int64, error) // bytes that may still be written
+	Room      func() (int64, error) // free storage in bytes
 }
 
-// Spool is a file that is arriving. It is gone when it is closed, or the process ends.
+// Spool is a temporary file for an upload in progress. It is deleted when it is closed or the process exits.
 type Spool interface {
 	io.ReaderAt
 	io.WriterAt
 	io.Closer
 }
 
-// Take brings in a document that the system has.
-func (t *Task) Take(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error) {
+// Submit stores a document fetched from the task's system, recording that system as its sender.
+func (t *Task) Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error) {
 	d.Sender = t.kind + ":" + t.name
 	return t.site.Deliver.Submit(ctx, r, d)
 }
 
-// Document gives a document as it was at the revision that Next gave last, or later. Next reads the log itself, and this
-// member's index follows it: Unavailable says that it is not that far yet.
+// Document returns a document's record, at least as recent as the last revision that Next returned. Next reads the
+// log directly and this node's index lags behind it, so Document returns Unavailable if the index does not catch
+// up in time.
 func (t *Task) Document(ctx context.Context, id doc.ID) (doc.Record, error) {
 	wait, cancel := context.WithTimeout(ctx, savePeriod)
 	defer cancel()
@@ -52,12 +54,12 @@ func (t *Task) Document(ctx context.Context, id doc.ID) (doc.Record, error) {
 	return t.site.Document(ctx, id)
 }
 
-// Original gives the bytes that were delivered. Whoever asks closes them.
+// Original opens a document's file as it was uploaded. The caller must close it.
 func (t *Task) Original(ctx context.Context, id doc.ID) (io.ReadCloser, error) {
 	return t.site.Original(ctx, id)
 }
 
-// Skipped notes that something in a system cannot be taken, and stays there.
+// Skipped logs that the item at where could not be imported and remains in the system.
 func (t *Task) Skipped(where string, err error) {
 	t.site.Logger.Warn("a document was not taken", "kind", t.kind, "name", t.name, "where", where, "error", err)
 }

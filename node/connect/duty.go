@@ -6,10 +6,11 @@ import (
 	"github.com/recto-edge/recto/node/background"
 )
 
-// Each works for all systems of a kind, each on its own, while that is this member's duty: work runs
-// with the entry that the shared state has, and begins anew when that changes. Its context is that of
-// the duty, under which alone writes count.
-func (s Site) Each(ctx context.Context, kind string, work func(ctx context.Context, name string, raw []byte)) {
+// RunForEachSystem runs work in one goroutine per configured system of a kind, for as long as this node holds the
+// leader task; otherwise it returns at once. Each call receives the system's shared state entry and is restarted
+// when that entry changes. Its context is that of the leader task, and only writes made under that context are
+// accepted.
+func (s Site) RunForEachSystem(ctx context.Context, kind string, work func(ctx context.Context, name string, raw []byte)) {
 	ctx, done, mine := s.OnDuty(ctx)
 	defer done()
 	if !mine {

@@ -24,7 +24,7 @@ func TestOfBucket(t *testing.T) {
 		"no results":      {doc.Bucket{Notes: []string{"objects are not tagged: x", doc.ResultsWait + "the key may not write"}}, doc.ConnectionTrouble, true},
 	} {
 		c.b.ListedAt = &listed
-		if got := connect.OfBucket(c.b); got.State != c.state || (got.Cause != nil) != c.cause {
+		if got := connect.BucketStatus(c.b); got.State != c.state || (got.Cause != nil) != c.cause {
 			t.Errorf("%s: %s", name, got)
 		}
 	}

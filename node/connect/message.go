@@ -13,17 +13,18 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-const mostHeader = 256 << 10 // bytes before the text of a message
+const maxHeaderBytes = 256 << 10 // of an e-mail
 
-// Message begins to read an e-mail: it gives a name for it as a document, and all of it, unchanged. Invalid: it is none.
-func Message(r io.Reader) (name string, whole io.Reader, err error) {
+// PeekMessage reads the header of an e-mail and returns a file name derived from its subject, and a reader for the
+// entire unchanged message. It returns Invalid if r is not an e-mail.
+func PeekMessage(r io.Reader) (name string, whole io.Reader, err error) {
 	in := bufio.NewReaderSize(r, 32<<10)
 	var head []byte
-	for len(head) < mostHeader {
+	for len(head) < maxHeaderBytes {
 		part, err := in.ReadSlice('\n')
 		head = append(head, part...)
 		if err != nil && !errors.Is(err, bufio.ErrBufferFull) && !errors.Is(err, io.EOF) {
-			return "", nil, err // the sender is gone
+			return "", nil, err // the sender has disconnected
 		}
 		if len(bytes.TrimRight(part, "\r\n")) > 0 && !errors.Is(err, io.EOF) {
 			continue
@@ -32,31 +33,32 @@ func Message(r io.Reader) (name string, whole io.Reader, err error) {
 		if err != nil {
 			break
 		}
-		return titled(m.Header.Get("Subject")), io.MultiReader(bytes.NewReader(head), in), nil
+		return fileNameFromSubject(m.Header.Get("Subject")), io.MultiReader(bytes.NewReader(head), in), nil
 	}
 	return "", nil, doc.Errorf(doc.Invalid, "this is not an e-mail: its header cannot be read")
 }
 
-// titled names a message by its subject.
-func titled(subject string) string {
-	if subject = strings.TrimSpace(strings.NewReplacer("/", "-", `\`, "-").Replace(Subject(subject))); subject == "" {
+// fileNameFromSubject returns a .eml file name based on the subject of an e-mail.
+func fileNameFromSubject(subject string) string {
+	if subject = strings.TrimSpace(strings.NewReplacer("/", "-", `\`, "-").Replace(DecodeSubject(subject))); subject == "" {
 		subject = "message"
 	}
 	return subject + ".eml"
 }
 
-// Legible gives a name in UTF-8. Old devices write that of western Windows, and don't say so.
-func Legible(name string) string {
+// ToUTF8 returns name as valid UTF-8. Invalid input is decoded as Windows-1252, which old devices send without
+// declaring it.
+func ToUTF8(name string) string {
 	if utf8.ValidString(name) {
 		return name
 	}
-	out, _ := io.ReadAll(doc.FromCharset("windows-1252", strings.NewReader(name))) // it takes every byte
+	out, _ := io.ReadAll(doc.FromCharset("windows-1252", strings.NewReader(name))) // every byte is valid in this charset
 	return string(out)
 }
 
-// Subject decodes what a header says.
-func Subject(subject string) string {
-	subject = Legible(subject)
+// DecodeSubject decodes an e-mail header value, including RFC 2047 encoded words, to UTF-8.
+func DecodeSubject(subject string) string {
+	subject = ToUTF8(subject)
 	words := mime.WordDecoder{CharsetReader: func(name string, r io.Reader) (io.Reader, error) { return doc.FromCharset(name, r), nil }}
 	if said, err := words.DecodeHeader(subject); err == nil {
 		subject = said

@@ -12,7 +12,7 @@ func TestSubject_InTheCharactersOfItsSender(t *testing.T) {
 		"M\xe4rz":                                "März",
 		"März":                                   "März",
 	} {
-		if got := Subject(written); got != want {
+		if got := DecodeSubject(written); got != want {
 			t.Errorf("%q is %q, want %q", written, got, want)
 		}
 	}

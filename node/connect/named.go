@@ -16,118 +16,123 @@ import (
 	"github.com/recto-edge/recto/node/record"
 )
 
-// Named makes a Kind of which each system has a name, is set by an S, and follows the document log.
-// Calls, page, command, trial, pause and metrics are the same for all such kinds, and one member works
-// for all.
+// Named defines a Kind whose systems each have a name and settings of type S and, by default, follow the document
+// log. It provides the API routes, page, command, connection test, pausing and metrics that all such kinds share.
+// One node serves all systems as a leader task.
 type Named[S System] struct {
-	Name    string // syslog
+	Name    string // such as syslog
 	Summary string // of the command
-	Texts   fs.FS  // en.json and so on, with the group Name: title, lead, add, none, and one text for each field
+	Texts   fs.FS  // en.json etc., with a group Name: title, lead, add, none and one text per field
 	Fields  []Field
 	Apart   bool // its systems do not follow the document log
-	// Besides is called once when a node starts. get gives the systems that are set and not paused, by name; what it
-	// returns are routes that the kind has besides.
+	// Besides, if set, is called once when a node starts and returns additional routes for the kind. Its argument
+	// get returns the configured, unpaused systems by name.
 	Besides func(site Site, get func() map[string]S) []api.Route
-	// Figures are metrics that the kind has besides, and Measure gives them from what a system kept with Task.Keep.
+	// Figures holds the help texts of the kind's additional metrics. Measure computes them from the state that a
+	// system saved with Task.SaveState.
 	Figures map[string]string
 	Measure func(kept json.RawMessage) map[string]float64
 }
 
-// System is the setting of one system, and what is done with it.
+// System is the configuration of one external system, with the operations on it.
 type System interface {
-	At() string                             // where it is, never with a secret
-	Check() error                           // Invalid, when it can never work
-	Test(ctx context.Context) error         // once; its error is shown with its cause
-	Run(ctx context.Context, t *Task) error // until ctx ends; after an error it begins again
+	At() string                             // display address, never containing a secret
+	Check() error                           // returns Invalid if the settings can never work
+	Test(ctx context.Context) error         // one connection test; the error is shown to the user
+	Run(ctx context.Context, t *Task) error // runs until ctx is done; restarted after an error
 }
 
-// Field is one entry of the form. The command takes the first one as an argument and the others as flags.
+// Field describes one setting in the form and the command of a Named kind. The command takes the first field as an
+// argument and the others as flags.
 type Field struct {
-	Name, Example string // Name as the JSON of S has it
-	About         string // for the help of the command
-	Form          Form
+	Name, Example string // Name is the JSON key in S
+	About         string // help text for the command
+	Form          InputType
 }
 
-// Form is how a field is typed.
-type Form string
+// InputType is how the value of a Field is entered.
+type InputType string
 
-// The forms. A secret is never shown, and one that is left empty stays.
+// The input types. A secret is never displayed, and leaving it empty keeps the stored value.
 const (
-	Text   Form = "text"
-	Secret Form = "secret"
-	List   Form = "list"
-	File   Form = "file" // the flag names a file that has the text
+	Text   InputType = "text"
+	Secret InputType = "secret"
+	List   InputType = "list"
+	File   InputType = "file" // the flag names a file that contains the value
 )
 
-// Setup is a system as the API shows it, without secrets.
+// Setup is the configuration of a system as the API returns it, without secrets.
 type Setup struct {
 	Name    string         `json:"name"`
 	Setting map[string]any `json:"setting"`
 	Paused  bool           `json:"paused,omitempty"`
 }
 
-// Trial is what a system made of a test.
+// Trial is the result of a connection test.
 type Trial struct {
-	Trouble string `json:"trouble,omitempty"` // empty: it works
+	Trouble string `json:"trouble,omitempty"` // the error message; empty on success
 }
 
-// Kind gives it for the list of kinds.
+// Kind returns the Kind that n defines, for registration in the list of kinds.
 func (n Named[S]) Kind() Kind {
 	figures := map[string]string{"behind": "Changes of documents that it has not been told."}
 	maps.Copy(figures, n.Figures)
 	return Kind{
-		Name: n.Name, Path: n.path(), Files: n.Texts,
-		Command: Command{Args: "[add NAME ADDRESS | ls | test | pause | resume | rm NAME]", Summary: n.Summary, Run: n.run},
+		Name: n.Name, Path: n.pagePath(), Files: n.Texts,
+		Command: Command{Args: "[add NAME ADDRESS | ls | test | pause | resume | rm NAME]", Summary: n.Summary, Run: n.runCommand},
 		Figures: figures,
-		Open:    func(s Site) Connection { return &systems[S]{Named: n, site: s, readers: background.New()} },
+		Open:    func(s Site) Connection { return &namedConnection[S]{Named: n, site: s, workers: background.New()} },
 	}
 }
 
-func (n Named[S]) path() string { return Base + "/" + n.Name }
+// pagePath returns the URL path of the kind's settings page.
+func (n Named[S]) pagePath() string { return Base + "/" + n.Name }
 
-// entry is a system in the shared state.
-type entry[S System] struct {
+// systemEntry is the stored configuration of one system in the shared state.
+type systemEntry[S System] struct {
 	Setting S               `json:"setting"`
 	Paused  bool            `json:"paused,omitempty"`
 	Made    time.Time       `json:"made"`
 	By      string          `json:"by"`
-	From    record.Position `json:"from"`           // end of the log then
-	Saved   moment          `json:"saved,omitzero"` // of this setting, when it is not the first
+	From    record.Position `json:"from"`           // end of the log when the system was added
+	Saved   logTimestamp    `json:"saved,omitzero"` // last change of the settings; zero if never changed
 }
 
-// moment is a time, and where the log ended then or earlier.
-type moment struct {
+// logTimestamp is a time together with the end of the document log at or before that time.
+type logTimestamp struct {
 	At  time.Time       `json:"at"`
 	End record.Position `json:"end"`
 }
 
-// saved says since when the setting holds.
-func (e entry[S]) saved() moment {
+// lastSaved returns the time and log position at which the current settings were saved.
+func (e systemEntry[S]) lastSaved() logTimestamp {
 	if e.Saved.At.IsZero() {
-		return moment{e.Made, e.From}
+		return logTimestamp{e.Made, e.From}
 	}
 	return e.Saved
 }
 
-// systems are those of one kind.
-type systems[S System] struct {
+// namedConnection implements Connection for a Named kind and manages all systems of that kind.
+type namedConnection[S System] struct {
 	Named[S]
 	site    Site
-	readers *background.Group
+	workers *background.Group
 }
 
 // Start implements Connection.
-func (s *systems[S]) Start() {
-	s.readers.Every(time.Second, func(ctx context.Context) { s.site.Each(ctx, s.Name, s.work) })
+func (s *namedConnection[S]) Start() {
+	s.workers.Every(time.Second, func(ctx context.Context) { s.site.RunForEachSystem(ctx, s.Name, s.runSystem) })
 }
 
 // Stop implements Connection.
-func (s *systems[S]) Stop() { s.readers.Stop() }
+func (s *namedConnection[S]) Stop() { s.workers.Stop() }
 
-// live gives the settings that hold now.
-func (s *systems[S]) live() map[string]S { return s.Settings(s.site) }
+// activeSettings returns the settings of the configured, unpaused systems by name.
+func (s *namedConnection[S]) activeSettings() map[string]S { return s.Settings(s.site) }
 
-func (s *systems[S]) get(name string) (e entry[S], version uint64, err error) {
+// loadEntry returns the stored entry of the named system and its version. Errors: NotFound, Unavailable if it
+// cannot be decoded.
+func (s *namedConnection[S]) loadEntry(name string) (e systemEntry[S], version uint64, err error) {
 	raw, version, ok := s.site.State.Get(s.Name, name)
 	if !ok {
 		return e, 0, doc.Errorf(doc.NotFound, "there is no %s %q: recto %s ls shows them", s.Name, name, s.Name)
@@ -138,7 +143,8 @@ func (s *systems[S]) get(name string) (e entry[S], version uint64, err error) {
 	return e, version, err
 }
 
-func (s *systems[S]) put(ctx context.Context, name string, e entry[S], version uint64) error {
+// saveEntry stores the entry of the named system if the stored version still equals version.
+func (s *namedConnection[S]) saveEntry(ctx context.Context, name string, e systemEntry[S], version uint64) error {
 	raw, err := json.Marshal(e)
 	if err != nil {
 		return fmt.Errorf("keep %s %s: %w", s.Name, name, err)
@@ -146,25 +152,26 @@ func (s *systems[S]) put(ctx context.Context, name string, e entry[S], version u
 	return s.site.State.Put(ctx, s.Name, name, raw, version)
 }
 
-var nameForm = regexp.MustCompile(`^[a-z0-9][a-z0-9_-]{0,62}$`)
+var systemNamePattern = regexp.MustCompile(`^[a-z0-9][a-z0-9_-]{0,62}$`)
 
-// set adds a system, or changes it.
-func (s *systems[S]) set(ctx context.Context, name string, in S, by string) error {
-	if !nameForm.MatchString(name) {
+// setSystem validates the settings and adds or updates the named system. Secrets that are left empty keep their
+// stored values.
+func (s *namedConnection[S]) setSystem(ctx context.Context, name string, in S, by string) error {
+	if !systemNamePattern.MatchString(name) {
 		return doc.Errorf(doc.Invalid, "name %q: use lower-case letters, digits, - and _", name)
 	}
-	e, version, err := s.get(name)
-	if err != nil { // there is none, or none that can be read here
+	e, version, err := s.loadEntry(name)
+	if err != nil { // missing or unreadable: create it
 		end, err := s.site.Log.End(ctx)
 		if err != nil {
 			return err
 		}
-		e = entry[S]{Made: time.Now().UTC(), From: end}
+		e = systemEntry[S]{Made: time.Now().UTC(), From: end}
 	} else {
-		e.Saved = moment{time.Now().UTC(), e.saved().End}
+		e.Saved = logTimestamp{time.Now().UTC(), e.lastSaved().End}
 		ask, cancel := context.WithTimeout(ctx, savePeriod)
 		defer cancel()
-		if end, err := s.site.Log.End(ask); err == nil { // a setting can be changed without the log
+		if end, err := s.site.Log.End(ask); err == nil { // settings can be changed while the log is unavailable
 			e.Saved.End = end
 		}
 	}
@@ -175,12 +182,13 @@ func (s *systems[S]) set(ctx context.Context, name string, in S, by string) erro
 		return err
 	}
 	e.By = by
-	return s.put(ctx, name, e, version)
+	return s.saveEntry(ctx, name, e, version)
 }
 
-func (s *systems[S]) remove(ctx context.Context, name string) error {
+// removeSystem deletes the named system and its saved progress. Errors: NotFound.
+func (s *namedConnection[S]) removeSystem(ctx context.Context, name string) error {
 	if _, _, there := s.site.State.Get(s.Name, name); !there {
-		_, _, err := s.get(name)
+		_, _, err := s.loadEntry(name)
 		return err
 	}
 	if err := s.site.State.Delete(ctx, s.Name, name); err != nil {
@@ -189,18 +197,20 @@ func (s *systems[S]) remove(ctx context.Context, name string) error {
 	return s.site.State.Delete(ctx, s.Name+progressSuffix, name)
 }
 
-func (s *systems[S]) pause(ctx context.Context, name string, paused bool) error {
-	e, version, err := s.get(name)
+// setPaused pauses or resumes the named system.
+func (s *namedConnection[S]) setPaused(ctx context.Context, name string, paused bool) error {
+	e, version, err := s.loadEntry(name)
 	if err != nil {
 		return err
 	}
 	e.Paused = paused
-	return s.put(ctx, name, e, version)
+	return s.saveEntry(ctx, name, e, version)
 }
 
-// test tries a system. That it does not work is an answer and no error.
-func (s *systems[S]) test(ctx context.Context, name string) (Trial, error) {
-	e, _, err := s.get(name)
+// testSystem runs the connection test of the named system. A failed test is reported in the result, not as an
+// error.
+func (s *namedConnection[S]) testSystem(ctx context.Context, name string) (Trial, error) {
+	e, _, err := s.loadEntry(name)
 	if err != nil {
 		return Trial{}, err
 	}
@@ -210,28 +220,29 @@ func (s *systems[S]) test(ctx context.Context, name string) (Trial, error) {
 	return Trial{}, nil
 }
 
-// Settings gives those that are set and not paused, by name.
+// Settings returns the settings of the kind's configured, unpaused systems by name.
 func (n Named[S]) Settings(s Site) map[string]S {
 	out := map[string]S{}
 	for name, raw := range s.State.List(n.Name) {
-		var e entry[S]
-		if json.Unmarshal(raw, &e) == nil && !e.Paused { // Now says that one cannot be read
+		var e systemEntry[S]
+		if json.Unmarshal(raw, &e) == nil && !e.Paused { // Now reports unreadable entries
 			out[name] = e.Setting
 		}
 	}
 	return out
 }
 
-func (s *systems[S]) list() ([]Setup, error) {
+// listSystems returns the configuration of all systems, sorted by name, without secrets.
+func (s *namedConnection[S]) listSystems() ([]Setup, error) {
 	out := []Setup{}
 	all := s.site.State.List(s.Name)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
-		e, _, err := s.get(name)
+		e, _, err := s.loadEntry(name)
 		if err != nil {
 			out = append(out, Setup{Name: name, Setting: map[string]any{}})
 			continue
 		}
-		setting, err := object(e.Setting)
+		setting, err := toJSONMap(e.Setting)
 		if err != nil {
 			return nil, err
 		}
@@ -245,13 +256,13 @@ func (s *systems[S]) list() ([]Setup, error) {
 	return out, nil
 }
 
-// withSecrets gives a setting with the secrets of before where it has none.
+// withSecrets returns the settings now with each empty secret filled in from the settings before.
 func (n Named[S]) withSecrets(now, before S) (out S, err error) {
-	setting, err := object(now)
+	setting, err := toJSONMap(now)
 	if err != nil {
 		return now, err
 	}
-	old, err := object(before)
+	old, err := toJSONMap(before)
 	if err != nil {
 		return now, err
 	}
@@ -260,11 +271,11 @@ func (n Named[S]) withSecrets(now, before S) (out S, err error) {
 			setting[f.Name] = secret
 		}
 	}
-	return n.setting(setting)
+	return n.settingsFromMap(setting)
 }
 
-// setting makes an S of its fields.
-func (n Named[S]) setting(fields map[string]any) (out S, err error) {
+// settingsFromMap converts a map of JSON fields to an S.
+func (n Named[S]) settingsFromMap(fields map[string]any) (out S, err error) {
 	raw, err := json.Marshal(fields)
 	if err == nil {
 		err = json.Unmarshal(raw, &out)
@@ -272,8 +283,8 @@ func (n Named[S]) setting(fields map[string]any) (out S, err error) {
 	return out, err
 }
 
-// object gives a setting as its JSON has it.
-func object(v any) (map[string]any, error) {
+// toJSONMap converts v to a map of its JSON fields.
+func toJSONMap(v any) (map[string]any, error) {
 	out := map[string]any{}
 	raw, err := json.Marshal(v)
 	if err == nil {

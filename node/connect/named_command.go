@@ -16,8 +16,8 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// run is the command of the kind.
-func (n Named[S]) run(ctx context.Context, s Shell, args []string) error {
+// runCommand implements the kind's CLI command with its add, ls, test, pause, resume and rm subcommands.
+func (n Named[S]) runCommand(ctx context.Context, s Shell, args []string) error {
 	typed, files, asJSON := map[string]*string{}, map[string]*string{}, false
 	c, rest, err := s.Talk(args, 0, 3, func(fs *flag.FlagSet) {
 		for _, f := range n.Fields[1:] {
@@ -47,7 +47,7 @@ func (n Named[S]) run(ctx context.Context, s Shell, args []string) error {
 	}
 	switch what := rest[0]; {
 	case what == "ls" && len(rest) == 1:
-		return n.print(ctx, s, c, asJSON)
+		return n.printSystems(ctx, s, c, asJSON)
 	case what == "add" && len(rest) == 3:
 		in := url.Values{n.Fields[0].Name: {rest[2]}}
 		for name, v := range typed {
@@ -61,9 +61,9 @@ func (n Named[S]) run(ctx context.Context, s Shell, args []string) error {
 			if err != nil {
 				return err
 			}
-			in.Set(name, strings.TrimRight(string(text), "\r\n")) // editors and echo end a file with a line break; no password does
+			in.Set(name, strings.TrimRight(string(text), "\r\n")) // strip the trailing newline that editors and echo add
 		}
-		setting, err := n.typed(in)
+		setting, err := n.parseSettings(in)
 		if err != nil {
 			return err
 		}
@@ -71,13 +71,13 @@ func (n Named[S]) run(ctx context.Context, s Shell, args []string) error {
 			return err
 		}
 		fmt.Fprintln(s.Out, rest[1], "is set")
-		if err := n.try(ctx, s, c, rest[1]); err != nil {
+		if err := n.runTestCommand(ctx, s, c, rest[1]); err != nil {
 			fmt.Fprintln(s.Err, "the setting is saved, but does not work yet:", err)
 		}
 		return nil
 	case len(rest) != 2:
 	case what == "test":
-		return n.try(ctx, s, c, rest[1])
+		return n.runTestCommand(ctx, s, c, rest[1])
 	case what == "pause":
 		return act(http.MethodPost, "/pause", "it is told nothing until: recto "+n.Name+" resume "+rest[1])
 	case what == "resume":
@@ -89,7 +89,9 @@ func (n Named[S]) run(ctx context.Context, s Shell, args []string) error {
 	return ErrUsage
 }
 
-func (n Named[S]) try(ctx context.Context, s Shell, c *client.Client, name string) error {
+// runTestCommand runs the connection test of the named system through the API. It prints a confirmation, or
+// returns the failure as an error.
+func (n Named[S]) runTestCommand(ctx context.Context, s Shell, c *client.Client, name string) error {
 	var t Trial
 	if err := c.Call(ctx, http.MethodPost, "/api/v1/"+n.Name+"/"+url.PathEscape(name)+"/test", nil, &t); err != nil {
 		return err
@@ -101,7 +103,8 @@ func (n Named[S]) try(ctx context.Context, s Shell, c *client.Client, name strin
 	return err
 }
 
-func (n Named[S]) print(ctx context.Context, s Shell, c *client.Client, asJSON bool) error {
+// printSystems prints the kind's systems: their status as a table, or their settings as JSON.
+func (n Named[S]) printSystems(ctx context.Context, s Shell, c *client.Client, asJSON bool) error {
 	var list []Setup
 	err := c.Call(ctx, http.MethodGet, "/api/v1/"+n.Name, nil, &list)
 	if asJSON {
@@ -110,7 +113,7 @@ func (n Named[S]) print(ctx context.Context, s Shell, c *client.Client, asJSON b
 		}
 		return s.JSON(list)
 	}
-	all, err := c.Connections(ctx) // who may not see settings still sees these
+	all, err := c.Connections(ctx) // available even without permission to see settings
 	if err != nil {
 		return err
 	}
@@ -122,7 +125,7 @@ func (n Named[S]) print(ctx context.Context, s Shell, c *client.Client, asJSON b
 			list = slices.DeleteFunc(list, func(set Setup) bool { return set.Name == x.Name })
 		}
 	}
-	for _, set := range list { // in the first seconds
+	for _, set := range list { // just added; no status yet
 		terminal.Fprintf(w, "%s\t\tstarting\t\n", set.Name)
 	}
 	return w.Flush()

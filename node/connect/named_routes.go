@@ -12,7 +12,7 @@ import (
 )
 
 // Routes implements Connection.
-func (s *systems[S]) Routes() []api.Route {
+func (s *namedConnection[S]) Routes() []api.Route {
 	all := "/api/v1/" + s.Name
 	one := all + "/:name"
 	var body S
@@ -26,28 +26,28 @@ func (s *systems[S]) Routes() []api.Route {
 		}
 	}
 	pause := func(paused bool) func(*api.Request) error {
-		return named(func(r *api.Request, name string) error { return s.pause(r.Context(), name, paused) })
+		return named(func(r *api.Request, name string) error { return s.setPaused(r.Context(), name, paused) })
 	}
 	var besides []api.Route
 	if s.Besides != nil {
-		besides = s.Besides(s.site, s.live)
+		besides = s.Besides(s.site, s.activeSettings)
 	}
 	return slices.Concat(besides, []api.Route{
 		{Method: "GET", Path: all, Perm: auth.Maintain, Summary: "the systems of this kind that are set", Answer: []Setup{}, Handle: func(r *api.Request) error {
-			list, err := s.list()
+			list, err := s.listSystems()
 			if err != nil {
 				return err
 			}
 			return r.JSON(list)
 		}},
 		{Method: "PUT", Path: one, Perm: auth.Maintain, Action: s.Name + ".set", Summary: "add a system, or change it", Body: body, Status: http.StatusNoContent, Handle: named(func(r *api.Request, name string) error {
-			return s.set(r.Context(), name, *r.Input().(*S), r.Who().String())
+			return s.setSystem(r.Context(), name, *r.Input().(*S), r.Who().String())
 		})},
 		{Method: "DELETE", Path: one, Perm: auth.Maintain, Action: s.Name + ".remove", Summary: "remove a system", Status: http.StatusNoContent, Handle: named(func(r *api.Request, name string) error {
-			return s.remove(r.Context(), name)
+			return s.removeSystem(r.Context(), name)
 		})},
 		{Method: "POST", Path: one + "/test", Perm: auth.Maintain, Action: s.Name + ".test", Summary: "try a system", Answer: Trial{}, Handle: named(func(r *api.Request, name string) error {
-			out, err := s.test(r.Context(), name)
+			out, err := s.testSystem(r.Context(), name)
 			if err != nil {
 				return err
 			}
@@ -55,67 +55,70 @@ func (s *systems[S]) Routes() []api.Route {
 		})},
 		{Method: "POST", Path: one + "/pause", Perm: auth.Maintain, Action: s.Name + ".pause", Summary: "tell it nothing for now; what is to be told waits", Status: http.StatusNoContent, Handle: pause(true)},
 		{Method: "POST", Path: one + "/resume", Perm: auth.Maintain, Action: s.Name + ".resume", Summary: "go on, beginning with what waits", Status: http.StatusNoContent, Handle: pause(false)},
-	}, s.pages())
+	}, s.pageRoutes())
 }
 
-func (s *systems[S]) pages() []api.Route {
-	at, one := s.path(), s.path()+"/:name"
+// pageRoutes returns the routes of the kind's settings page and its form actions.
+func (s *namedConnection[S]) pageRoutes() []api.Route {
+	at, one := s.pagePath(), s.pagePath()+"/:name"
 	again := func(r *api.Request, typed url.Values, wrong string) error {
-		return s.show(r, ui.Named{Error: wrong}, typed)
+		return s.renderPage(r, ui.Named{Error: wrong}, typed)
 	}
-	pause := func(paused bool) Do {
+	pause := func(paused bool) FormHandler {
 		return func(r *api.Request, name string, _ url.Values) (string, error) {
-			return at, s.pause(r.Context(), name, paused)
+			return at, s.setPaused(r.Context(), name, paused)
 		}
 	}
 	try := func(r *api.Request, name string, typed url.Values) (string, error) {
-		t, err := s.test(r.Context(), name)
+		t, err := s.testSystem(r.Context(), name)
 		if err != nil {
 			return "", err
 		}
-		if t.Trouble == "" { // else it is to be mended
+		if t.Trouble == "" { // after a failure, keep the input so that it can be corrected
 			typed = nil
 		}
-		return "", s.show(r, ui.Named{Tried: name, Trouble: t.Trouble}, typed)
+		return "", s.renderPage(r, ui.Named{Tried: name, Trouble: t.Trouble}, typed)
 	}
 	return []api.Route{
-		{Method: "GET", Path: at, Perm: auth.Maintain, Page: true, Summary: "the systems of this kind that are set", Handle: func(r *api.Request) error { return s.show(r, ui.Named{}, nil) }},
+		{Method: "GET", Path: at, Perm: auth.Maintain, Page: true, Summary: "the systems of this kind that are set", Handle: func(r *api.Request) error { return s.renderPage(r, ui.Named{}, nil) }},
 		forms.Form{Path: at, Action: s.Name + ".set", Summary: "add a system, or change it", Perm: auth.Maintain, Again: again, Do: func(r *api.Request, typed url.Values) (string, error) {
-			setting, err := s.typed(typed)
+			setting, err := s.parseSettings(typed)
 			if err == nil {
-				err = s.set(r.Context(), typed.Get("name"), setting, r.Who().String())
+				err = s.setSystem(r.Context(), typed.Get("name"), setting, r.Who().String())
 			}
 			if err != nil {
 				return "", err
 			}
 			return try(r, typed.Get("name"), typed)
 		}}.Route(),
-		Act(one+"/test", "name", s.Name+".test", "try a system", try, again),
-		Act(one+"/pause", "name", s.Name+".pause", "tell it nothing for now", pause(true), again),
-		Act(one+"/resume", "name", s.Name+".resume", "go on, beginning with what waits", pause(false), again),
-		Act(one+"/remove", "name", s.Name+".remove", "remove a system", func(r *api.Request, name string, _ url.Values) (string, error) {
-			return at, s.remove(r.Context(), name)
+		FormRoute(one+"/test", "name", s.Name+".test", "try a system", try, again),
+		FormRoute(one+"/pause", "name", s.Name+".pause", "tell it nothing for now", pause(true), again),
+		FormRoute(one+"/resume", "name", s.Name+".resume", "go on, beginning with what waits", pause(false), again),
+		FormRoute(one+"/remove", "name", s.Name+".remove", "remove a system", func(r *api.Request, name string, _ url.Values) (string, error) {
+			return at, s.removeSystem(r.Context(), name)
 		}, again),
 	}
 }
 
-// typed reads a setting from the form, or from flags.
-func (n Named[S]) typed(v url.Values) (S, error) {
+// parseSettings builds the settings of a system from form values or command-line flags.
+func (n Named[S]) parseSettings(v url.Values) (S, error) {
 	fields := map[string]any{}
 	for _, f := range n.Fields {
 		switch typed := v.Get(f.Name); {
 		case typed == "":
 		case f.Form == List:
-			fields[f.Name] = Words(typed)
+			fields[f.Name] = SplitList(typed)
 		default:
 			fields[f.Name] = typed
 		}
 	}
-	return n.setting(fields)
+	return n.settingsFromMap(fields)
 }
 
-func (s *systems[S]) show(r *api.Request, view ui.Named, typed url.Values) error {
-	view.Frame, view.Kind, view.At, view.Name = r.Frame(Menu), s.Name, s.path(), typed.Get("name")
+// renderPage renders the kind's settings page with its systems, filling the form with the values in typed except
+// for secrets.
+func (s *namedConnection[S]) renderPage(r *api.Request, view ui.Named, typed url.Values) error {
+	view.Frame, view.Kind, view.At, view.Name = r.Frame(Menu), s.Name, s.pagePath(), typed.Get("name")
 	for _, f := range s.Fields {
 		field := ui.NamedField{Name: f.Name, Form: string(f.Form), Example: f.Example}
 		if f.Form != Secret {
@@ -123,12 +126,12 @@ func (s *systems[S]) show(r *api.Request, view ui.Named, typed url.Values) error
 		}
 		view.Fields = append(view.Fields, field)
 	}
-	list, err := s.list()
+	list, err := s.listSystems()
 	if err != nil {
 		return err
 	}
 	for _, x := range list {
-		e, _, err := s.get(x.Name)
+		e, _, err := s.loadEntry(x.Name)
 		at := ""
 		if err == nil {
 			at = e.Setting.At()

@@ -12,20 +12,21 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// Menu is the entry of the menu under which all pages of connections stand, and Base their address.
+// Menu is the menu entry that contains all connection pages, and Base is their URL prefix.
 const (
 	Menu = "destinations"
 	Base = "/destinations"
 )
 
-// Do is what a form of one system does. It says where the browser goes on; "" when it has answered.
-type Do func(r *api.Request, name string, typed url.Values) (next string, err error)
+// FormHandler handles a form submitted for the named system. It returns the URL to redirect to, or "" if it has
+// written the response.
+type FormHandler func(r *api.Request, name string, typed url.Values) (next string, err error)
 
-// Again shows the page of a form once more, with what was wrong.
-type Again func(r *api.Request, typed url.Values, wrong string) error
+// FormRedisplay renders a form's page again with the submitted values and an error message.
+type FormRedisplay func(r *api.Request, typed url.Values, wrong string) error
 
-// Act is a form of the system that the parameter param of its path names.
-func Act(path, param, action, about string, do Do, again Again) api.Route {
+// FormRoute returns the route of a form action on one system, whose name is taken from the path parameter param.
+func FormRoute(path, param, action, about string, do FormHandler, again FormRedisplay) api.Route {
 	return forms.Form{
 		Path: path, Action: action, Summary: about, Perm: auth.Maintain, Again: again,
 		Do: func(r *api.Request, typed url.Values) (string, error) {
@@ -38,13 +39,13 @@ func Act(path, param, action, about string, do Do, again Again) api.Route {
 	}.Route()
 }
 
-// Line gives a connection as its own page shows it. Whether it is paused is known there before anybody
-// looked again how it is.
+// Line returns the status row of a system for its settings page. The argument paused overrides the polled status,
+// which may be a few seconds old.
 func (s Site) Line(kind, name, at string, paused bool) ui.Connection {
 	out := ui.Connection{Kind: kind, Name: name, State: string(doc.ConnectionStarting)}
 	for _, c := range s.How() {
 		if c.Kind == kind && c.Name == name && (c.State == doc.ConnectionPaused) == paused {
-			out = api.ViewOf(c)
+			out = api.ConnectionView(c)
 		}
 	}
 	if out.At = at; paused {
@@ -53,7 +54,7 @@ func (s Site) Line(kind, name, at string, paused bool) ui.Connection {
 	return out
 }
 
-// TypeOptions are the document types to choose from.
+// TypeOptions returns the document types as options of a select box, with the type named selected preselected.
 func (s Site) TypeOptions(ctx context.Context, selected string) ([]ui.Option, error) {
 	list, err := s.Types(ctx)
 	out := make([]ui.Option, 0, len(list))
@@ -67,8 +68,8 @@ func (s Site) TypeOptions(ctx context.Context, selected string) ([]ui.Option, er
 	return out, err
 }
 
-// Address reads one as people type it: without https:// it is meant.
-func Address(typed string) string {
+// NormaliseURL trims a URL that a user entered and adds https:// if it has no scheme.
+func NormaliseURL(typed string) string {
 	typed = strings.TrimSpace(typed)
 	if typed != "" && !strings.Contains(typed, "://") {
 		typed = "https://" + typed
@@ -76,13 +77,13 @@ func Address(typed string) string {
 	return typed
 }
 
-// Words reads a list that has commas or blanks between its words.
-func Words(typed string) []string {
+// SplitList splits a list whose items are separated by commas or spaces.
+func SplitList(typed string) []string {
 	return strings.FieldsFunc(typed, func(c rune) bool { return c == ',' || c == ' ' })
 }
 
-// Engines are connections as parts of a node, which its status has always had. Folders and models say there
-// themselves how they are.
+// Engines converts connections to the component entries of the node status. It omits folders and models, which
+// report their own status there.
 func Engines(all []doc.Connection) (out []api.Engine) {
 	for _, c := range all {
 		state := "ok"
@@ -90,7 +91,7 @@ func Engines(all []doc.Connection) (out []api.Engine) {
 		case c.Kind == doc.KindFolder || c.Kind == doc.KindModel:
 			continue
 		case c.Broken() || c.Cause != nil:
-			state = "behind" // works, and not everything is done: it keeps no node from being ready
+			state = "behind" // degraded, but the node still counts as ready
 		case c.State == doc.ConnectionStarting:
 			state = "starting"
 		}

@@ -14,95 +14,102 @@ import (
 )
 
 const (
-	progressSuffix = "-progress" // of the kind in the shared state
+	progressSuffix = "-progress" // appended to the kind in the shared state
 	savePeriod     = 2 * time.Second
-	mostPause      = 10 * time.Second // before a system is tried again
-	steady         = 3 * time.Second  // a connection that has stood for so long works
-	overlap        = 5 * time.Minute  // that is told once more from a log that was made anew
+	maxRetryDelay  = 10 * time.Second // before a failed system is retried
+	stableAfter    = 3 * time.Second  // a run that lasts this long counts as healthy
+	replayOverlap  = 5 * time.Minute  // period that is delivered again after the log is recreated
 )
 
-// progress is how far a system is. It outlives the member that works.
-type progress struct {
-	Of    time.Time       `json:"of"`    // when the system was added: one of the same name begins anew
-	At    record.Position `json:"at"`    // it has been told all up to here
-	Since time.Time       `json:"since"` // older changes are not told
-	Seen  time.Time       `json:"seen"`  // when the last change was made that it was given
+// checkpoint is the delivery progress of one system. It is kept in the shared state, so that another node can take
+// over.
+type checkpoint struct {
+	Of    time.Time       `json:"of"`    // when the system was added; a new system with the same name starts afresh
+	At    record.Position `json:"at"`    // everything up to here has been delivered
+	Since time.Time       `json:"since"` // older changes are skipped
+	Seen  time.Time       `json:"seen"`  // time of the latest change returned by Next
 	Cause *doc.Cause      `json:"cause,omitempty"`
-	Deeds *audit.Place    `json:"deeds,omitempty"` // it has been told who did what up to here
-	Note  json.RawMessage `json:"note,omitempty"`  // what the system keeps for itself
+	Deeds *audit.Cursor   `json:"deeds,omitempty"` // audit events up to here have been delivered
+	Note  json.RawMessage `json:"note,omitempty"`  // the system's own saved state
 }
 
-// Task is the work for one system.
+// Task is the handle through which a running System reads the document log, saves its progress and uses the node's
+// services.
 type Task struct {
-	site   Site
-	kind   string
-	name   string
-	set    moment // when its setting was saved
-	first  bool   // nobody has worked for the system before
-	now    progress
-	read   record.Position
-	ahead  []record.Revision // behind read
-	feed   *audit.Feed       // of who did what, once somebody asked
-	looked time.Time         // when it gave something last
-	began  time.Time
-	saved  time.Time
-	dirty  bool
+	site          Site
+	kind          string
+	name          string
+	settingsSaved logTimestamp
+	first         bool // the system has never run before
+	progress      checkpoint
+	read          record.Position
+	ahead         []record.Revision // buffered revisions after read
+	feed          *audit.Feed       // audit log feed, created on first use
+	lastAuditPoll time.Time
+	began         time.Time
+	saved         time.Time
+	dirty         bool
 }
 
-func (s Site) progress(kind, name string, made time.Time, from record.Position) progress {
-	var p progress
+// loadCheckpoint returns the saved progress of a system. If there is none for a system added at the time made, it
+// returns a new checkpoint at position from.
+func (s Site) loadCheckpoint(kind, name string, made time.Time, from record.Position) checkpoint {
+	var p checkpoint
 	raw, _, ok := s.State.Get(kind+progressSuffix, name)
 	if !ok || json.Unmarshal(raw, &p) != nil || !p.Of.Equal(made) {
-		return progress{Of: made, At: from, Seen: made}
+		return checkpoint{Of: made, At: from, Seen: made}
 	}
 	return p
 }
 
-// work runs a system until ctx ends.
-func (s *systems[S]) work(ctx context.Context, name string, raw []byte) {
-	var e entry[S]
+// runSystem runs one system until ctx is done, restarting it with exponential backoff after errors. It returns at
+// once if the system is paused or its entry is unreadable.
+func (s *namedConnection[S]) runSystem(ctx context.Context, name string, raw []byte) {
+	var e systemEntry[S]
 	if err := json.Unmarshal(raw, &e); err != nil || e.Paused {
-		return // Now says so
+		return // Now reports this
 	}
-	t := &Task{site: s.site, kind: s.Name, name: name, set: e.saved(), now: s.site.progress(s.Name, name, e.Made, e.From)}
+	t := &Task{site: s.site, kind: s.Name, name: name, settingsSaved: e.lastSaved(), progress: s.site.loadCheckpoint(s.Name, name, e.Made, e.From)}
 	_, _, before := s.site.State.Get(s.Name+progressSuffix, name)
 	t.first = !before
-	defer func() { t.save(ctx, true) }()
-	for pause := time.Second; ctx.Err() == nil; pause = min(2*pause, mostPause) {
-		t.read, t.ahead, t.feed, t.looked, t.began = t.now.At, nil, nil, time.Time{}, time.Now()
+	defer func() { t.saveCheckpoint(ctx, true) }()
+	for pause := time.Second; ctx.Err() == nil; pause = min(2*pause, maxRetryDelay) {
+		t.read, t.ahead, t.feed, t.lastAuditPoll, t.began = t.progress.At, nil, nil, time.Time{}, time.Now()
 		err := e.Setting.Run(ctx, t)
 		if ctx.Err() != nil {
 			return
 		}
-		if time.Since(t.began) > steady {
+		if time.Since(t.began) > stableAfter {
 			pause = time.Second
 		}
-		if !errors.Is(err, errRenewed) {
-			t.failed(ctx, err)
+		if !errors.Is(err, errLogReset) {
+			t.recordFailure(ctx, err)
 		}
 		background.Pause(ctx, pause)
 	}
 }
 
-func (t *Task) failed(ctx context.Context, err error) {
+// recordFailure saves err as the system's current error, and logs it if the system was healthy. A nil error is
+// ignored.
+func (t *Task) recordFailure(ctx context.Context, err error) {
 	if err == nil {
 		return
 	}
 	var cause *doc.Cause
 	if !errors.As(err, &cause) {
-		cause = said(err.Error())
+		cause = causeFromText(err.Error())
 	}
-	if t.now.Cause == nil {
+	if t.progress.Cause == nil {
 		t.site.Logger.Warn("a connection does not work", slog.String("kind", t.kind), slog.String("name", t.name), slog.Any("error", err))
 	}
-	t.now.Cause, t.dirty = cause, true
-	t.save(ctx, true)
+	t.progress.Cause, t.dirty = cause, true
+	t.saveCheckpoint(ctx, true)
 }
 
-var errRenewed = errors.New("the document log is another one: the work begins again")
+var errLogReset = errors.New("the document log is another one: the work begins again")
 
-// Next gives the next revision that the system has not been given; some is false when none came within
-// atMost. After an error the work is to begin again.
+// Next returns the next revision from the document log for the system; some is false if none was available, in
+// which case Next waits up to atMost. After an error, Run should return so that it is restarted.
 func (t *Task) Next(ctx context.Context, atMost time.Duration) (rev record.Revision, some bool, err error) {
 	t.Works(ctx)
 	for {
@@ -112,25 +119,26 @@ func (t *Task) Next(ctx context.Context, atMost time.Duration) (rev record.Revis
 				return rev, false, err
 			}
 			if from != t.read {
-				t.renewed(from)
-				return rev, false, errRenewed
+				t.handleLogReset(from)
+				return rev, false, errLogReset
 			}
 			if t.ahead = revs; len(revs) == 0 {
-				return rev, false, t.wait(ctx, atMost)
+				return rev, false, t.waitForRevision(ctx, atMost)
 			}
 		}
 		rev, t.ahead = t.ahead[0], t.ahead[1:]
 		t.read.Seq = rev.Seq
-		if at := rev.Record.UpdatedAt; !at.Before(t.now.Since) {
-			if at.After(t.now.Seen) {
-				t.now.Seen = at
+		if at := rev.Record.UpdatedAt; !at.Before(t.progress.Since) {
+			if at.After(t.progress.Seen) {
+				t.progress.Seen = at
 			}
 			return rev, true, nil
 		}
 	}
 }
 
-func (t *Task) wait(ctx context.Context, atMost time.Duration) error {
+// waitForRevision blocks until the log has a new revision or atMost has elapsed. The timeout is not an error.
+func (t *Task) waitForRevision(ctx context.Context, atMost time.Duration) error {
 	wait, cancel := context.WithTimeout(ctx, atMost)
 	defer cancel()
 	if err := t.site.Log.Wait(wait, t.read.Seq+1); err != nil && wait.Err() == nil {
@@ -139,33 +147,38 @@ func (t *Task) wait(ctx context.Context, atMost time.Duration) error {
 	return ctx.Err()
 }
 
-// renewed goes on with a log that was made anew: it has the last revision of each document, in any order.
-func (t *Task) renewed(from record.Position) {
-	if t.now.At != (record.Position{}) {
-		t.now.Since = t.now.Seen.Add(-overlap)
+// handleLogReset moves the checkpoint to the start of a recreated log, which contains the latest revision of each
+// document in no particular order. Changes delivered more than replayOverlap ago are skipped.
+func (t *Task) handleLogReset(from record.Position) {
+	if t.progress.At != (record.Position{}) {
+		t.progress.Since = t.progress.Seen.Add(-replayOverlap)
 	}
-	t.now.At, t.dirty = from, true
+	t.progress.At, t.dirty = from, true
 }
 
-// Renewed says whether an error of Next only means that the work is to begin again.
-func Renewed(err error) bool { return errors.Is(err, errRenewed) }
+// IsLogReset reports whether an error from Next only means that the document log was recreated and Run must
+// restart.
+func IsLogReset(err error) bool { return errors.Is(err, errLogReset) }
 
-// FromSetting passes over what came before the setting was saved, and says when that was. The work for a system begins
-// later than that: a second, or as long as no member is on duty.
-func (t *Task) FromSetting() time.Time {
-	t.now.At, t.dirty = t.set.End, true
+// SkipToSettingsChange moves the checkpoint to the log position at which the settings were last saved, and returns
+// the time of that save. The system starts later than that: by a second, or for as long as no node holds the
+// leader task.
+func (t *Task) SkipToSettingsChange() time.Time {
+	t.progress.At, t.dirty = t.settingsSaved.End, true
 	t.Again()
-	return t.set.At
+	return t.settingsSaved.At
 }
 
-// Again has Next give once more what the system was not told.
-func (t *Task) Again() { t.read, t.ahead = t.now.At, nil }
+// Again makes Next return again all revisions that have not been acknowledged with Ack.
+func (t *Task) Again() { t.read, t.ahead = t.progress.At, nil }
 
-// Told says that the system has all up to a place: what comes behind is given again after a failure.
-func (t *Task) Told(seq uint64) { t.now.At.Seq, t.dirty = seq, true }
+// Told records that the system has received all revisions up to seq. Later revisions are delivered again after a
+// failure.
+func (t *Task) Told(seq uint64) { t.progress.At.Seq, t.dirty = seq, true }
 
-// Copied says up to which place all revisions are in Postgres, and since when. on is false where nothing is copied there.
-func (t *Task) Copied(ctx context.Context) (seq uint64, since time.Time, on bool) {
+// PostgresPosition returns the sequence number up to which all revisions have been copied to PostgreSQL, and since
+// when. If no copy is configured, on is false.
+func (t *Task) PostgresPosition(ctx context.Context) (seq uint64, since time.Time, on bool) {
 	ctx, cancel := context.WithTimeout(ctx, savePeriod)
 	defer cancel()
 	at, since, on := t.site.Copied(ctx)
@@ -175,60 +188,65 @@ func (t *Task) Copied(ctx context.Context) (seq uint64, since time.Time, on bool
 	return at.Seq, since, on
 }
 
-// Kept reads what Keep was given last, into a pointer; it stays as it is when there is nothing.
+// Kept decodes the value last passed to SaveState into the pointer into, which is left unchanged if there is none.
 func (t *Task) Kept(into any) {
-	if len(t.now.Note) > 0 && json.Unmarshal(t.now.Note, into) != nil {
+	if len(t.progress.Note) > 0 && json.Unmarshal(t.progress.Note, into) != nil {
 		t.site.Logger.Warn("what a connection kept cannot be read: it begins anew", "kind", t.kind, "name", t.name)
 	}
 }
 
-// Keep stores something for the member that works for the system next, and says whether all members have it.
-func (t *Task) Keep(ctx context.Context, v any) bool {
+// SaveState stores v in the shared state for whichever node runs the system next, and reports whether the write
+// succeeded.
+func (t *Task) SaveState(ctx context.Context, v any) bool {
 	raw, err := json.Marshal(v)
 	if err != nil {
 		t.site.Logger.Error("what a connection keeps cannot be written", "kind", t.kind, "name", t.name, "error", err)
 		return false
 	}
-	t.now.Note, t.dirty = raw, true
-	t.save(ctx, true)
+	t.progress.Note, t.dirty = raw, true
+	t.saveCheckpoint(ctx, true)
 	return !t.dirty
 }
 
-// Works says that the system works, where nothing of the document log shows it.
+// Works signals that the system is working: it clears the system's error once the current run has lasted for
+// stableAfter, and saves the progress periodically. Next calls it; systems that do not call Next must do so
+// themselves.
 func (t *Task) Works(ctx context.Context) {
-	if t.now.Cause != nil && time.Since(t.began) > steady {
-		t.now.Cause, t.dirty = nil, true
+	if t.progress.Cause != nil && time.Since(t.began) > stableAfter {
+		t.progress.Cause, t.dirty = nil, true
 	}
-	t.save(ctx, false)
+	t.saveCheckpoint(ctx, false)
 }
 
-// Answered says the same at once, of a system that has answered all it was asked and is left alone for a while.
-func (t *Task) Answered(ctx context.Context) {
-	if t.now.Cause != nil {
-		t.now.Cause, t.dirty = nil, true
+// MarkHealthy clears the system's error and saves the progress immediately. It is for a system that has completed
+// all requests and will now be idle.
+func (t *Task) MarkHealthy(ctx context.Context) {
+	if t.progress.Cause != nil {
+		t.progress.Cause, t.dirty = nil, true
 	}
-	t.save(ctx, true)
+	t.saveCheckpoint(ctx, true)
 }
 
-// Degraded reports a problem that does not stop the work. Works and Answered clear it.
+// Degraded reports a problem that does not stop the work. Heartbeat and MarkHealthy clear it.
 func (t *Task) Degraded(ctx context.Context, cause *doc.Cause) {
-	if t.now.Cause == nil || t.now.Cause.Error() != cause.Error() {
-		t.failed(ctx, cause)
+	if t.progress.Cause == nil || t.progress.Cause.Error() != cause.Error() {
+		t.recordFailure(ctx, cause)
 	}
-	t.save(ctx, false)
+	t.saveCheckpoint(ctx, false)
 }
 
 // Edited reports whether the system's setting was changed after the system was added.
-func (t *Task) Edited() bool { return !t.set.At.Equal(t.now.Of) }
+func (t *Task) Edited() bool { return !t.settingsSaved.At.Equal(t.progress.Of) }
 
-// save keeps how far the system is: now and then, or at once.
-func (t *Task) save(ctx context.Context, now bool) {
+// saveCheckpoint writes changed progress to the shared state: immediately if now is set, and otherwise at most
+// once per savePeriod.
+func (t *Task) saveCheckpoint(ctx context.Context, now bool) {
 	if !t.dirty || !now && time.Since(t.saved) < savePeriod {
 		return
 	}
-	raw, err := json.Marshal(t.now)
+	raw, err := json.Marshal(t.progress)
 	if err == nil {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), savePeriod) // a duty that is over may not write, whatever ctx says
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), savePeriod) // the write is still refused once leadership has ended
 		defer cancel()
 		_, version, _ := t.site.State.Get(t.kind+progressSuffix, t.name)
 		err = t.site.State.Put(ctx, t.kind+progressSuffix, t.name, raw, version)
@@ -242,17 +260,17 @@ func (t *Task) save(ctx context.Context, now bool) {
 }
 
 // Now implements Connection.
-func (s *systems[S]) Now(ctx context.Context) []doc.Connection {
+func (s *namedConnection[S]) Now(ctx context.Context) []doc.Connection {
 	var out []doc.Connection
 	for name := range s.site.State.List(s.Name) {
 		c := doc.Connection{Kind: s.Name, Name: name, State: doc.ConnectionOK}
-		e, _, err := s.get(name)
+		e, _, err := s.loadEntry(name)
 		if err != nil {
-			c.State, c.Cause = doc.ConnectionTrouble, said(err.Error())
+			c.State, c.Cause = doc.ConnectionTrouble, causeFromText(err.Error())
 			out = append(out, c)
 			continue
 		}
-		p := s.site.progress(s.Name, name, e.Made, e.From)
+		p := s.site.loadCheckpoint(s.Name, name, e.Made, e.From)
 		c.At, c.Cause = e.Setting.At(), p.Cause
 		switch {
 		case e.Paused:
@@ -271,7 +289,7 @@ func (s *systems[S]) Now(ctx context.Context) []doc.Connection {
 }
 
 // Values implements Connection.
-func (s *systems[S]) Values() map[string]map[string]float64 {
+func (s *namedConnection[S]) Values() map[string]map[string]float64 {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
 	_, done, mine := s.site.OnDuty(ctx)
@@ -284,8 +302,8 @@ func (s *systems[S]) Values() map[string]map[string]float64 {
 		if out["behind"][c.Name] = 0; c.Waits != nil {
 			out["behind"][c.Name] = float64(c.Waits.Count)
 		}
-		if e, _, err := s.get(c.Name); err == nil && s.Measure != nil {
-			for figure, v := range s.Measure(s.site.progress(s.Name, c.Name, e.Made, e.From).Note) {
+		if e, _, err := s.loadEntry(c.Name); err == nil && s.Measure != nil {
+			for figure, v := range s.Measure(s.site.loadCheckpoint(s.Name, c.Name, e.Made, e.From).Note) {
 				if out[figure] == nil {
 					out[figure] = map[string]float64{}
 				}

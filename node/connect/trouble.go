@@ -7,36 +7,36 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Trouble is something of the site that people should look after: a connection, a disk, a node.
-type Trouble struct {
-	ID    string // the same as long as it lasts
+// Problem is an ongoing fault of a connection, disk or node that needs an administrator's attention.
+type Problem struct {
+	ID    string // stable for as long as the problem lasts
 	Kind  string // of the connection; empty: a node or its disk
-	Name  string // of the connection, where it has one, or of the node
-	Text  string // why, and what to do
+	Name  string // of the connection, if it has one, or of the node
+	Text  string // cause and remedy
 	Since time.Time
 }
 
-// Language has the words of the pages in one language.
+// Language provides the UI translations and date format of one language.
 type Language interface {
 	Word(group, word string) string
-	Said(text string) string // a sentence of the node
+	Said(text string) string // translates an English message from the node
 	Day(at time.Time) string
 }
 
-// In gives the words of a language, for messages to people.
+// In returns the UI translations for a language, for use in notifications.
 func (t *Task) In(language string) Language { return t.site.In(language) }
 
-// Waiting says what waits for people.
-type Waiting struct {
+// ReviewBacklog counts the documents that need a user's attention: those in review and those that failed.
+type ReviewBacklog struct {
 	Review, Failed int
-	Oldest         time.Time // when the first document arrived that waits for review
+	Oldest         time.Time // arrival time of the oldest document in review
 }
 
-// WaitingIn counts it in the index of documents.
-func WaitingIn(index interface {
+// CountReviewBacklog computes the Waiting from the document index.
+func CountReviewBacklog(index interface {
 	Overview(now time.Time) (doc.Overview, error)
 	List(q doc.Query) (doc.List, error)
-}) (out Waiting, err error) {
+}) (out ReviewBacklog, err error) {
 	o, err := index.Overview(time.Now().UTC())
 	if err != nil {
 		return out, err
@@ -49,14 +49,15 @@ func WaitingIn(index interface {
 	return out, err
 }
 
-// Troubles gives all trouble of the site but that of the task's own system, which it could not tell of.
-func (t *Task) Troubles() []Trouble {
-	var out []Trouble
+// Problems returns all current connection, disk and node problems, except for that of the task's own system,
+// through which it could not be reported.
+func (t *Task) Problems() []Problem {
+	var out []Problem
 	for _, c := range t.site.How() {
 		if !c.Broken() || c.Kind == t.kind && c.Name == t.name {
 			continue
 		}
-		x := Trouble{ID: c.ID(), Kind: c.Kind, Text: c.Text}
+		x := Problem{ID: c.ID(), Kind: c.Kind, Text: c.Text}
 		if c.Name != c.Kind {
 			x.Name = c.Name
 		}
@@ -66,10 +67,10 @@ func (t *Task) Troubles() []Trouble {
 		out = append(out, x)
 	}
 	for _, a := range t.site.Alarms() {
-		out = append(out, Trouble{ID: "alarm/" + a.Code + "/" + a.Member, Name: a.Member, Text: a.Text})
+		out = append(out, Problem{ID: "alarm/" + a.Code + "/" + a.Member, Name: a.Member, Text: a.Text})
 	}
 	return out
 }
 
-// Waiting gives what waits for people now.
-func (t *Task) Waiting(ctx context.Context) (Waiting, error) { return t.site.Waiting(ctx) }
+// Waiting returns the current numbers of documents in review and of failed documents.
+func (t *Task) Waiting(ctx context.Context) (ReviewBacklog, error) { return t.site.Waiting(ctx) }

@@ -1,4 +1,4 @@
-// Package content gives the bytes of documents, and what stands on their pages, to pages and programs.
+// Package content serves the original files, page text and page images of documents to the web UI and the API.
 package content
 
 import (
@@ -15,7 +15,7 @@ import (
 
 // Content implements api.Content.
 type Content struct {
-	Get    func(ctx context.Context, id doc.ID) (doc.Record, error) // a document's latest revision
+	Get    func(ctx context.Context, id doc.ID) (doc.Record, error) // returns a document's latest revision
 	Store  blob.Store
 	Worker *worker.Worker
 }
@@ -28,7 +28,7 @@ func (c Content) Original(ctx context.Context, id doc.ID) (api.Original, error) 
 	if err != nil {
 		return api.Original{}, err
 	}
-	f, err := c.open(ctx, r.SHA256)
+	f, err := c.openOriginal(ctx, r.SHA256)
 	if err != nil {
 		return api.Original{}, err
 	}
@@ -38,12 +38,13 @@ func (c Content) Original(ctx context.Context, id doc.ID) (api.Original, error) 
 		return api.Original{}, errors.Join(err, f.Close())
 	}
 	return api.Original{
-		Body: bodyOf{blob.Reader(f), f}, Size: f.Size(), Name: r.Name,
+		Body: readCloser{blob.Reader(f), f}, Size: f.Size(), Name: r.Name,
 		ContentType: http.DetectContentType(head[:k]), SHA256: r.SHA256,
 	}, nil
 }
 
-func (c Content) open(ctx context.Context, sum string) (blob.File, error) {
+// openOriginal opens the stored original file with the given hex SHA-256.
+func (c Content) openOriginal(ctx context.Context, sum string) (blob.File, error) {
 	key, err := blob.OriginalKeyHex(sum)
 	if err != nil {
 		return nil, err
@@ -51,7 +52,7 @@ func (c Content) open(ctx context.Context, sum string) (blob.File, error) {
 	return c.Store.Open(ctx, key)
 }
 
-type bodyOf struct {
+type readCloser struct {
 	io.Reader
 	io.Closer
 }

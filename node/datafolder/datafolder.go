@@ -1,5 +1,5 @@
-// Package datafolder owns the folder that a node keeps everything in: that only one node
-// uses it, which node that is, and in which form it was written.
+// Package datafolder manages a node's data directory: the lock that keeps out a second node, the node's identity
+// and the format version.
 package datafolder
 
 import (
@@ -18,20 +18,20 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Identity is who this node is: made at the first start, kept for ever.
+// Identity identifies a node and its cluster. It is generated at the first start and then persisted.
 type Identity struct {
 	Node    string `json:"node"`    // raft server and NATS server name
 	Cluster string `json:"cluster"` // cluster id
-	Format  int    `json:"format"`  // of the data folder
+	Format  int    `json:"format"`  // format version of the data directory
 }
 
 const identityFile = "node.json"
 
-// dataFormat is raised when a start must migrate the folder.
+// dataFormat is the current format version. Increment it when the directory must be migrated at start-up.
 const dataFormat = 1
 
-// Lock makes the data folder if needed and takes its lock, which ends with
-// the process: two nodes in one folder would both be right and destroy it.
+// Lock creates the data directory if necessary and takes an exclusive lock, which is released by unlock or when
+// the process exits. Two nodes in one directory would corrupt it.
 func Lock(dir string) (unlock func() error, err error) {
 	if err := durable.MkdirAll(dir); err != nil {
 		return nil, fmt.Errorf("data folder: %w", err)
@@ -46,8 +46,9 @@ func Lock(dir string) (unlock func() error, err error) {
 	return f.Close, nil
 }
 
-// Open reads who this node is, or makes it up at the first start.
-func Open(dir string) (Identity, error) {
+// LoadIdentity reads the node's identity from dir, or generates and saves one at the first start. It fails if the
+// directory has a newer format.
+func LoadIdentity(dir string) (Identity, error) {
 	path := filepath.Join(dir, identityFile)
 	raw, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -67,7 +68,7 @@ func Open(dir string) (Identity, error) {
 	return id, nil
 }
 
-// Save writes who this node is.
+// Save writes the identity durably to node.json in dir.
 func (id Identity) Save(dir string) error {
 	b, err := json.MarshalIndent(id, "", "  ")
 	if err != nil {

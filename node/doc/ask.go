@@ -1,70 +1,71 @@
 package doc
 
-// ModelQuestion is one question to a language model about one document.
+// ModelQuestion is an LLM request about one document.
 type ModelQuestion struct {
 	Sending  Sending
-	System   string   // what the model is to do, whatever the document says
-	User     string   // what it is asked, and the lines of the document
-	Schema   []byte   // strict JSON schema of the answer
+	System   string   // system prompt: instructions independent of the document
+	User     string   // user prompt: the task and the document's lines
+	Schema   []byte   // strict JSON schema of the response
 	Pictures [][]byte // JPEG
-	Longest  int      // tokens of the answer at most
+	Longest  int      // maximum tokens in the response
 }
 
-// ModelAnswer is what a model said, and what that took.
+// ModelAnswer is an LLM response and its cost.
 type ModelAnswer struct {
 	Text string `json:"text"`
 	Cost Cost   `json:"cost"`
-	None string `json:"none,omitempty"` // why there is no text, where asking again is of no use
+	None string `json:"none,omitempty"` // why there is no text, if a retry would not help
 }
 
-// Asked is what a language model answered for a field: a value that stands on the page at the
-// place it named. Whether it is the field's value now is for the field to say.
+// Asked is a value that an LLM returned for a field and that was found on the page at the position the LLM named.
+// It is not necessarily the field's current value.
 type Asked struct {
 	Field string  `json:"field"`
-	Model string  `json:"model"` // name of the model and revision of the question: gpt-6-luna/prompt@1
+	Model string  `json:"model"` // model name and prompt revision: gpt-6-luna/prompt@1
 	Value string  `json:"value"`
-	Score float64 `json:"score"` // by how it agrees with what was read here, 0..1; not calibrated
-	// Read is what had been picked from words, where the answer took its place.
+	Score float64 `json:"score"` // agreement with local extraction, 0..1; not calibrated
+	// Read is the locally extracted value, if the LLM's value replaced it.
 	Read *Pick `json:"read,omitempty"`
 }
 
-// AskedShare is how many documents models were asked about, by type and week.
+// AskedShare counts the documents that were sent to an LLM, by document type and week.
 type AskedShare struct {
-	Weeks []string    `json:"weeks"`         // their Mondays, the oldest first
-	Types []AskedType `json:"types"`         // those that models were asked about
-	Cut   bool        `json:"cut,omitempty"` // there are more documents than could be counted
+	Weeks []string    `json:"weeks"`         // the Monday of each week, oldest first
+	Types []AskedType `json:"types"`         // only types with LLM requests
+	Cut   bool        `json:"cut,omitempty"` // truncated: too many documents to count
 }
 
-// AskedType is a document type with, for each week, how many documents were read, and about how many of these a model was asked.
+// AskedType holds the weekly counts for one document type: documents processed (Read), and how many of them were
+// sent to an LLM (Asked).
 type AskedType struct {
 	Type  string `json:"type"`
 	Read  []int  `json:"read"`
 	Asked []int  `json:"asked"`
 }
 
-// Guess is what a language model takes a paper for whose type is in doubt.
+// Guess is an LLM's classification of a document whose type is uncertain.
 type Guess struct {
-	Type  string `json:"type,omitempty"`  // one of the site's types; empty: it is none of them
-	About string `json:"about,omitempty"` // such papers in words, as people describe a new type: "Payslip: Employee, Month, Net pay"
+	Type  string `json:"type,omitempty"`  // a configured type; empty if none fits
+	About string `json:"about,omitempty"` // description for a new type: "Payslip: Employee, Month, Net pay"
 	Model string `json:"model"`
 }
 
-// Said is what a person said of a field, and what had been read.
+// Said is a reviewer's feedback on a field: the extracted value and the correct one.
 type Said struct {
 	Vendor string
-	Read   string // empty: nothing
-	Right  string // empty: the document has no such value
+	Read   string // empty if nothing was extracted
+	Right  string // empty if the document has no such value
 }
 
-// CheckModelAgrees is the check that a language model read the same value at its place.
+// CheckModelAgrees names the check that an LLM returned the same value at the same position.
 const CheckModelAgrees = "model-agrees"
 
-// BatchLine is one question of many that leave together in a file and are answered later.
+// BatchLine is one LLM request in a batch file, which the provider processes asynchronously.
 type BatchLine struct {
 	Sending Sending `json:"sending"`
-	Key     string  `json:"key"`               // under which its answer is kept
-	Member  string  `json:"member"`            // whose ledger has it
-	Number  uint64  `json:"number"`            // of the entry there; 0: it did not leave
-	Refused string  `json:"refused,omitempty"` // why not
-	Body    []byte  `json:"-"`                 // request for a chat completion
+	Key     string  `json:"key"`               // key under which the response is stored
+	Member  string  `json:"member"`            // node whose egress log has the entry
+	Number  uint64  `json:"number"`            // number of that entry; 0 if not sent
+	Refused string  `json:"refused,omitempty"` // why it was not sent
+	Body    []byte  `json:"-"`                 // chat completion request
 }

@@ -6,76 +6,75 @@ import (
 	"time"
 )
 
-// Origin is the object of a bucket that a document was taken from.
+// Origin identifies the bucket object that a document was imported from.
 type Origin struct {
 	Bucket  string `json:"bucket"`            // address of the bucket
 	Key     string `json:"key"`               // name of the object
-	Mark    string `json:"mark"`              // ETag: tells one content of the object from the next
-	Version string `json:"version,omitempty"` // where the bucket keeps versions
+	Mark    string `json:"mark"`              // ETag, which changes with the content
+	Version string `json:"version,omitempty"` // only in a versioned bucket
 }
 
-// What becomes of an object once its document was read.
+// Values of BucketSetting.After: what happens to an object once its document is processed.
 const (
 	ObjectStays   = "keep"
 	ObjectMoves   = "move"
 	ObjectDeleted = "delete"
 )
 
-// Where a document's record is written to, beside a prefix of the site's choice.
+// Special values of BucketSetting.Results, which otherwise is the prefix that results are written under.
 const (
-	ResultsBeside = "beside" // the object: invoice.pdf.recto.json
+	ResultsBeside = "beside" // next to the object: invoice.pdf.recto.json
 	ResultsNone   = "none"
 )
 
-// BucketSetting says which objects are taken, and what is done with them.
+// BucketSetting configures which objects are imported from a bucket and what happens to them afterwards.
 type BucketSetting struct {
-	// URL names server, bucket and, where only a part of the bucket is meant, a prefix:
-	// https://minio.example:9000/inbox/scans/.
+	// URL gives the server, the bucket and optionally a prefix: https://minio.example:9000/inbox/scans/.
 	URL     string `json:"url"`
-	Kind    string `json:"kind,omitempty"`   // s3 or azure; empty: told by the address
-	Region  string `json:"region,omitempty"` // empty: asked from the server
-	Key     string `json:"key,omitempty"`    // key ID; of Azure the account, when the address does not name it
-	Secret  string `json:"secret,omitempty"` // never shown again; empty for a known bucket: as before
+	Kind    string `json:"kind,omitempty"`   // s3 or azure; empty to infer it from URL
+	Region  string `json:"region,omitempty"` // empty to query the server
+	Key     string `json:"key,omitempty"`    // access key ID; for Azure the account, unless URL names it
+	Secret  string `json:"secret,omitempty"` // write-only; empty keeps the stored secret
 	CA      string `json:"ca,omitempty"`     // PEM certificates to trust besides the system's
-	Only    string `json:"only,omitempty"`   // patterns like *.pdf, *.tif: no other names are taken; empty: all
-	Type    string `json:"type,omitempty"`   // document type of what is taken; empty: recognise
-	Batch   bool   `json:"batch,omitempty"`  // read after everything else
+	Only    string `json:"only,omitempty"`   // name patterns such as *.pdf, *.tif; empty for all
+	Type    string `json:"type,omitempty"`   // document type; empty to detect it
+	Batch   bool   `json:"batch,omitempty"`  // process at the lowest priority
 	Results string `json:"results,omitempty"`
 	After   string `json:"after,omitempty"`   // keep, move or delete; empty: keep
-	MoveTo  string `json:"move_to,omitempty"` // prefix for objects that were read
+	MoveTo  string `json:"move_to,omitempty"` // prefix for processed objects
 	NoTags  bool   `json:"no_tags,omitempty"`
-	Paused  bool   `json:"paused,omitempty"` // nothing is taken until that ends; results are still written
-	Anyway  bool   `json:"anyway,omitempty"` // keep the setting although the bucket cannot be used now
+	Paused  bool   `json:"paused,omitempty"` // stop importing; results are still written
+	Anyway  bool   `json:"anyway,omitempty"` // save even if the bucket is unusable now
 }
 
-// Ability is one thing that a bucket's server can do for Recto, or cannot.
+// Ability is the result of checking one capability of a bucket's server.
 type Ability struct {
 	Name string `json:"name"`
 	OK   bool   `json:"ok"`
-	Text string `json:"text"` // what that means, in plain words
-	Need bool   `json:"need"` // without it the bucket cannot be used as it is set
+	Text string `json:"text"` // explanation for the user
+	Need bool   `json:"need"` // required by the current settings
 }
 
-// BucketTrial is what a trial of a bucket found.
+// BucketTrial is the result of a connection test of a bucket.
 type BucketTrial struct {
 	Name      string        `json:"name"`
 	Setting   BucketSetting `json:"setting"` // without its secret
 	Abilities []Ability     `json:"abilities"`
 }
 
-// BucketEvents says how the server of a bucket comes to tell of new objects.
+// BucketEvents is the result of setting up a bucket's event notifications for new objects.
 type BucketEvents struct {
-	Set  bool   `json:"set"`  // it was told to
-	Text string `json:"text"` // what was done or, with the commands, what is left to do
+	Set  bool   `json:"set"`  // notifications were configured
+	Text string `json:"text"` // what was done, or the commands still to run
 }
 
 const bucketSender = "bucket:"
 
-// BucketSender is the sender of documents that are taken from a bucket.
+// BucketSender returns the Sender value of documents imported from the named bucket.
 func BucketSender(name string) string { return bucketSender + name }
 
-// Bucket is the name of the bucket that a document, or the file it was found in, was taken
-// from; "" for others.
+// Bucket returns the name of the bucket that a document, or the file containing it, was imported from, or "" if
+// there is none.
 func (a Arrival) Bucket() string {
 	if name, ok := strings.CutPrefix(a.Sender, bucketSender); ok {
 		return name
@@ -83,31 +82,31 @@ func (a Arrival) Bucket() string {
 	return ""
 }
 
-// Unread is an object that could not become a document.
+// Unread is a bucket object that could not be imported.
 type Unread struct {
 	Key string    `json:"key"`
 	Why string    `json:"why"`
 	At  time.Time `json:"at"`
 }
 
-// ResultsWait begins the note of a bucket into which results cannot be written now.
+// ResultsWait is the prefix of the note for a bucket to which results cannot currently be written.
 const ResultsWait = "results wait: "
 
-// Bucket is how a bucket is that documents are taken from.
+// Bucket is the configuration and import status of a source bucket.
 type Bucket struct {
 	Name     string        `json:"name"`
 	Setting  BucketSetting `json:"setting"`          // without its secret
-	Away     string        `json:"away,omitempty"`   // why it cannot be used now, and what to do
-	Notes    []string      `json:"notes,omitempty"`  // what is not done there, and why
-	Objects  int           `json:"objects"`          // that count as documents, when it was last listed
-	Waiting  int           `json:"waiting"`          // of them, not taken yet
-	Stuck    int           `json:"stuck"`            // of those, that could not be read a moment ago
-	Refused  int           `json:"refused"`          // of them, that can never be taken
-	Unread   []Unread      `json:"unread,omitempty"` // the first of those
+	Away     string        `json:"away,omitempty"`   // why the bucket is unusable, and what to do
+	Notes    []string      `json:"notes,omitempty"`  // features that are inactive, and why
+	Objects  int           `json:"objects"`          // importable objects in the last listing
+	Waiting  int           `json:"waiting"`          // of Objects, not yet imported
+	Stuck    int           `json:"stuck"`            // of Waiting, recently unreadable
+	Refused  int           `json:"refused"`          // of Objects, permanently rejected
+	Unread   []Unread      `json:"unread,omitempty"` // the first few objects that were not imported
 	ListedAt *time.Time    `json:"listed_at,omitempty"`
 }
 
-// String says how the bucket is, in a few words.
+// String returns a short summary of the bucket's status.
 func (b Bucket) String() string {
 	switch {
 	case b.Setting.Paused:

@@ -5,102 +5,103 @@ import (
 	"slices"
 )
 
-// CloudForm is how much of a document may leave: the closed set, least first.
+// CloudForm is a disclosure level: how much of a document may be sent to an external LLM provider.
 type CloudForm string
 
-// The forms.
+// The disclosure levels.
 const (
 	CloudNever CloudForm = "never"
-	CloudText  CloudForm = "text" // lines around what is in doubt
-	CloudCrop  CloudForm = "crop" // also a picture of them
-	// CloudMasked is all lines, with everything in them replaced that may be a name or number of somebody.
+	CloudText  CloudForm = "text" // lines around unverified values
+	CloudCrop  CloudForm = "crop" // also an image of those lines
+	// CloudMasked allows all lines, with anything that may be a name or an identifying number redacted.
 	CloudMasked CloudForm = "masked"
 	CloudPage   CloudForm = "page" // also whole pages
 )
 
-// CloudForms lists all forms, least first.
+// CloudForms lists all disclosure levels, the most restrictive first.
 var CloudForms = []CloudForm{CloudNever, CloudText, CloudMasked, CloudCrop, CloudPage}
 
-// Within says whether f is no more than most. An unknown form is within none.
+// Within reports whether f discloses no more than most. It returns false if either level is unknown.
 func (f CloudForm) Within(most CloudForm) bool {
 	if !slices.Contains(CloudForms, f) || !slices.Contains(CloudForms, most) {
 		return false
 	}
-	// All lines without names are neither more nor less than pictures of some lines with them.
+	// CloudMasked and CloudCrop are not comparable: neither includes the other.
 	return f == CloudNever || f == most || most == CloudPage || f == CloudText && most != CloudNever
 }
 
-// ProviderKind says which protocol a provider speaks.
+// ProviderKind identifies the API protocol of an LLM provider.
 type ProviderKind string
 
-// The kinds.
+// The supported provider protocols.
 const (
 	ProviderOpenAI     ProviderKind = "openai"
 	ProviderAzure      ProviderKind = "azure"      // Model is the name of the deployment
 	ProviderCompatible ProviderKind = "compatible" // Ollama, vLLM, llama.cpp, LM Studio
 )
 
-// Provider is a model that may be asked, and where. Its key is no part of it: keys
-// come from the configuration or the environment, and only the gate adds them.
+// Provider describes an LLM and its endpoint. It holds no API key: keys come from the configuration or the
+// environment, and only the egress gate adds them to requests.
 type Provider struct {
 	Name      string       `json:"name"`
 	Kind      ProviderKind `json:"kind"`
-	URL       string       `json:"url"` // base address, as https://api.openai.com/v1
+	URL       string       `json:"url"` // base URL, such as https://api.openai.com/v1
 	Model     string       `json:"model"`
-	On        bool         `json:"on"`            // it is asked
-	LAN       bool         `json:"lan,omitempty"` // it is part of the site: asked first; refused when its address lies outside
+	On        bool         `json:"on"`            // enabled
+	LAN       bool         `json:"lan,omitempty"` // on premises: tried first; refused if its address is public
 	Abilities Abilities    `json:"abilities"`
-	Prices    *Prices      `json:"prices,omitempty"`    // nil: not known, and refused; on the LAN free
-	Pictures  *PictureRule `json:"pictures,omitempty"`  // nil: not known, and pictures are refused; on the LAN free
-	Ends      string       `json:"ends,omitempty"`      // day from which the provider no longer answers for it: 2027-01-14
-	Successor string       `json:"successor,omitempty"` // model that the provider names in its place
+	Prices    *Prices      `json:"prices,omitempty"`    // nil means unknown and blocks requests; free on the LAN
+	Pictures  *PictureRule `json:"pictures,omitempty"`  // nil means unknown and blocks images; free on the LAN
+	Ends      string       `json:"ends,omitempty"`      // date on which the provider retires the model: 2027-01-14
+	Successor string       `json:"successor,omitempty"` // replacement model named by the provider
 }
 
-// Abilities say what a model takes, so that requests need no list of model names.
+// Abilities lists the features that a model supports, so that building a request does not depend on model names.
 type Abilities struct {
 	Pictures  bool `json:"pictures,omitempty"`
-	Schema    bool `json:"schema,omitempty"`    // keeps to a strict JSON schema
-	Batch     bool `json:"batch,omitempty"`     // has the interface for batches of files
+	Schema    bool `json:"schema,omitempty"`    // supports strict JSON schemas
+	Batch     bool `json:"batch,omitempty"`     // supports the batch API
 	Reasoning bool `json:"reasoning,omitempty"` // takes max_completion_tokens and reasoning_effort, not max_tokens and temperature
-	// Effort is how much such a model thinks before it answers; empty: none. Some take no less than low.
+	// Effort is the reasoning effort of a reasoning model; empty means none. Some models require at least low.
 	Effort string `json:"effort,omitempty"`
 }
 
-// Prices are millionths of the site's currency for a million tokens.
+// Prices are a model's prices per million tokens, in millionths of the configured currency.
 type Prices struct {
 	In     int64 `json:"in"`
 	Out    int64 `json:"out"`
-	Cached int64 `json:"cached,omitempty"` // input that the provider remembers; 0: as In
-	Write  int64 `json:"write,omitempty"`  // input that it begins to remember; 0: as In
-	Batch  int   `json:"batch,omitempty"`  // percent of all these in a batch; 0: the full price
+	Cached int64 `json:"cached,omitempty"` // cached input; 0 means the same as In
+	Write  int64 `json:"write,omitempty"`  // input written to the cache; 0 means the same as In
+	Batch  int   `json:"batch,omitempty"`  // percentage of these prices charged in a batch; 0 means full price
 }
 
-// PictureRule says how many tokens a picture counts: Base, and Tile for each
-// square of Side pixels begun, after the picture was made to fit.
+// PictureRule defines the token cost of an image: Base, plus Tile for each full or partial square of Side pixels
+// after the image has been scaled down.
 type PictureRule struct {
 	Base  int `json:"base"`
 	Tile  int `json:"tile,omitempty"`
 	Side  int `json:"side,omitempty"`
-	Fit   int `json:"fit,omitempty"`   // longest side at most
-	Short int `json:"short,omitempty"` // then the short side at most
+	Fit   int `json:"fit,omitempty"`   // maximum length of the long side
+	Short int `json:"short,omitempty"` // maximum length of the short side, applied after Fit
 }
 
-// CloudRule lets something leave, or keeps it. Empty parts match all.
+// CloudRule sets the disclosure level allowed for the fields that it matches. An empty Type, Field or Source
+// matches everything.
 type CloudRule struct {
 	Type   string    `json:"type,omitempty"`   // document type
-	Field  string    `json:"field,omitempty"`  //
+	Field  string    `json:"field,omitempty"`  // field name
 	Source string    `json:"source,omitempty"` // channel that the document came through: http, folder, cli …
 	Allow  CloudForm `json:"allow"`
 }
 
-// CloudPolicy says what may leave the site. Without a rule nothing does. It does not
-// bind providers on the LAN, since what they get stays on the site.
+// CloudPolicy defines which data may be sent to external LLM providers. Without a rule, nothing may be sent. The
+// policy does not apply to providers on the LAN.
 type CloudPolicy struct {
 	Rules []CloudRule `json:"rules,omitempty"`
 }
 
-// Allows gives the most that may leave of a field. Of all rules that match the
-// strictest decides, so that "never" holds whatever else is allowed; an unknown form is as strict.
+// Allows returns the highest disclosure level allowed for a field. The strictest matching rule wins, so "never"
+// overrides all others. An unknown level counts as "never".
 func (p CloudPolicy) Allows(docType, field, source string) CloudForm {
 	most := CloudForm("")
 	for _, r := range p.Rules {
@@ -112,56 +113,55 @@ func (p CloudPolicy) Allows(docType, field, source string) CloudForm {
 		case most == "" || r.Allow.Within(most):
 			most = r.Allow
 		case !most.Within(r.Allow):
-			most = CloudText // what both let leave
+			most = CloudText // the level that both rules allow
 		}
 	}
 	return cmp.Or(most, CloudNever)
 }
 
-// CloudCap is a limit of money that all members together keep. Every cap that
-// matches a question holds.
+// CloudCap is a cluster-wide spending limit for LLM requests. Every limit that matches a request applies.
 type CloudCap struct {
 	Per    string `json:"per"`              // CapDay or CapMonth, in UTC
 	Type   string `json:"type,omitempty"`   // document type; empty: any
 	Source string `json:"source,omitempty"` // channel; empty: any
-	Micros int64  `json:"micros"`           // millionths of the site's currency
+	Micros int64  `json:"micros"`           // millionths of the configured currency
 }
 
-// The times that a cap is for.
+// The periods of a spending limit.
 const (
 	CapDay   = "day"
 	CapMonth = "month"
 )
 
-// CloudCaps are all caps. Without one for everything no provider outside is asked.
+// CloudCaps is the list of spending limits. External providers are not used unless one limit covers all requests.
 type CloudCaps []CloudCap
 
-// CloudWait lets questions about documents wait for hours in which models are asked. Empty parts
-// match all. Times are of the site's clock: 20:00.
+// CloudWait defers the LLM requests of matching documents to a daily time window. An empty Type, Source or
+// Priority matches everything. Times are local, such as 20:00.
 type CloudWait struct {
 	Type     string   `json:"type,omitempty"`     // document type
 	Source   string   `json:"source,omitempty"`   // channel that the document came through
-	Priority Priority `json:"priority,omitempty"` // that the document was sent with
-	From     string   `json:"from"`               // models are asked from then on
-	Due      string   `json:"due"`                // and no document waits longer than until then
+	Priority Priority `json:"priority,omitempty"` // priority that the document was submitted with
+	From     string   `json:"from"`               // start of the window
+	Due      string   `json:"due"`                // deadline; no document waits beyond it
 }
 
-// CloudSettings is all that an admin sets about models that are asked.
+// CloudSettings holds all LLM settings that an administrator can change.
 type CloudSettings struct {
-	Providers      []Provider  `json:"providers,omitempty"` // asked in this order, those on the LAN first
-	Trying         []Provider  `json:"trying,omitempty"`    // changed ones that are not approved yet: those of the same name in Providers answer until then
-	Before         []Provider  `json:"before,omitempty"`    // Providers before one was last approved: one step back
+	Providers      []Provider  `json:"providers,omitempty"` // tried in this order, LAN providers first
+	Trying         []Provider  `json:"trying,omitempty"`    // changes awaiting approval; the same name in Providers is used until then
+	Before         []Provider  `json:"before,omitempty"`    // Providers before the last approval, for rollback
 	Policy         CloudPolicy `json:"policy"`
 	Caps           CloudCaps   `json:"caps,omitempty"`
 	Wait           []CloudWait `json:"wait,omitempty"`
-	Currency       string      `json:"currency"`         // ISO 4217, of all prices and caps
-	TeachPerVendor int         `json:"teach_per_vendor"` // documents of a vendor that a person confirms before the cloud completes any alone
-	KeepBodiesDays int         `json:"keep_bodies_days"` // what left can be looked at for so long
-	Proxy          string      `json:"proxy,omitempty"`  // on the way to providers outside: http://proxy.example:3128; the environment has no say
-	Revision       uint64      `json:"revision"`         // grows with every change
+	Currency       string      `json:"currency"`         // ISO 4217, for all prices and limits
+	TeachPerVendor int         `json:"teach_per_vendor"` // reviewed documents per vendor required before an LLM completes any without review
+	KeepBodiesDays int         `json:"keep_bodies_days"` // retention of request bodies
+	Proxy          string      `json:"proxy,omitempty"`  // for external providers: http://proxy.example:3128; environment variables are ignored
+	Revision       uint64      `json:"revision"`         // incremented on every change
 }
 
-// Provider gives the provider called name.
+// Provider returns the provider with the given name and reports whether it exists.
 func (s CloudSettings) Provider(name string) (Provider, bool) {
 	i := slices.IndexFunc(s.Providers, func(p Provider) bool { return p.Name == name })
 	if i < 0 {
@@ -170,7 +170,8 @@ func (s CloudSettings) Provider(name string) (Provider, bool) {
 	return s.Providers[i], true
 }
 
-// Candidate gives the provider called name as a trial asks it: changed, where a change waits.
+// Candidate returns the named provider as an evaluation would use it: the change awaiting approval if there is
+// one, otherwise the current settings.
 func (s CloudSettings) Candidate(name string) (Provider, bool) {
 	i := slices.IndexFunc(s.Trying, func(p Provider) bool { return p.Name == name })
 	if i < 0 {
@@ -179,57 +180,60 @@ func (s CloudSettings) Candidate(name string) (Provider, bool) {
 	return s.Trying[i], true
 }
 
-// Cost is what a question costs, or may cost.
+// Cost is the actual or estimated cost of an LLM request.
 type Cost struct {
-	Micros    int64 `json:"micros"` // millionths of the site's currency
+	Micros    int64 `json:"micros"` // millionths of the configured currency
 	TokensIn  int   `json:"tokens_in"`
 	TokensOut int   `json:"tokens_out"`
-	Cached    int   `json:"tokens_cached,omitempty"` // of TokensIn, as the provider says
+	Cached    int   `json:"tokens_cached,omitempty"` // part of TokensIn, as reported by the provider
 }
 
-// Sending is what is about to leave, for the gate to allow and the ledger to keep.
+// Sending describes an outbound LLM request, for the egress gate to authorise and the egress log (the ledger) to
+// record.
 //
-// The gate (node/egress) is the way off the site. Its
+// All such requests pass through the gate in package egress. Its method
 //
 //	Send(ctx context.Context, s doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error)
 //
-// checks stop, policy and caps, reserves, makes the intent durable, adds the key, and
-// only then lets the first byte out. After an error nothing is left to do; else read
-// the body, close it, and say with the function, once, what came of it: it gives the price.
+// checks the emergency stop, the policy and the spending limits, reserves budget, logs the intent durably and adds
+// the API key, all before the first byte is sent. If Send fails, there is nothing to clean up. Otherwise the
+// caller must read and close the body, and call the returned function once with the outcome; the function returns
+// the cost.
 type Sending struct {
 	Document ID             `json:"document,omitempty"`
 	Type     string         `json:"type,omitempty"`   // document type
 	Source   string         `json:"source,omitempty"` // channel that the document came through
 	Fields   []string       `json:"fields,omitempty"`
-	Why      string         `json:"why,omitempty"` // as "0.71 below 0.96"
+	Why      string         `json:"why,omitempty"` // such as "0.71 below 0.96"
 	Provider string         `json:"provider"`
 	Model    string         `json:"model"`
-	Prompt   int            `json:"prompt"` // revision of the instructions
+	Prompt   int            `json:"prompt"` // prompt revision
 	Form     CloudForm      `json:"form"`
 	Redacted map[string]int `json:"redacted,omitempty"` // identifiers replaced, by kind
-	Most     Cost           `json:"most"`               // the gate raises it to what the body may cost; leave it empty
+	Most     Cost           `json:"most"`               // maximum cost; leave empty, the gate computes it from the body
 	Attempt  int            `json:"attempt"`            // 1 for the first
-	Trial    bool           `json:"trial,omitempty"`    // of a model that need not be on: about a document whose answers are known
-	Batch    bool           `json:"batch,omitempty"`    // it leaves in a file with others, and is answered later
+	Trial    bool           `json:"trial,omitempty"`    // an evaluation on a reviewed document; the model need not be enabled
+	Batch    bool           `json:"batch,omitempty"`    // sent in a batch file and processed asynchronously
 }
 
-// SendingOutcome is what became of a sending.
+// SendingOutcome is the result of an outbound LLM request.
 type SendingOutcome struct {
-	Status       int    `json:"status,omitempty"` // of HTTP; 0: no answer
-	Finish       string `json:"finish,omitempty"` // reason that the model gave
-	Cost         Cost   `json:"cost"`             // give the tokens of "usage"; the gate makes money of them. None: counted at most
+	Status       int    `json:"status,omitempty"` // HTTP status; 0 if there was no response
+	Finish       string `json:"finish,omitempty"` // the model's finish reason
+	Cost         Cost   `json:"cost"`             // set the tokens from "usage" for the gate to price; if empty, the maximum is charged
 	AnswerSHA256 string `json:"answer_sha256,omitempty"`
 	TookMS       int    `json:"took_ms"`
-	Error        string `json:"error,omitempty"` // never the provider's own text: that may repeat the question
+	Error        string `json:"error,omitempty"` // never the provider's text, which may echo the prompt
 }
 
-// Why the gate refuses a sending, as Error.Detail: another provider may be asked, or
-// a person. Whatever else it answers came from the network, after the intent.
+// Values of Error.Detail with which the egress gate refuses a request. The caller may then try another provider or
+// leave the document for review. Any other error from the gate is a network error that occurred after the intent
+// was logged.
 const (
-	DetailCloudStopped = "cloud_stopped" // somebody stopped it, or the cluster cannot be heard
-	DetailCloudPolicy  = "cloud_policy"  // the policy keeps it here, or the provider is off
-	DetailCloudCap     = "cloud_cap"     // no money is left; Error.Until says when there is again
-	DetailCloudPrice   = "cloud_price"   // what it may cost is not known
-	DetailCloudWait    = "cloud_wait"    // of a document: it waits until Error.Until at the latest for an answer
-	DetailCloudAway    = "cloud_away"    // the provider's model is of no use now; asking again later may help
+	DetailCloudStopped = "cloud_stopped" // emergency stop, or the cluster is unreachable
+	DetailCloudPolicy  = "cloud_policy"  // forbidden by the policy, or the provider is disabled
+	DetailCloudCap     = "cloud_cap"     // budget exhausted until Error.Until
+	DetailCloudPrice   = "cloud_price"   // the cost cannot be estimated
+	DetailCloudWait    = "cloud_wait"    // the document waits for a response, until Error.Until at the latest
+	DetailCloudAway    = "cloud_away"    // the model is unavailable; a later retry may succeed
 )

@@ -5,87 +5,89 @@ import (
 	"time"
 )
 
-// CloudKeyVariable is the name in a member's environment of the key for a provider.
+// CloudKeyVariable returns the name of the environment variable that holds a provider's API key.
 func CloudKeyVariable(provider string) string {
 	return "RECTO_CLOUD_KEY_" + strings.ToUpper(strings.NewReplacer("-", "_", ".", "_").Replace(provider))
 }
 
-// CapUse is how much of a cap the members have drawn: all that was spent, and a little
-// that they may still spend.
+// CapUse is the usage of a spending limit. Drawn is the amount that the nodes have reserved: everything spent,
+// plus a small allowance not yet spent.
 type CapUse struct {
 	CloudCap
 	Drawn int64 `json:"drawn"`
-	Spent int64 `json:"spent"` // at most: exactly what this member spent, and what others may have
+	Spent int64 `json:"spent"` // upper bound: exact for this node, worst case for the others
 }
 
-// CloudStatus is how it stands with models that are asked.
+// CloudStatus is the status of LLM use: settings, spending, evaluations and the health of each model.
 type CloudStatus struct {
 	Settings CloudSettings   `json:"settings"`
 	Stopped  *CloudStop      `json:"stopped,omitempty"`
 	Caps     []CapUse        `json:"caps"`
 	Spent    CloudSpent      `json:"spent"`
-	Keys     map[string]bool `json:"keys"` // by provider: whether there is a key for it
+	Keys     map[string]bool `json:"keys"` // by provider: whether an API key is set
 	Warnings []string        `json:"warnings,omitempty"`
 	Presets  []Provider      `json:"presets"`
-	Trials   []ModelTrial    `json:"trials,omitempty"` // the last one of each model
+	Trials   []ModelTrial    `json:"trials,omitempty"` // the latest evaluation of each model
 
-	Models     []Connection `json:"models"`               // how each is that is on
-	Unanswered int          `json:"unanswered,omitempty"` // documents that no model answered about while it was away, and nobody has looked at
+	Models     []Connection `json:"models"`               // health of each enabled model
+	Unanswered int          `json:"unanswered,omitempty"` // unreviewed documents that got no response during a model outage
 }
 
-// ModelProof is how far people's reviews prove what a model answers about documents of a type.
+// ModelProof summarises how well reviews confirm a model's values for one document type, and whether they can be
+// accepted automatically.
 type ModelProof struct {
 	Provider string  `json:"provider"`
 	Type     string  `json:"type"`
-	Answers  int     `json:"answers"`            // that reviews speak of
-	Right    int     `json:"right"`              // of these
-	Vendors  int     `json:"vendors"`            // whose documents they are
-	Holds    bool    `json:"holds"`              // answers are accepted without a look
-	Accepted float64 `json:"accepted,omitempty"` // share of its answers for which that is so
-	Missing  int     `json:"missing,omitempty"`  // vendors whose documents have to be reviewed still, at least, if all answers are right
+	Answers  int     `json:"answers"`            // LLM values covered by reviews
+	Right    int     `json:"right"`              // of Answers, the correct ones
+	Vendors  int     `json:"vendors"`            // distinct vendors among those documents
+	Holds    bool    `json:"holds"`              // values are accepted without review
+	Accepted float64 `json:"accepted,omitempty"` // share of the model's values that are so accepted
+	Missing  int     `json:"missing,omitempty"`  // minimum number of further vendors to review, if all values are correct
 	Why      string  `json:"why"`
 }
 
-// AskedAgain is how many documents are asked about again.
+// AskedAgain is the number of documents whose LLM requests are being retried.
 type AskedAgain struct {
 	Documents int `json:"documents"`
 }
 
-// CloudSpent is what all questions of this day and month cost, at most, in millionths of the currency.
+// CloudSpent is an upper bound on LLM spending today and this month, in millionths of the configured currency.
 type CloudSpent struct {
 	Today int64 `json:"today"`
 	Month int64 `json:"month"`
 }
 
-// CloudKey is the key of a provider, on its way in.
+// CloudKey is the request body that sets a provider's API key.
 type CloudKey struct {
-	Key string `json:"key"` // empty: removes it
+	Key string `json:"key"` // empty removes the key
 }
 
-// CloudStop is that somebody stopped everything that leaves.
+// CloudStop records who triggered the emergency stop of all outbound LLM requests, and when.
 type CloudStop struct {
 	By string    `json:"by"`
 	At time.Time `json:"at"`
 }
 
-// CloudTrial is what a provider made of one question that belongs to no document.
+// CloudTrial is the result of a provider connection test, which uses a request unrelated to any document.
 type CloudTrial struct {
 	Provider string `json:"provider"`
-	Answer   string `json:"answer"` // as it came, shortened
+	Answer   string `json:"answer"` // raw response, truncated
 	Right    bool   `json:"right"`
 	Cost     Cost   `json:"cost"`
-	Usage    bool   `json:"usage"` // it says how many tokens it used; else each question counts at most
+	Usage    bool   `json:"usage"` // the provider reports token usage; otherwise the maximum is charged
 	TookMS   int    `json:"took_ms"`
-	// Pages is how a model of the site copes with as much text as a document of some pages has; empty: nobody asked.
+	// Pages is the result of testing an on-premises model with several pages of text. It is empty if that test was
+	// not run.
 	Pages LongTrial `json:"pages,omitempty"`
 }
 
-// LongTrial is how a model copes with a long question.
+// LongTrial is the result of testing a model with a long prompt.
 type LongTrial string
 
-// What it may be.
+// The results of a long-prompt test.
 const (
 	LongTrialRight LongTrial = "right"
-	LongTrialCut   LongTrial = "cut"  // it did not see the top: its context is too small
-	LongTrialSlow  LongTrial = "slow" // it took longer than a document waits
+	LongTrialCut   LongTrial = "cut"  // the start was lost: the context window is too small
+	LongTrialSlow  LongTrial = "slow" // slower than a document's timeout
 )

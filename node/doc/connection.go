@@ -8,21 +8,22 @@ import (
 	"time"
 )
 
-// Connection is how one other system is: a webhook, the database, a bucket, a language model, a
-// watched folder. Pages, commands, metrics and alarms all say this and nothing else.
+// Connection is the status of a connection to an external system, such as a webhook, the database, a bucket, an
+// LLM or a watched folder. Pages, commands, metrics and alerts all report from this type.
 type Connection struct {
 	Kind   string          `json:"kind"`             // webhook, postgres, bucket …
 	Name   string          `json:"name"`             // erp
-	Member string          `json:"member,omitempty"` // whose it is, when each member has its own
-	At     string          `json:"at,omitempty"`     // its address or path, never with a secret
+	Member string          `json:"member,omitempty"` // the node, for a per-node connection
+	At     string          `json:"at,omitempty"`     // address or path, without secrets
 	State  ConnectionState `json:"state"`
-	Since  *time.Time      `json:"since,omitempty"` // when that state began, as far as known
-	Cause  *Cause          `json:"cause,omitempty"` // of the state; when it is ok: what was refused all the same
-	Waits  *Backlog        `json:"waits,omitempty"` // nil: nothing
-	Text   string          `json:"text"`            // String, for programs
+	Since  *time.Time      `json:"since,omitempty"` // start of this state, if known
+	Cause  *Cause          `json:"cause,omitempty"` // reason for the state; if ok, what was rejected nevertheless
+	Waits  *Backlog        `json:"waits,omitempty"` // nil if there is no backlog
+	Text   string          `json:"text"`            // result of String, for API clients
 }
 
-// The kinds whose engines are packages of their own. Others are folders below node/connect.
+// The connection kinds that are implemented in top-level packages. The other kinds are subpackages of
+// node/connect.
 const (
 	KindPostgres = "postgres"
 	KindBucket   = "bucket"
@@ -30,33 +31,35 @@ const (
 	KindFolder   = "folder"
 )
 
-// ConnectionState is one of a closed set.
+// ConnectionState is the health of a connection.
 type ConnectionState string
 
-// The states.
+// The connection states.
 const (
 	ConnectionOK       ConnectionState = "ok"
-	ConnectionTrouble  ConnectionState = "trouble"  // does not work, or not for everything; Recto keeps trying
-	ConnectionPaused   ConnectionState = "paused"   // by a person
-	ConnectionOff      ConnectionState = "off"      // Recto gave up: a person has to switch it on again
+	ConnectionTrouble  ConnectionState = "trouble"  // failing fully or partly; Recto keeps retrying
+	ConnectionPaused   ConnectionState = "paused"   // paused by a user
+	ConnectionOff      ConnectionState = "off"      // disabled after failures; a user must re-enable it
 	ConnectionStarting ConnectionState = "starting" // not known yet
 )
 
-// Cause is why something does not work, and what to do about it. It is an error that says both in a
-// sentence, which pages have in each language, as all sentences of the node.
+// Cause is an error that states why something fails and how to fix it. The web UI translates its message, like all
+// messages from the node.
 type Cause struct {
 	Code string   `json:"code"`           // connection_refused
-	Args []string `json:"args,omitempty"` // what the sentence fills in
+	Args []string `json:"args,omitempty"` // values of the message's placeholders
 	Why  string   `json:"why"`            // in English
-	Do   string   `json:"do,omitempty"`   // in English; empty: nothing, it mends itself
+	Do   string   `json:"do,omitempty"`   // remedy in English; empty if no action is needed
 }
 
-// NewCause makes a cause. In why and do %[1]s stands for the first of args, and so on.
+// NewCause returns a Cause with the reason why and the remedy do. In both, %[1]s is replaced by the first of args,
+// and so on.
 func NewCause(code, why, do string, args ...string) *Cause {
-	return &Cause{Code: code, Args: args, Why: fill(why, args), Do: fill(do, args)}
+	return &Cause{Code: code, Args: args, Why: expandPlaceholders(why, args), Do: expandPlaceholders(do, args)}
 }
 
-func fill(text string, args []string) string {
+// expandPlaceholders replaces each %[n]s in text with the nth element of args.
+func expandPlaceholders(text string, args []string) string {
 	var pairs []string
 	for i, a := range args {
 		pairs = append(pairs, fmt.Sprintf("%%[%d]s", i+1), a)
@@ -64,7 +67,7 @@ func fill(text string, args []string) string {
 	return strings.NewReplacer(pairs...).Replace(text)
 }
 
-// Error implements error: the cause, and what to do.
+// Error returns the reason, followed by the remedy if there is one.
 func (c *Cause) Error() string {
 	if c.Do == "" {
 		return c.Why
@@ -72,14 +75,14 @@ func (c *Cause) Error() string {
 	return c.Why + ": " + c.Do
 }
 
-// Backlog is what a connection still has to do.
+// Backlog is the work that is queued for a connection.
 type Backlog struct {
 	Count  int64      `json:"count"`            // -1: not known
 	Of     string     `json:"of"`               // messages, changes, files or documents
-	Oldest *time.Time `json:"oldest,omitempty"` // since when the first of them waits
+	Oldest *time.Time `json:"oldest,omitempty"` // when the oldest item was queued
 }
 
-// String says in English how many wait.
+// String describes the size of the backlog in English.
 func (b Backlog) String() string {
 	switch of := b.Of; b.Count {
 	case -1:
@@ -91,12 +94,12 @@ func (b Backlog) String() string {
 	}
 }
 
-// Broken says whether somebody should look after the connection.
+// Broken reports whether the connection is failing or has been disabled after failures.
 func (c Connection) Broken() bool {
 	return c.State == ConnectionTrouble || c.State == ConnectionOff
 }
 
-// Part is what the status of a node calls the connection among its parts.
+// Part returns the connection's component name in the node status.
 func (c Connection) Part() string {
 	if c.Kind == KindPostgres {
 		return c.Kind
@@ -104,12 +107,13 @@ func (c Connection) Part() string {
 	return c.Kind + " " + c.Name
 }
 
-// ID tells one connection from all others of a site.
+// ID returns an identifier that is unique among all connections of the cluster.
 func (c Connection) ID() string {
 	return strings.TrimSuffix(c.Kind+"/"+c.Name+"@"+c.Member, "@")
 }
 
-// String says in English how the connection is, why, what to do, since when, and what waits.
+// String describes the connection in English: its state or error with the remedy, when the failure began, and the
+// backlog.
 func (c Connection) String() string {
 	var parts []string
 	switch {
@@ -131,22 +135,23 @@ func (c Connection) String() string {
 	return strings.Join(parts, "; ")
 }
 
-// Listen says where scanners and copiers deliver by themselves. Each way is off until it has an address.
+// Listen configures the SMTP, SFTP and FTPS servers that scanners and copiers deliver to. A server is disabled if
+// its address is empty.
 type Listen struct {
 	SMTP string `toml:"smtp"` // host:port
 	SFTP string `toml:"sftp"`
 	FTPS string `toml:"ftps"`
-	// Plain lets devices with an address of the site deliver without encryption; those on this machine always may.
+	// Plain allows unencrypted deliveries from private addresses. Loopback connections never require encryption.
 	Plain bool `toml:"plain"`
-	// OldCiphers also takes TLS 1.0 and SSH with SHA-1, for devices that know nothing else.
+	// OldCiphers also accepts TLS 1.0 and SSH with SHA-1, for legacy devices.
 	OldCiphers bool `toml:"old_ciphers"`
-	// Host is the name or address that devices are told to use, as when it moves from one node to another.
+	// Host is the host name or address advertised to devices, such as one that moves between nodes.
 	Host string `toml:"host"`
-	// PassivePorts are the ports that files arrive at by FTP: 2122-2171. Empty: any.
+	// PassivePorts is the port range for passive FTP, such as 2122-2171. If it is empty, any port is used.
 	PassivePorts string `toml:"passive_ports"`
 }
 
-// Validate says what is wrong; the message starts with the key.
+// Validate returns an error for an invalid address or port range. The message starts with the configuration key.
 func (l Listen) Validate() error {
 	for _, way := range []struct{ name, at string }{{"smtp", l.SMTP}, {"sftp", l.SFTP}, {"ftps", l.FTPS}} {
 		if _, _, err := net.SplitHostPort(way.at); way.at != "" && err != nil {
@@ -159,7 +164,7 @@ func (l Listen) Validate() error {
 	return nil
 }
 
-// Passive gives the first and the last of PassivePorts; 0 when there are none.
+// Passive returns the first and last port of PassivePorts, or zeros if the range is empty or invalid.
 func (l Listen) Passive() (from, to int) {
 	first, last, _ := strings.Cut(l.PassivePorts, "-")
 	from, err1 := strconv.Atoi(strings.TrimSpace(first))

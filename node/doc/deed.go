@@ -6,26 +6,27 @@ import (
 	"time"
 )
 
-// Deed is something that somebody did, or tried to do.
+// Deed is an audit event: an action that a user or API key performed or attempted.
 type Deed struct {
 	At       time.Time `json:"at"`
-	By       string    `json:"by"`     // as records name who made them
-	Name     string    `json:"name"`   // as people knew them then
+	By       string    `json:"by"`     // the actor, in the format of Record.By
+	Name     string    `json:"name"`   // the actor's display name at the time
 	Action   string    `json:"action"` // such as document.review
 	Document ID        `json:"document,omitempty"`
-	About    string    `json:"about,omitempty"`  // what it was done to, when that is no document: a user, a type
+	About    string    `json:"about,omitempty"`  // the target, if not a document: a user, a type
 	Detail   string    `json:"detail,omitempty"` // what was set, or which documents a search found
-	Status   int       `json:"status"`           // HTTP status; from 400 on it was refused or failed; 102: started, outcome unknown
-	From     string    `json:"from,omitempty"`   // address
+	Status   int       `json:"status"`           // HTTP status; 400 or above: refused or failed; 102: started, outcome unknown
+	From     string    `json:"from,omitempty"`   // client address
 }
 
-// mostFound is how many of the documents that a search found its deed names.
-const mostFound = 10
+// maxAuditedResults is the number of document IDs listed in the audit event of a search.
+const maxAuditedResults = 10
 
-// FoundDetail is the Detail of a search: how many documents it found and, behind a colon, the first of them.
+// FoundDetail returns the Detail of a search's audit event: the number of matches and, after a colon, the IDs of
+// the first few.
 func FoundDetail(list List) string {
 	out := strconv.Itoa(list.Matched)
-	for i, d := range list.Documents[:min(len(list.Documents), mostFound)] {
+	for i, d := range list.Documents[:min(len(list.Documents), maxAuditedResults)] {
 		if i == 0 {
 			out += ":"
 		}
@@ -34,28 +35,28 @@ func FoundDetail(list List) string {
 	return out
 }
 
-// DeedQuery asks for deeds, the latest first.
+// DeedQuery is a filter for audit events, which are returned newest first.
 type DeedQuery struct {
-	Name     string // of who did it; empty: anybody
+	Name     string // the actor's name; empty for any
 	Document ID
-	About    string    // as Deed has it
-	Action   string    // or the part of it before the dot; empty: any
-	From, To time.Time // To is not in it any more; zero: from the beginning, up to now
-	Limit    int       // at most this many
+	About    string    // matches Deed.About
+	Action   string    // an action, or its part before the dot; empty for any
+	From, To time.Time // To is exclusive; zero means unbounded
+	Limit    int       // maximum number of events
 }
 
-// Matches says whether q asks for d.
+// Matches reports whether the audit event d passes the filter q.
 func (q DeedQuery) Matches(d Deed) bool {
 	kind := len(d.Action) > len(q.Action) && d.Action[:len(q.Action)] == q.Action && d.Action[len(q.Action)] == '.'
 	return (q.Name == "" || q.Name == d.Name) && (q.Document == "" || q.Document == d.Document || strings.Contains(d.Detail, string(q.Document))) && (q.About == "" || q.About == d.About) && (q.Action == "" || q.Action == d.Action || kind) &&
 		!d.At.Before(q.From) && (q.To.IsZero() || d.At.Before(q.To))
 }
 
-// JournalCheck is what a check of the whole journal found.
+// JournalCheck is the result of verifying the integrity of the audit log.
 type JournalCheck struct {
 	Members   int      `json:"members"`
-	Entries   int      `json:"entries"` // each of one or more deeds that were written together
+	Entries   int      `json:"entries"` // each holds one or more events written together
 	Deeds     int      `json:"deeds"`
-	Unchained int      `json:"unchained,omitempty"` // deeds of earlier versions, which cannot be checked
-	Problems  []string `json:"problems,omitempty"`  // none: the journal is whole
+	Unchained int      `json:"unchained,omitempty"` // events from earlier versions, which cannot be verified
+	Problems  []string `json:"problems,omitempty"`  // empty if the audit log is intact
 }

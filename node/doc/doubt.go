@@ -5,18 +5,18 @@ import (
 	"slices"
 )
 
-// InDoubt names the values that neither Recto accepted nor a person confirmed, in the order of the
-// fields. A cell is named by its row, counted from 0: items[2].unit_price. A table that is named
-// itself may lack rows, or have some that are none.
+// InDoubt returns, in field order, the names of the unverified values: those neither accepted automatically nor
+// confirmed by a person. A table cell is named with its zero-based row, as in items[2].unit_price. If a table
+// itself is listed, it may have missing or spurious rows.
 func (r Result) InDoubt() []string {
 	out, named, rows := []string{}, map[string]bool{}, map[string]int{}
 	for _, f := range r.Fields {
-		if f.doubtful() && !named[f.Name] { // a repeated field is named once
+		if f.isUnverified() && !named[f.Name] { // a repeated field is named once
 			out, named[f.Name] = append(out, f.Name), true
 		}
 		for _, row := range f.Rows {
 			for _, c := range row {
-				if c.doubtful() {
+				if c.isUnverified() {
 					out = append(out, fmt.Sprintf("%s[%d].%s", f.Name, rows[f.Name], c.Name))
 				}
 			}
@@ -26,19 +26,21 @@ func (r Result) InDoubt() []string {
 	return out
 }
 
-// Sure gives the result without the values in doubt. A table in doubt is left out whole.
+// Sure returns a copy of the result without unverified values. An unverified table is omitted entirely.
 func (r Result) Sure() Result {
-	r.Fields = slices.DeleteFunc(slices.Clone(r.Fields), Field.doubtful)
+	r.Fields = slices.DeleteFunc(slices.Clone(r.Fields), Field.isUnverified)
 	for i, f := range r.Fields {
 		rows := make([][]Field, len(f.Rows))
 		for n, row := range f.Rows {
-			rows[n] = slices.DeleteFunc(slices.Clone(row), Field.doubtful)
+			rows[n] = slices.DeleteFunc(slices.Clone(row), Field.isUnverified)
 		}
 		r.Fields[i].Rows = rows
 	}
 	return r
 }
 
-func (f Field) doubtful() bool {
+// isUnverified reports whether the field has a value that no person supplied and that is either not accepted or
+// marked as Passed.
+func (f Field) isUnverified() bool {
 	return (!f.Accepted || f.Passed) && f.Source != FromPerson && (f.Value != "" || len(f.Rows) > 0)
 }

@@ -1,57 +1,58 @@
 package doc
 
-// ExportFormat is a form that documents are given in to other programs.
+// ExportFormat is a file format for exporting documents.
 type ExportFormat string
 
-// The formats.
+// The export formats.
 const (
 	ExportCSV     ExportFormat = "csv"
 	ExportXLSX    ExportFormat = "xlsx"
-	ExportLines   ExportFormat = "jsonl" // a JSON object a line
+	ExportLines   ExportFormat = "jsonl" // one JSON object per line
 	ExportParquet ExportFormat = "parquet"
 )
 
-// ExportFormats lists all of them.
+// ExportFormats lists all export formats.
 var ExportFormats = []ExportFormat{ExportCSV, ExportXLSX, ExportLines, ExportParquet}
 
-// Export asks for documents as a file.
+// Export is a request to export documents to a file.
 type Export struct {
 	Format ExportFormat
-	Query  Query  // which ones; Cursor and Limit mean nothing
-	Table  string // name of a table of the type: a row for each of its rows; empty: a row a document
-	After  ID     // goes on behind this document; empty: from the first
-	Sure   bool   // leaves out values that are in doubt
+	Query  Query  // selects the documents; Cursor and Limit are ignored
+	Table  string // table field to export row by row; empty for one row per document
+	After  ID     // resume after this document; empty to start at the first
+	Sure   bool   // omit unverified values
 
-	// Readable makes an Excel file for people: headings in words, what matters first, sorted as Query says.
+	// Readable requests an Excel file for human readers, with descriptive headings, the most important columns
+	// first and the sort order of Query.
 	Readable bool
-	Language string // of a readable file; empty: English
-	IDs      []ID   // only these, in this order; of a readable file
+	Language string // with Readable; empty for English
+	IDs      []ID   // with Readable: only these documents, in this order
 }
 
-// File is one that is made while it is sent.
+// File holds the name and media type of a streamed export file.
 type File struct{ Name, Media string }
 
-// Datev is what a bookkeeper says about bookings: nothing of it stands on documents.
+// Datev holds the bookkeeping settings for a DATEV export, which cannot be derived from the documents.
 type Datev struct {
 	Consultant int    `json:"consultant"`       // Beraternummer
 	Client     int    `json:"client"`           // Mandantennummer
 	Year       string `json:"year"`             // first day of the financial year: 2026-01-01
-	Digits     int    `json:"digits,omitempty"` // of a general ledger account; 0: 4
-	// Expense is the account that is booked against where a vendor names none.
+	Digits     int    `json:"digits,omitempty"` // length of a general ledger account number; 0 means 4
+	// Expense is the default expense account for vendors that have none.
 	Expense string        `json:"expense"`
 	Vendors []DatevVendor `json:"vendors"`
-	// Keys are the tax keys by rate; left out: 9 for 19 % and 8 for 7 %. Accounts that know
-	// their tax (Automatikkonten) have none: {}.
+	// Keys maps tax rates to DATEV tax keys. If omitted, 19 % uses 9 and 7 % uses 8. Use {} for accounts with
+	// automatic tax (Automatikkonten).
 	Keys map[string]string `json:"keys,omitzero"`
-	// Delivered gives the date of supply (Leistungsdatum), and the same day for the tax period. Only
-	// sites that agreed on it with their tax adviser use it.
+	// Delivered includes the date of supply (Leistungsdatum) and uses it for the tax period. Enable it only in
+	// agreement with your tax adviser.
 	Delivered bool `json:"delivered,omitempty"`
-	// Skip leaves out what cannot be booked; else the first of them are named, and there
-	// is no file.
+	// Skip omits documents that cannot be booked. Otherwise the export fails with an error that lists the first of
+	// them.
 	Skip bool `json:"skip,omitempty"`
 }
 
-// DatevVendor gives a vendor its account, by name or by VAT number.
+// DatevVendor maps a vendor, identified by name or VAT number, to its DATEV accounts.
 type DatevVendor struct {
 	Name    string `json:"name,omitempty"`
 	TaxID   string `json:"tax_id,omitempty"`

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Facts is what is known of a document whatever its type: who made it out, when, and
-// for how much. All values are canonical; "" for none.
+// Facts holds the key values of a document regardless of its type, such as vendor, dates and amounts. All values
+// are in canonical form, and empty if absent.
 type Facts struct {
 	Vendor   string `json:"vendor,omitempty"`
 	TaxID    string `json:"vendor_tax_id,omitempty"`
@@ -18,14 +18,13 @@ type Facts struct {
 	Net      string `json:"net,omitempty"`
 	Tax      string `json:"tax,omitempty"`
 	Gross    string `json:"gross,omitempty"`
-	Credit   bool   `json:"credit,omitempty"`   // a credit note, whose amounts are positive all the same
-	Supplier string `json:"supplier,omitempty"` // number of the vendor in the site's ERP
-	Company  string `json:"company,omitempty"`  // of the site, that the document is for
+	Credit   bool   `json:"credit,omitempty"`   // a credit note; its amounts are still positive
+	Supplier string `json:"supplier,omitempty"` // the vendor's number in the ERP system
+	Company  string `json:"company,omitempty"`  // the own company that the document is addressed to
 }
 
-// Document types name the same thing differently: who sent an invoice is its seller_name,
-// who made out a receipt its company. These names lead to the facts, the first that a
-// document has a value for.
+// The field names from which each fact is taken, in order of preference. Document types use different names for
+// the same thing: the vendor is seller_name on an invoice and company on a receipt.
 var (
 	vendorNames   = []string{"seller_name", "vendor_name", "vendor", "supplier_name", "supplier", "company", "merchant", "advertiser"}
 	taxIDNames    = []string{"seller_vat_id", "vendor_vat_id", "vendor_tax_id", "vat_id", "seller_tax_no", "tax_id"}
@@ -41,7 +40,8 @@ var (
 	creditCodes = []string{"261", "262", "296", "308", "381", "396", "420", "458", "532"}
 )
 
-// FactFields names the fields that a fact may come from, by the fact's name in JSON, the best first.
+// FactFields returns the names of the fields that a fact can come from, in order of preference. fact is the fact's
+// JSON name.
 func FactFields(fact string) []string {
 	return map[string][]string{
 		"vendor": vendorNames, "vendor_tax_id": taxIDNames, "number": numberNames, "issued_on": issuedNames, "due_on": dueNames,
@@ -49,7 +49,8 @@ func FactFields(fact string) []string {
 	}[fact]
 }
 
-// FactField names the field that a fact comes from, by the fact's name in JSON; "" for none.
+// FactField returns the name of the field that supplies a fact in this result, or "" if there is none. fact is the
+// fact's JSON name.
 func (r *Result) FactField(fact string) string {
 	for _, n := range FactFields(fact) {
 		if f := r.Field(n); f != nil && f.Value != "" {
@@ -59,8 +60,8 @@ func (r *Result) FactField(fact string) string {
 	return ""
 }
 
-// Facts finds them among the fields. A document that nobody is paid for has none: the
-// number of a passport is not to stand where everybody reads.
+// Facts returns the key values found in the result's fields. A document with neither a vendor nor a total has no
+// facts, so that values such as a passport number do not appear in widely visible places.
 func (r *Result) Facts() Facts {
 	if r == nil {
 		return Facts{}
@@ -86,16 +87,17 @@ func (r *Result) Facts() Facts {
 		}
 	}
 	out.Credit = slices.Contains(creditCodes, strings.TrimSpace(value([]string{"type_code"})))
-	if out.Company = r.Company; r.Supplier != nil && r.Supplier.Name == out.Vendor { // nobody corrected the name since
+	if out.Company = r.Company; r.Supplier != nil && r.Supplier.Name == out.Vendor { // the name has not been corrected since the match
 		out.Supplier = r.Supplier.Number
 	}
 	return out
 }
 
-// maxDigits is how many digits a number may have to be one; more are a text.
+// maxDigits is the maximum number of digits in a decimal. Longer values are treated as text.
 const maxDigits = 38
 
-// IsDecimal says whether s is a canonical number that other systems take as one.
+// IsDecimal reports whether s is a canonical decimal number of at most 38 digits, which other systems can store as
+// a number.
 func IsDecimal(s string) bool {
 	digits, points := 0, 0
 	for i, c := range s {
@@ -111,7 +113,8 @@ func IsDecimal(s string) bool {
 	return digits > 0 && digits <= maxDigits && points <= 1
 }
 
-// Cents gives a canonical amount in hundredths; false when it has smaller parts, or is none.
+// Cents converts a canonical amount to hundredths. It returns false if s is not a decimal, has fractions of a cent
+// or is too large.
 func Cents(s string) (int64, bool) {
 	const most = 1e18
 	units, part, _ := strings.Cut(s, ".")

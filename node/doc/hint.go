@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Hints are all hints that a field may have: where its value stands, or how it is
-// told from others. docs/types.md says what each does.
+// Hints lists the valid field hints, which indicate where a value is on the page or how to distinguish it from
+// similar values. See docs/types.md.
 var Hints = []string{
 	"top", "first", "largest", "range-start", "range-end", "payable", "payment", "customer",
 	"seller name", "seller street", "seller postcode", "seller city", "seller country", "seller vat",
@@ -14,10 +14,10 @@ var Hints = []string{
 	"bank code", "document kind", "code", "prose", "items", "taxes",
 }
 
-// formerHints were documented and never meant more than that a value may stand
-// anywhere. Types that have them go on working as they did.
+// formerHints are obsolete hints that have no effect. They are still accepted so that existing types keep working.
 var formerHints = []string{"bottom", "first-line", "last", "company"}
 
+// checkHint returns an error unless hint is empty, current or obsolete.
 func checkHint(hint string) error {
 	if hint == "" || slices.Contains(Hints, hint) || slices.Contains(formerHints, hint) {
 		return nil

@@ -2,21 +2,22 @@ package doc
 
 import "time"
 
-// Keeping says how long documents stay at least, by type.
+// Keeping is the retention policy: the minimum time that documents are kept, by type.
 type Keeping struct {
 	Rules []KeepRule `json:"rules"`
-	// Two says that a document is erased only when a second person says so, too.
+	// Two requires two-person approval for erasing a document.
 	Two bool `json:"two,omitempty"`
 }
 
-// KeepRule is for one type. Years count from the end of the year in which a document arrived.
+// KeepRule is the retention period of one document type. Years are counted from the end of the year in which a
+// document arrived.
 type KeepRule struct {
-	Type  string `json:"type"` // "*": all that have no rule of their own
+	Type  string `json:"type"` // "*" for all types without their own rule
 	Years int    `json:"years"`
-	Erase bool   `json:"erase,omitempty"` // when its time is over, it is erased by itself a month later
+	Erase bool   `json:"erase,omitempty"` // erase automatically one month after the period ends
 }
 
-// Hold keeps a document whatever its time says.
+// Hold is a legal hold, which prevents a document from being erased regardless of its retention period.
 type Hold struct {
 	Document ID        `json:"document"`
 	Reason   string    `json:"reason"`
@@ -24,24 +25,24 @@ type Hold struct {
 	At       time.Time `json:"at"`
 }
 
-// Erasing is an erasure that waits for a second person.
+// Erasing is an erasure request that awaits a second person's approval.
 type Erasing struct {
 	Document ID        `json:"document"`
 	Name     string    `json:"name"` // of the document
-	By       string    `json:"by"`   // who asked for it
+	By       string    `json:"by"`   // who requested the erasure
 	At       time.Time `json:"at"`
 }
 
-// KeepOutlook says of a rule how many documents are there and how many come due.
+// KeepOutlook is the forecast for a retention rule: how many documents have expired and how many will expire next.
 type KeepOutlook struct {
 	KeepRule
-	Over     int       `json:"over"`               // documents whose time is over
-	Next     int       `json:"next"`               // more at the end of this year
-	OverTo   time.Time `json:"over_to"`            // those that arrived before this day
-	ErasedAt time.Time `json:"erased_at,omitzero"` // when some are next erased by themselves
+	Over     int       `json:"over"`               // documents whose retention period has ended
+	Next     int       `json:"next"`               // further documents that expire at the end of this year
+	OverTo   time.Time `json:"over_to"`            // documents that arrived before this date have expired
+	ErasedAt time.Time `json:"erased_at,omitzero"` // time of the next automatic erasure
 }
 
-// Erased is what stays of an erased document: the proof that it was.
+// Erased is the tombstone of an erased document, kept as proof of the erasure.
 type Erased struct {
 	Document   ID        `json:"document"`
 	SHA256     string    `json:"sha256"`

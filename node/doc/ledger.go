@@ -7,13 +7,13 @@ import (
 	"time"
 )
 
-// LedgerEntry is a line of the ledger of what left the site. Each member numbers its
-// own without gaps, and each names the digest of the one before. An entry says either
-// what was about to leave, written before the first byte, or what became of it.
+// LedgerEntry is an entry in the egress log, the hash-chained record of outbound LLM requests. Each node numbers
+// its entries without gaps. An entry records either a request, before its first byte is sent, or the outcome of an
+// earlier request.
 type LedgerEntry struct {
 	Member string    `json:"member"`
 	Number uint64    `json:"number"` // 1 for the first
-	Prev   string    `json:"prev"`   // SHA-256 of the entry before, as it is stored; empty for the first
+	Prev   string    `json:"prev"`   // SHA-256 of the previous entry as stored; empty for the first
 	At     time.Time `json:"at"`
 
 	Sent *Sent `json:"sent,omitempty"`
@@ -22,27 +22,27 @@ type LedgerEntry struct {
 	Outcome *SendingOutcome `json:"outcome,omitempty"`
 }
 
-// Sent is a sending as the gate let it go.
+// Sent is an outbound LLM request as authorised by the egress gate.
 type Sent struct {
 	Sending
 	To         string `json:"to"`          // host and port
 	Settings   uint64 `json:"settings"`    // revision of the settings that allowed it
-	BodySHA256 string `json:"body_sha256"` // of the bytes that left
+	BodySHA256 string `json:"body_sha256"` // of the request body
 	Bytes      int    `json:"bytes"`
 }
 
-// Departure is what left, or was about to, and what became of it.
+// Departure is an outbound LLM request from the egress log, combined with its outcome.
 type Departure struct {
 	ID string    `json:"id"` // MEMBER-NUMBER
 	At time.Time `json:"at"`
 	Sent
-	Outcome *SendingOutcome `json:"outcome,omitempty"` // nil: under way, or the member died meanwhile; counted at most
+	Outcome *SendingOutcome `json:"outcome,omitempty"` // nil if in flight or the node died; charged at the maximum
 }
 
-// DepartureID names an entry of the ledger.
+// DepartureID returns the ID of an egress log entry from its node and number.
 func DepartureID(member string, number uint64) string { return fmt.Sprintf("%s-%d", member, number) }
 
-// ParseDeparture takes such a name apart.
+// ParseDeparture splits an ID made by DepartureID into node and entry number.
 func ParseDeparture(id string) (member string, number uint64, ok bool) {
 	i := strings.LastIndexByte(id, '-')
 	if i <= 0 {
@@ -52,32 +52,32 @@ func ParseDeparture(id string) (member string, number uint64, ok bool) {
 	return id[:i], number, err == nil && number > 0
 }
 
-// LedgerCheck is what a check of the whole ledger found.
+// LedgerCheck is the result of verifying the integrity of the egress log.
 type LedgerCheck struct {
 	Entries  int      `json:"entries"`
 	Members  int      `json:"members"`
 	Sent     int      `json:"sent"`
 	Open     int      `json:"open"` // without an outcome
 	Bodies   int      `json:"bodies"`
-	Problems []string `json:"problems,omitempty"` // gaps, changed entries, a missing end; none: the ledger is whole
+	Problems []string `json:"problems,omitempty"` // gaps, altered entries, truncation; empty if the log is intact
 }
 
-// Preview is what would leave for a document now.
+// Preview lists the LLM requests that would be sent for a document now.
 type Preview struct {
 	Document ID            `json:"document"`
 	Sendings []PreviewBody `json:"sendings,omitempty"`
-	Why      string        `json:"why,omitempty"` // nothing would
+	Why      string        `json:"why,omitempty"` // why nothing would be sent
 }
 
-// PreviewBody is one request, byte by byte.
+// PreviewBody is one previewed LLM request with its exact body.
 type PreviewBody struct {
 	Sent
 	Body    []byte `json:"body"`
-	Refused string `json:"refused,omitempty"` // why the gate would keep it
+	Refused string `json:"refused,omitempty"` // why the egress gate would refuse the request
 }
 
-// DepartureBody is what left with its bytes.
+// DepartureBody is a logged LLM request together with its body.
 type DepartureBody struct {
 	Departure
-	Body []byte `json:"body,omitempty"` // none: kept no more, or its document was erased
+	Body []byte `json:"body,omitempty"` // empty if expired or if the document was erased
 }

@@ -2,18 +2,17 @@ package doc
 
 import "time"
 
-// Merge brings two histories of one document together, which a log that was replaced
-// made possible: now is what the log says, and other what somebody else knows. It gives
-// the revision with which the log goes on, or false when now may stand. An erasure wins
-// over everything, then what a person said last, then the longer history.
+// Merge reconciles two histories of a document, which can diverge after the log has been replaced. now is the
+// log's record and other is the record from another source. Merge returns the revision to append, or false if now
+// can stand. An erasure takes precedence, then the most recent review, then the higher revision.
 func Merge(now, other Record) (next Record, changed bool) {
 	highest := max(now.Revision, other.Revision)
 	switch {
-	case !wins(other, now):
+	case !takesPrecedence(other, now):
 		if other.Revision <= now.Revision {
 			return now, false
 		}
-		next = now // numbered beyond both, for those who know the other history
+		next = now // renumbered above both, for readers that saw the other history
 	case other.Revision > now.Revision:
 		return other, true
 	default:
@@ -23,18 +22,19 @@ func Merge(now, other Record) (next Record, changed bool) {
 	return next, true
 }
 
-// wins says whether a is to stand and not b.
-func wins(a, b Record) bool {
+// takesPrecedence reports whether Merge prefers record a to record b.
+func takesPrecedence(a, b Record) bool {
 	if erased := a.State == StateErased; erased != (b.State == StateErased) {
 		return erased
 	}
-	if !saidAt(a).Equal(saidAt(b)) {
-		return saidAt(a).After(saidAt(b))
+	if !reviewedAt(a).Equal(reviewedAt(b)) {
+		return reviewedAt(a).After(reviewedAt(b))
 	}
 	return a.Revision > b.Revision
 }
 
-func saidAt(r Record) (at time.Time) {
+// reviewedAt returns the time of the record's review, or the zero time if it has none.
+func reviewedAt(r Record) (at time.Time) {
 	if r.Review != nil {
 		at = r.Review.At
 	}

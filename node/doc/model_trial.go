@@ -2,62 +2,61 @@ package doc
 
 import "time"
 
-// ModelTrial is how a model that is to be switched on answers about documents that people have
-// reviewed already.
+// ModelTrial is an evaluation of an LLM on already reviewed documents, run before the model is enabled.
 type ModelTrial struct {
 	Provider  string       `json:"provider"`
-	Model     string       `json:"model"`  // name and revision of the question, as Asked.Model
-	Tried     string       `json:"tried"`  // digest of what the model was set to
-	Member    string       `json:"member"` // that asks
+	Model     string       `json:"model"`  // model name and prompt revision, as in Asked.Model
+	Tried     string       `json:"tried"`  // digest of the evaluated settings
+	Member    string       `json:"member"` // node that runs the evaluation
 	By        string       `json:"by"`
-	At        time.Time    `json:"at"`        // it began
-	Seen      time.Time    `json:"seen"`      // it last got on
-	Ended     bool         `json:"ended"`     // all questions were put, or Error says why not
-	Documents int          `json:"documents"` // to be asked about
-	Asked     int          `json:"asked"`     // of them
-	Most      int64        `json:"most"`      // millionths that it may cost
+	At        time.Time    `json:"at"`        // start time
+	Seen      time.Time    `json:"seen"`      // time of the last progress
+	Ended     bool         `json:"ended"`     // all requests were made, or Error is set
+	Documents int          `json:"documents"` // documents to evaluate
+	Asked     int          `json:"asked"`     // documents evaluated so far
+	Most      int64        `json:"most"`      // maximum cost, in millionths of the currency
 	Cost      Cost         `json:"cost"`
 	Fields    []TrialField `json:"fields,omitempty"`
 	Error     string       `json:"error,omitempty"`
 	Approved  bool         `json:"approved,omitempty"`
 }
 
-// TrialField is what a model answered for a field on all documents of a trial.
+// TrialField holds a model's results for one field across all documents of an evaluation.
 type TrialField struct {
 	Type     string `json:"type"`
 	Field    string `json:"field"`
 	Right    int    `json:"right"`
 	Wrong    int    `json:"wrong"`
-	None     int    `json:"none"`           // it gave no answer that stands on the page
-	Accepted int    `json:"accepted"`       // would have been used without a look
-	Missed   int    `json:"accepted_wrong"` // of these wrong
+	None     int    `json:"none"`           // no value that is found on the page
+	Accepted int    `json:"accepted"`       // would have been accepted without review
+	Missed   int    `json:"accepted_wrong"` // of Accepted, the wrong ones
 }
 
-// TrialPlan is what a trial would take.
+// TrialPlan is the estimated size and cost of an LLM evaluation.
 type TrialPlan struct {
 	Provider  string `json:"provider"`
 	Model     string `json:"model"`
-	Documents int    `json:"documents"` // it would ask about
-	Of        int    `json:"of"`        // reviewed ones that it could ask about
-	Most      int64  `json:"most"`      // millionths of Currency that it may cost
+	Documents int    `json:"documents"` // documents that would be evaluated
+	Of        int    `json:"of"`        // reviewed documents available
+	Most      int64  `json:"most"`      // maximum cost, in millionths of Currency
 	Currency  string `json:"currency"`
-	Why       string `json:"why,omitempty"` // there is nothing to ask
+	Why       string `json:"why,omitempty"` // why there is nothing to evaluate
 }
 
-// TrialWish says how a trial is to be made.
+// TrialWish holds the options of an LLM evaluation.
 type TrialWish struct {
-	Documents int `json:"documents,omitempty"` // at most; 0: 50
+	Documents int `json:"documents,omitempty"` // maximum; 0 means 50
 }
 
-// ModelForecast is what a number of documents would bring, by what the latest ones brought.
+// ModelForecast estimates the LLM requests, cost and time for a number of documents, based on recent documents.
 type ModelForecast struct {
-	Type      string  `json:"type,omitempty"` // empty: as the latest documents were of
+	Type      string  `json:"type,omitempty"` // empty for the recent mix of types
 	Documents int     `json:"documents"`
-	Seen      int     `json:"seen"`      // the latest ones that it rests on
+	Seen      int     `json:"seen"`      // recent documents that the estimate is based on
 	Questions int     `json:"questions"` // expected
 	Micros    int64   `json:"micros"`    // millionths of Currency, expected
 	Currency  string  `json:"currency"`
-	Minutes   float64 `json:"minutes"`          // that the answers take
-	Left      *int64  `json:"left,omitempty"`   // of the tightest cap; none: there is no cap
-	Enough    int     `json:"enough,omitempty"` // documents after which that cap is reached; 0: it is not
+	Minutes   float64 `json:"minutes"`          // time that the responses take
+	Left      *int64  `json:"left,omitempty"`   // remainder of the tightest spending limit; nil if there is none
+	Enough    int     `json:"enough,omitempty"` // documents after which that limit is reached; 0 if it is not
 }

@@ -5,52 +5,52 @@ import (
 	"time"
 )
 
-// CopyState is how the copy of documents in a database is.
+// CopyState is the state of the replication of documents to Postgres.
 type CopyState string
 
-// The states of a copy.
+// The replication states.
 const (
-	CopyWorks CopyState = "ok"   // it has all, or is being brought
-	CopyAway  CopyState = "away" // nothing can be written now; nothing is lost, and all is brought later
+	CopyWorks CopyState = "ok"   // up to date or catching up
+	CopyAway  CopyState = "away" // cannot be written now; catches up later without loss
 )
 
-// Postgres is the copy of documents in a database of the site.
+// Postgres is the status of the replication of documents to your organisation's Postgres database.
 type Postgres struct {
 	On       bool       `json:"on"`
 	Place    string     `json:"place,omitempty"` // user, host and name of the database
 	State    CopyState  `json:"state,omitempty"`
-	Detail   string     `json:"detail,omitempty"`    // why, and what to do
-	Behind   int64      `json:"behind"`              // revisions that are not there yet; -1: not known
-	Oldest   *time.Time `json:"oldest,omitempty"`    // when the first of them was made
-	CopiedAt *time.Time `json:"copied_at,omitempty"` // when something was last written
-	Refused  int        `json:"refused,omitempty"`   // documents that the database does not take
+	Detail   string     `json:"detail,omitempty"`    // the error and its remedy
+	Behind   int64      `json:"behind"`              // revisions not yet copied; -1 if unknown
+	Oldest   *time.Time `json:"oldest,omitempty"`    // time of the oldest revision not yet copied
+	CopiedAt *time.Time `json:"copied_at,omitempty"` // time of the last write
+	Refused  int        `json:"refused,omitempty"`   // documents that the database rejects
 
-	Reconciled *Reconciled `json:"reconciled,omitempty"` // the last comparison by this member, without its list
+	Reconciled *Reconciled `json:"reconciled,omitempty"` // this node's last reconciliation, without List
 }
 
-// ReconcileSetting says what becomes of differences between the copy and Recto's documents.
+// ReconcileSetting holds the options for reconciling the Postgres copy with Recto's documents.
 type ReconcileSetting struct {
-	Check bool `json:"check,omitempty"` // only look
+	Check bool `json:"check,omitempty"` // report differences without repairing them
 	Prune bool `json:"prune,omitempty"` // remove documents that only the copy has
 }
 
-// Reconciled is how the copy compared with Recto's documents, value by value.
+// Reconciled is the result of comparing the Postgres copy with Recto's documents, value by value.
 type Reconciled struct {
 	ReconcileSetting
-	At        time.Time    `json:"at"` // when it began
+	At        time.Time    `json:"at"` // start time
 	TookMS    int64        `json:"took_ms"`
 	Running   bool         `json:"running,omitempty"`
-	Documents int          `json:"documents"` // looked at
+	Documents int          `json:"documents"` // documents compared
 	Different int          `json:"different"`
 	Repaired  int          `json:"repaired"`
 	Error     string       `json:"error,omitempty"` // why it ended early
 	List      []Difference `json:"list,omitempty"`  // what differed; at most MostDifferences
 }
 
-// MostDifferences is how many documents a Reconciled names; it counts them all.
+// MostDifferences is the maximum length of Reconciled.List. The counts include all differences.
 const MostDifferences = 10000
 
-// Difference is a document of which the copy was not as it should be.
+// Difference describes a document whose Postgres copy differed from Recto's record.
 type Difference struct {
 	Document ID            `json:"document"`
 	Why      DifferenceWhy `json:"why"`
@@ -59,30 +59,30 @@ type Difference struct {
 	Error    string        `json:"error,omitempty"` // why it could not be repaired
 }
 
-// DifferenceWhy is what was wrong with a document's copy.
+// DifferenceWhy is the way in which a document's Postgres copy differed.
 type DifferenceWhy string
 
-// What may be wrong with it.
+// The kinds of difference.
 const (
-	CopyMissing DifferenceWhy = "missing" // it was not there
-	CopyOlder   DifferenceWhy = "older"   // an earlier revision was
-	CopyNewer   DifferenceWhy = "newer"   // a later one was: Recto's log was restored
-	CopyChanged DifferenceWhy = "changed" // the right one was, with other values: somebody edited them
+	CopyMissing DifferenceWhy = "missing" // not in the database
+	CopyOlder   DifferenceWhy = "older"   // the database had an earlier revision
+	CopyNewer   DifferenceWhy = "newer"   // the database had a later revision: Recto's log was restored
+	CopyChanged DifferenceWhy = "changed" // same revision, but values edited in the database
 	CopyUnknown DifferenceWhy = "unknown" // Recto has no such document
 )
 
-// Alike says that nothing differed, or nothing does any more.
+// Alike reports whether the reconciliation finished without error and repaired all differences, if there were any.
 func (r Reconciled) Alike() bool {
 	return r.Error == "" && !r.Running && r.Different == r.Repaired
 }
 
-// PostgresSetting names the database that documents are copied to.
+// PostgresSetting configures the database that documents are copied to.
 type PostgresSetting struct {
 	DSN    string `json:"dsn,omitempty"`    // postgres://user:password@host:5432/database
-	Anyway bool   `json:"anyway,omitempty"` // set it although it cannot be used now
+	Anyway bool   `json:"anyway,omitempty"` // save even if the database is unusable now
 }
 
-// String says how far the copy is, and what is in its way.
+// String summarises the replication lag and any errors.
 func (p Postgres) String() string {
 	out := "has everything"
 	switch {
@@ -96,7 +96,7 @@ func (p Postgres) String() string {
 			out = "1 revision behind"
 		}
 		if p.Oldest != nil {
-			out += fmt.Sprintf(", the oldest for %s", age(time.Since(*p.Oldest)))
+			out += fmt.Sprintf(", the oldest for %s", formatAge(time.Since(*p.Oldest)))
 		}
 	}
 	if p.Refused > 0 {
@@ -108,8 +108,8 @@ func (p Postgres) String() string {
 	return out
 }
 
-// age gives a time that has passed in its largest unit.
-func age(d time.Duration) string {
+// formatAge formats a duration in whole days, hours, minutes or seconds.
+func formatAge(d time.Duration) string {
 	switch {
 	case d >= 48*time.Hour:
 		return fmt.Sprintf("%d days", d/(24*time.Hour))

@@ -2,27 +2,27 @@ package doc
 
 import "time"
 
-// SupplierLine is a supplier as a row of a list.
+// SupplierLine is the summary of a supplier shown in lists.
 type SupplierLine struct {
 	ID       string         `json:"id"`
-	Number   string         `json:"number,omitempty"` // in the site's ERP; empty for one that was learned from papers
+	Number   string         `json:"number,omitempty"` // in the ERP system; empty if learned from documents
 	Name     string         `json:"name"`
 	Also     []string       `json:"also_called,omitempty"`
 	VAT      []string       `json:"vat_ids,omitempty"`
 	Country  string         `json:"country,omitempty"`
 	Accounts []KnownAccount `json:"accounts,omitempty"`
-	Learned  bool           `json:"learned,omitempty"` // from finished invoices alone
+	Learned  bool           `json:"learned,omitempty"` // known only from finished invoices
 	Blocked  bool           `json:"blocked,omitempty"` // its invoices wait for review
 }
 
-// SupplierDetail is all that is known of a supplier.
+// SupplierDetail is the full master data record of a supplier.
 type SupplierDetail struct {
 	ID        string            `json:"id,omitempty"`
 	Number    string            `json:"number,omitempty"`
 	Name      string            `json:"name"`
 	Also      []string          `json:"also_called,omitempty"`
 	VAT       []string          `json:"vat_ids,omitempty"`
-	Numbers   []string          `json:"numbers,omitempty"` // in registers and at tax offices
+	Numbers   []string          `json:"numbers,omitempty"` // company register and tax numbers
 	Domains   []string          `json:"domains,omitempty"` // of web and mail addresses
 	Phones    []string          `json:"phones,omitempty"`  // the first is the one to call
 	Street    string            `json:"street,omitempty"`
@@ -33,17 +33,17 @@ type SupplierDetail struct {
 	Dates     string            `json:"dates,omitempty"`    // day-first or month-first
 	Accounts  []SupplierAccount `json:"accounts,omitempty"`
 	DaysToPay int               `json:"days_to_pay,omitempty"`
-	Papers    []ID              `json:"papers,omitempty"` // documents that taught something of it
+	Papers    []ID              `json:"papers,omitempty"` // documents that the record was learned from
 	// Blocked holds the supplier's invoices for review. In an update, nil keeps the current setting.
 	Blocked *bool `json:"blocked,omitempty"`
 }
 
-// SupplierAccount is an account to which a supplier is paid.
+// SupplierAccount is a supplier's bank account.
 type SupplierAccount struct {
 	Number  string `json:"number"`
 	From    string `json:"from"`              // list, person or paper
-	Trusted bool   `json:"trusted,omitempty"` // the site's list or a person vouches for it
-	Shared  bool   `json:"shared,omitempty"`  // others are paid there too
+	Trusted bool   `json:"trusted,omitempty"` // confirmed by an imported list or a person
+	Shared  bool   `json:"shared,omitempty"`  // also used by other suppliers
 	// Former marks an account that is no longer valid, where no date is known.
 	Former bool `json:"former,omitempty"`
 	// ValidUntil is the last day on which the account is valid, as YYYY-MM-DD.
@@ -58,8 +58,8 @@ type SupplierPage struct {
 	Next      string         `json:"next,omitempty"` // cursor of the next page; empty at the end
 	Matched   int            `json:"matched"`
 	Total     int            `json:"total"`
-	Unproven  int            `json:"unproven"` // suppliers with an account that nobody vouches for
-	Lists     []SupplierList `json:"lists"`    // that were imported, the latest first
+	Unproven  int            `json:"unproven"` // suppliers with an untrusted account
+	Lists     []SupplierList `json:"lists"`    // imported lists, newest first
 	// Conflicts lists the finished invoices that contradict the suppliers. Only the first page has it.
 	Conflicts *SupplierConflicts `json:"conflicts,omitempty"`
 }
@@ -80,30 +80,31 @@ type SupplierConflict struct {
 	Account  string     `json:"account,omitempty"`
 }
 
-// SupplierList is a list of suppliers that was imported.
+// SupplierList describes an imported supplier list.
 type SupplierList struct {
 	Digest string    `json:"digest"`
-	Name   string    `json:"name"` // of its file
+	Name   string    `json:"name"` // file name
 	At     time.Time `json:"at"`
 	By     string    `json:"by"`
 	Count  int       `json:"count"`
 	Used   bool      `json:"used"`
 }
 
-// SupplierImport is what a list would change. Nothing is changed yet: Digest names what is to be used.
+// SupplierImport is the preview of importing a supplier list. Nothing has changed yet; Digest identifies the list
+// when the import is applied.
 type SupplierImport struct {
 	Digest   string           `json:"digest"`
 	Name     string           `json:"name"`
 	Rows     int              `json:"rows"`
-	Count    int              `json:"count"` // suppliers in it
+	Count    int              `json:"count"` // suppliers in the list
 	New      int              `json:"new"`
 	Changed  int              `json:"changed"`
-	Missing  int              `json:"missing"`  // known, and not in this list: they stay
+	Missing  int              `json:"missing"`  // known suppliers not in this list; they are kept
 	Accounts []AccountChange  `json:"accounts"` // known suppliers whose accounts differ
 	Columns  []ImportedColumn `json:"columns"`
 	First    []SupplierLine   `json:"first"`
-	Left     map[string]int   `json:"left,omitempty"` // rows that are no suppliers, by reason
-	Notes    []ImportNote     `json:"notes"`          // what was left out or looks wrong, values of suppliers first
+	Left     map[string]int   `json:"left,omitempty"` // skipped rows, by reason
+	Notes    []ImportNote     `json:"notes"`          // skipped or suspicious data, supplier values first
 	Used     bool             `json:"used"`
 	// Conflicts lists the finished invoices that contradict the suppliers once this list is used.
 	Conflicts *SupplierConflicts `json:"conflicts,omitempty"`
@@ -125,19 +126,19 @@ type AccountChange struct {
 	Now      []string `json:"now"`
 }
 
-// ImportedColumn says what was taken from a column of a list.
+// ImportedColumn shows which supplier field a column of an imported list is mapped to.
 type ImportedColumn struct {
 	Heading string `json:"heading"`
-	Field   string `json:"field"` // empty: nothing
+	Field   string `json:"field"` // empty if the column is ignored
 	Example string `json:"example,omitempty"`
 }
 
-// Company is one of the companies that a site is.
+// Company is one of your organisation's own legal entities.
 type Company struct {
 	Name     string   `json:"name"`
 	Also     []string `json:"also_called,omitempty"`
 	VAT      []string `json:"vat_ids,omitempty"`
-	Numbers  []string `json:"numbers,omitempty"` // in registers and at tax offices
+	Numbers  []string `json:"numbers,omitempty"` // company register and tax numbers
 	Domains  []string `json:"domains,omitempty"` // of web and mail addresses
 	Phones   []string `json:"phones,omitempty"`
 	Street   string   `json:"street,omitempty"`

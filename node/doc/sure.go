@@ -10,21 +10,21 @@ import (
 	"time"
 )
 
-// Needs says whether values of a field must be sure before a document is done. A type
-// that names no such fields needs all of them.
+// Needs reports whether a field's values must be accepted for a document to be approved automatically. If Needed
+// is empty, this applies to all fields.
 func (t Type) Needs(field string) bool {
 	return len(t.Needed) == 0 || slices.Contains(t.Needed, field)
 }
 
-// Wants says whether a document that lacks a field goes to a person: a required one, or one that the type
-// says it needs, unless documents of the type may do without.
+// Wants reports whether a document that lacks the field must be reviewed: the field is required, or it is listed
+// in Needed and is not optional.
 func (t Type) Wants(s FieldSpec) bool {
 	return s.Required || !s.Optional && slices.Contains(t.Needed, s.Name)
 }
 
-// Open says whether fields of the type leave something to look at: a needed one that is not
-// accepted, or one that the type wants and that is missing. What a label names has been looked at.
-// A document of which nothing was read always does.
+// Open reports whether a document with the fields fs needs review, because a field required for automatic approval
+// is missing or not accepted. A field with an entry in labels counts as reviewed. A document without any value
+// always needs review.
 func (t Type) Open(fs []Field, labels map[string]string) bool {
 	return len(t.OpenFields(fs, labels)) > 0
 }
@@ -57,10 +57,9 @@ func (t Type) OpenFields(fs []Field, labels map[string]string) []ReviewReason {
 	return reasons
 }
 
-// AcceptTables accepts tables whose rows add up to an amount of the document that is
-// accepted: no row is missing then, and none was read that is no row. It accepts the cells
-// that were added up; the others are as sure as they were. Tables of a type that does not
-// say what it needs are left to people.
+// AcceptTables marks a table as accepted if one of its columns adds up to an accepted amount of the document,
+// which shows that no row is missing or spurious. The cells of that column are accepted too; other cells are
+// unchanged. If the type has no Needed list, tables are left for review.
 func (t Type) AcceptTables(fs []Field) {
 	if len(t.Needed) == 0 {
 		return
@@ -73,7 +72,7 @@ func (t Type) AcceptTables(fs []Field) {
 	}
 	for i := range fs {
 		table := &fs[i]
-		if table.Type != Table || table.Accepted || contradicted(*table) || len(table.Rows) == 0 {
+		if table.Type != Table || table.Accepted || hasFailedCheck(*table) || len(table.Rows) == 0 {
 			continue
 		}
 		for _, first := range table.Rows[0] {
@@ -89,14 +88,14 @@ func (t Type) AcceptTables(fs []Field) {
 	}
 }
 
-// contradicted says whether a check failed on a table or in one of its cells.
-func contradicted(table Field) bool {
+// hasFailedCheck reports whether a check failed on a table or on any of its cells.
+func hasFailedCheck(table Field) bool {
 	failed := func(f Field) bool { return len(f.FailedChecks) > 0 }
 	return failed(table) || slices.ContainsFunc(table.Rows, func(row []Field) bool { return slices.ContainsFunc(row, failed) })
 }
 
-// columnSum adds up a column of amounts. False where a row has none, and where nothing is
-// the sum, which would agree with any other nothing.
+// columnSum returns the total of a column of amounts. It returns false if a row has no amount in the column, or if
+// the total is zero, which would match any other zero.
 func columnSum(rows [][]Field, column string) (string, bool) {
 	sum := new(big.Rat)
 	for _, row := range rows {
@@ -113,25 +112,25 @@ func columnSum(rows [][]Field, column string) (string, bool) {
 	return sum.FloatString(2), sum.Sign() != 0
 }
 
-// Look is a person's approval of a document that two people have to approve.
+// Look is one person's approval of a document under two-person approval.
 type Look struct {
 	By     string    `json:"by"`
 	At     time.Time `json:"at"`
-	Values string    `json:"values"` // digest of what was approved: other values need two people again
+	Values string    `json:"values"` // digest of the approved values; a change voids the approval
 }
 
-// ByTwo says whether two people have to approve a document, by its amount.
+// ByTwo reports whether a document needs two-person approval, because its total reaches TwoFrom or is unknown.
 func (t Type) ByTwo(r Result) bool {
 	from, ok := new(big.Rat).SetString(t.TwoFrom)
 	if t.TwoFrom == "" || !ok {
 		return false
 	}
 	amount, ok := new(big.Rat).SetString(r.Facts().Gross)
-	return !ok || amount.Abs(amount).Cmp(from) >= 0 // one without an amount may be any
+	return !ok || amount.Abs(amount).Cmp(from) >= 0 // a missing amount could be of any size
 }
 
-// Looked notes that this revision is a person's approval, if it is one, and says how many people have approved
-// the document as it stands.
+// Looked records this revision as an approval if it is a person's review, and returns how many people have
+// approved the current values.
 //
 // Deprecated: Use CountApprovals, which does not take every correction for an approval.
 func (r *Record) Looked() int {
@@ -141,7 +140,7 @@ func (r *Record) Looked() int {
 // CountApprovals drops the approvals that were given for other values, and returns how many people have
 // approved the current values. If approve is set and a person made this revision, that person is added first.
 func (r *Record) CountApprovals(approve bool) int {
-	values := r.Result.digest()
+	values := r.Result.valuesDigest()
 	r.Looks = slices.DeleteFunc(slices.Clone(r.Looks), func(l Look) bool { return l.Values != values })
 	if approve && r.ByPerson() && !r.ApprovedBy(r.By) {
 		r.Looks = append(r.Looks, Look{By: r.By, At: r.UpdatedAt, Values: values})
@@ -157,8 +156,8 @@ func (r Record) ApprovedBy(user string) bool {
 // ByPerson reports whether a signed-in person made this revision, rather than an API key or the node.
 func (r Record) ByPerson() bool { return strings.HasPrefix(r.By, "user:") }
 
-// digest tells apart what documents say, not how sure it is.
-func (r *Result) digest() string {
+// valuesDigest returns a short hash of the result's type and field values, ignoring confidence.
+func (r *Result) valuesDigest() string {
 	type value struct {
 		Name, Value string
 		Rows        [][]value

@@ -2,62 +2,62 @@ package doc
 
 import "time"
 
-// TypeChange is one change of a document type, with the type as it was from then on.
+// TypeChange is an entry in the change history of a document type, with the resulting definition.
 type TypeChange struct {
 	Digest  string    `json:"digest"` // of Type, see Type.Revision
 	By      string    `json:"by"`
 	At      time.Time `json:"at"`
-	Removed bool      `json:"removed,omitempty"` // from then on there was none, or the shipped one
+	Removed bool      `json:"removed,omitempty"` // the type was deleted or reset to the built-in one
 	Type    Type      `json:"type"`
 }
 
-// Verdict says what a changed type does to a value or a document.
+// Verdict is the effect that a changed document type has on a value or a document.
 type Verdict string
 
 // The verdicts.
 const (
 	SameAsBefore Verdict = "same"
-	Better       Verdict = "better" // right or sure, and was not
+	Better       Verdict = "better" // now correct or accepted, and was not before
 	Worse        Verdict = "worse"
-	Different    Verdict = "different" // another value, and nobody said which is right
+	Different    Verdict = "different" // changed, with no review to show which is right
 )
 
-// TypeTrial is what documents that are there would be read as with another type.
-// Nothing of it is kept.
+// TypeTrial is the result of a dry run of a new or changed document type on existing documents. Nothing is stored.
 type TypeTrial struct {
-	Documents int             `json:"documents"` // tried
-	Of        int             `json:"of"`        // there are to try
+	Documents int             `json:"documents"` // documents tested
+	Of        int             `json:"of"`        // documents available
 	Same      int             `json:"same"`
 	Better    int             `json:"better"`
 	Worse     int             `json:"worse"`
 	Different int             `json:"different"`
 	Changed   []TriedDocument `json:"changed"` // the worst first
-	// Read has all that would be read of a few documents, examples first. A value that is there is the
-	// same or, when it is sure, better; one that has to be there and is not is worse.
+	// Read holds the full extraction for a few documents, examples first. A value that was found has the verdict
+	// "same", or "better" if it is accepted; a missing required value has "worse".
 	Read    []TriedDocument `json:"read,omitempty"`
 	Through *TypeThrough    `json:"through,omitempty"` // nil for a new type
 }
 
-// TypeThrough says how many of the latest documents of a type would have needed nobody, had it been so.
+// TypeThrough counts how many recent documents of a type would be processed straight through, before and after a
+// change to the type.
 type TypeThrough struct {
-	Documents int `json:"documents"` // the latest, at most 500
-	Before    int `json:"before"`    // as the type is
-	Now       int `json:"now"`       // as it would be
+	Documents int `json:"documents"` // recent documents, at most 500
+	Before    int `json:"before"`    // with the current type
+	Now       int `json:"now"`       // with the changed type
 }
 
-// TriedDocument is a document that would be read otherwise.
+// TriedDocument is one document's result in a dry run of a document type.
 type TriedDocument struct {
 	ID      ID           `json:"id"`
 	Name    string       `json:"name"`
 	Verdict Verdict      `json:"verdict"`
-	Fields  []TriedField `json:"fields"` // that differ
+	Fields  []TriedField `json:"fields"` // fields that differ
 }
 
-// TriedField is a value before and after.
+// TriedField is a field's value before and after a change to the document type.
 type TriedField struct {
 	Name    string  `json:"name"`
-	Before  string  `json:"before"` // empty: none
+	Before  string  `json:"before"` // empty if there was no value
 	Now     string  `json:"now"`
-	Label   *string `json:"label,omitempty"` // what a person said; "" for no such value
+	Label   *string `json:"label,omitempty"` // the reviewer's value; "" for no such value
 	Verdict Verdict `json:"verdict"`
 }

@@ -6,49 +6,52 @@ import (
 	"unicode"
 )
 
-// TwinAnswer is what a person says of a document that may have come before.
+// TwinAnswer is a reviewer's decision on a suspected duplicate.
 type TwinAnswer string
 
-// The answers.
+// The decisions on a suspected duplicate.
 const (
-	// TwinSame says that both are one paper: this document is not booked.
+	// TwinSame confirms the duplicate: this document is not booked.
 	TwinSame TwinAnswer = "same"
-	// TwinCorrection says that this document replaces the other, which is not booked any more.
+	// TwinCorrection means that this document replaces the other one, which is no longer booked.
 	TwinCorrection TwinAnswer = "correction"
-	// TwinAnother says that they are two papers: both count.
+	// TwinAnother means that the documents are distinct and both are booked.
 	TwinAnother TwinAnswer = "another"
-	// TwinBeside is no person's answer: a reminder, statement or proof of payment is filed beside the
-	// invoice that it is about.
+	// TwinBeside is set automatically when a reminder, statement or proof of payment is filed with the invoice
+	// that it refers to.
 	TwinBeside TwinAnswer = "beside"
 
-	// The answers about a reminder of an invoice that never came.
+	// The remaining decisions apply to a reminder for an invoice that was never received.
+	//
+	// TwinBook books the reminder as the invoice.
 
 	// TwinBook says that the reminder is booked as the invoice.
 	TwinBook TwinAnswer = "book"
-	// TwinFile says that nothing is to be done.
+	// TwinFile files the reminder without further action.
 	TwinFile TwinAnswer = "file"
-	// TwinMissing says that the sender is asked for the invoice: the reminder is rejected.
+	// TwinMissing rejects the reminder; the invoice is to be requested from the sender.
 	TwinMissing TwinAnswer = "missing"
 )
 
-// Twin is another document that may be the same paper, and what a person said of the two.
+// Twin is a suspected duplicate of a document, with the reviewer's decision.
 type Twin struct {
-	ID     ID         `json:"id,omitempty"`     // empty: the invoice that a reminder is about never came
-	Signs  []string   `json:"signs"`            // what both share: number, seller, day, sum
-	Answer TwinAnswer `json:"answer,omitempty"` // empty: nobody answered yet
+	ID     ID         `json:"id,omitempty"`     // empty for a reminder whose invoice was never received
+	Signs  []string   `json:"signs"`            // matching attributes: number, seller, day, sum
+	Answer TwinAnswer `json:"answer,omitempty"` // empty until decided
 	By     string     `json:"by,omitempty"`
 	At     *time.Time `json:"at,omitempty"`
 }
 
-// TwinSaid is what a person says of a document and another one that it may be.
+// TwinSaid is the request body with a reviewer's decision on a suspected duplicate.
 type TwinSaid struct {
-	Revision uint64     `json:"revision,omitempty"` // that the person looked at; 0: whichever is newest
-	Once     string     `json:"once,omitempty"`     // names the request: sent again, it changes nothing
-	Of       ID         `json:"of,omitempty"`       // the other document; left out: the one that was asked about
+	Revision uint64     `json:"revision,omitempty"` // revision that was reviewed; 0 for the latest
+	Once     string     `json:"once,omitempty"`     // idempotency key
+	Of       ID         `json:"of,omitempty"`       // the other document; defaults to the suspected one
 	Answer   TwinAnswer `json:"answer"`             // same, correction or another; of a reminder without its invoice: book, file or missing
 }
 
-// AccountReply is what a person says of an account that is not the supplier's.
+// AccountReply is the request body with a reviewer's decision on a bank account that is not on file for the
+// supplier.
 type AccountReply struct {
 	Revision uint64        `json:"revision,omitempty"`
 	Once     string        `json:"once,omitempty"`
@@ -56,17 +59,17 @@ type AccountReply struct {
 	Asked    string        `json:"asked,omitempty"` // who at the supplier confirmed it
 }
 
-// AccountAnswer is what a person says of an account that is not the supplier's.
+// AccountAnswer is a reviewer's decision on a bank account that is not on file for the supplier.
 type AccountAnswer string
 
-// The answers.
+// The decisions on an unknown bank account.
 const (
-	AccountRight AccountAnswer = "right" // the supplier was asked: it is trusted from now on
-	AccountOnce  AccountAnswer = "once"  // right for this document alone
+	AccountRight AccountAnswer = "right" // confirmed with the supplier; trusted from now on
+	AccountOnce  AccountAnswer = "once"  // accepted for this document only
 	AccountFraud AccountAnswer = "fraud" // the document is rejected
 )
 
-// AccountSaid is an account on a document that differed from the supplier's, and what a person said of it.
+// AccountSaid records a reviewer's decision on a document's bank account that differed from the supplier's.
 type AccountSaid struct {
 	Account string        `json:"account"`
 	Answer  AccountAnswer `json:"answer"`
@@ -75,15 +78,16 @@ type AccountSaid struct {
 	At      time.Time     `json:"at"`
 }
 
-// The shipped types that bookkeeping tells apart.
+// The built-in document types that bookkeeping treats specially.
 const (
-	// TypeBooked is the type of the documents that are booked, each of them once.
+	// TypeBooked is the type of documents that are booked, each exactly once.
 	TypeBooked = "invoice"
-	// TypeNotice is the type of papers that look like invoices and are filed: reminders, statements, quotes.
+	// TypeNotice is the type of documents that resemble invoices but are only filed: reminders, statements,
+	// quotes.
 	TypeNotice = "notice"
 )
 
-// Doubled says whether a question is open: whether the document came before, in another file.
+// Doubled reports whether the document has a suspected duplicate that has not been decided yet.
 func (r Record) Doubled() bool {
 	for _, t := range r.Twins {
 		if t.Answer == "" {
@@ -93,8 +97,8 @@ func (r Record) Doubled() bool {
 	return false
 }
 
-// NumberKey is the form in which numbers of documents are compared: letters and digits, without leading
-// zeros. Letters that a scan takes for digits are these digits.
+// NumberKey normalises a document number for duplicate detection. It keeps only upper-cased letters and digits,
+// maps O to 0 and I and L to 1, which OCR confuses, and strips leading zeros.
 func NumberKey(number string) string {
 	var b strings.Builder
 	for _, r := range strings.ToUpper(number) {
@@ -111,7 +115,8 @@ func NumberKey(number string) string {
 	return strings.TrimLeft(b.String(), "0")
 }
 
-// SumKey is the form in which documents of one day and sum are compared; "" where one of the two is missing.
+// SumKey returns the duplicate detection key made of the issue date and the absolute total, or "" if either is
+// missing or the total is zero.
 func (f Facts) SumKey() string {
 	cents, ok := Cents(f.Gross)
 	if !ok || cents == 0 || f.Issued == "" {
@@ -120,22 +125,22 @@ func (f Facts) SumKey() string {
 	return f.Issued + " " + strings.TrimPrefix(f.Gross, "-")
 }
 
-// AccountQuestion is an account on a document that is not among its supplier's.
+// AccountQuestion asks a reviewer about a bank account on a document that is not a valid account of the supplier.
 type AccountQuestion struct {
 	Supplier string         `json:"supplier"`
-	Account  string         `json:"account"`           // as it stands on the document
-	Country  string         `json:"country,omitempty"` // of the account, where it is none of those of the accounts known
+	Account  string         `json:"account"`           // as printed on the document
+	Country  string         `json:"country,omitempty"` // the account's country, if no known account is in it
 	Known    []KnownAccount `json:"known"`
-	Phone    string         `json:"phone,omitempty"` // to call, from the site's list and never from the paper
+	Phone    string         `json:"phone,omitempty"` // for calling back; from the supplier list, never from the document
 	// Expired is set if Account is on file but no longer valid.
 	Expired bool `json:"expired,omitempty"`
 	// Others lists further new accounts on the document. The answer applies to them too.
 	Others []string `json:"others,omitempty"`
 }
 
-// KnownAccount is an account that a supplier has.
+// KnownAccount is a bank account on file for a supplier.
 type KnownAccount struct {
 	Account string `json:"account"`
-	Trusted bool   `json:"trusted"` // the site's list or a person vouches for it
+	Trusted bool   `json:"trusted"` // confirmed by an imported list or a person
 	Expired bool   `json:"expired,omitempty"`
 }

@@ -5,49 +5,49 @@ import (
 	"time"
 )
 
-// WebhookSetting is an address of another system that is told what becomes of documents.
+// WebhookSetting configures a webhook, which notifies another system of document state changes.
 type WebhookSetting struct {
 	Name string `json:"name"`
 	URL  string `json:"url"`
-	// States are those a document must have reached to be told of; none: review, done,
-	// failed, held and erased.
+	// States lists the document states that trigger a message. The default is review, done, failed, held and
+	// erased.
 	States []State  `json:"states,omitempty"`
-	Types  []string `json:"types,omitempty"` // of documents; none: all
-	// Private are the addresses within the site that the URL may lead to: 10.0.0.5 or
-	// 10.0.0.0/24. None: public ones only.
+	Types  []string `json:"types,omitempty"` // document types; empty for all
+	// Private lists the private addresses that URL may resolve to, such as 10.0.0.5 or 10.0.0.0/24. If it is
+	// empty, only public addresses are allowed.
 	Private []string `json:"private,omitempty"`
-	// OnlySure leaves values in doubt out of messages, which name them all the same.
+	// OnlySure omits unverified values from messages. Their names are still listed.
 	OnlySure bool   `json:"only_sure,omitempty"`
-	CA       string `json:"ca,omitempty"`     // PEM of the authority of the receiver's certificate; empty: those the system trusts
-	Paused   bool   `json:"paused,omitempty"` // nothing is sent until that ends, and nothing is lost
+	CA       string `json:"ca,omitempty"`     // PEM of the trusted CA; empty for the system roots
+	Paused   bool   `json:"paused,omitempty"` // delivery is paused; events are queued
 }
 
-// Webhook is such an address and how far it is.
+// Webhook is a webhook's settings and delivery status.
 type Webhook struct {
 	WebhookSetting
-	Secret  string            `json:"secret,omitempty"` // when it was just made: whsec_…
-	Off     string            `json:"off,omitempty"`    // why nothing is sent any more
-	Behind  int64             `json:"behind"`           // revisions of the log that it has not been asked about; -1: not known
-	Waiting int               `json:"waiting"`          // messages that it did not take and gets again
+	Secret  string            `json:"secret,omitempty"` // only when just generated: whsec_…
+	Off     string            `json:"off,omitempty"`    // why the webhook is disabled
+	Behind  int64             `json:"behind"`           // log revisions not yet processed; -1 if unknown
+	Waiting int               `json:"waiting"`          // failed messages awaiting a retry
 	GivenUp int               `json:"given_up,omitempty"`
-	Trouble string            `json:"trouble,omitempty"` // what it answered last, when that was no success
+	Trouble string            `json:"trouble,omitempty"` // error of the last attempt, if it failed
 	TakenAt *time.Time        `json:"taken_at,omitempty"`
-	Oldest  *time.Time        `json:"oldest,omitempty"` // when the oldest message was made that it has not taken
-	Latest  []WebhookDelivery `json:"latest,omitempty"` // what was sent last, the newest first
+	Oldest  *time.Time        `json:"oldest,omitempty"` // time of the oldest undelivered message
+	Latest  []WebhookDelivery `json:"latest,omitempty"` // recent deliveries, newest first
 }
 
-// WebhookDelivery is one message that was sent, and what the receiver answered.
+// WebhookDelivery is one delivery attempt and the receiver's response.
 type WebhookDelivery struct {
 	Document ID        `json:"document"`
 	Revision uint64    `json:"revision"`
 	State    State     `json:"state"`
 	At       time.Time `json:"at"`
-	Status   int       `json:"status,omitempty"` // HTTP; 0: there was no answer
+	Status   int       `json:"status,omitempty"` // HTTP status; 0 if there was no response
 	TookMS   int64     `json:"took_ms"`
-	Trouble  string    `json:"trouble,omitempty"` // empty: it was taken
+	Trouble  string    `json:"trouble,omitempty"` // error; empty on success
 }
 
-// String says how the receiver is, in a few words.
+// String returns a short summary of the delivery status.
 func (w Webhook) String() string {
 	late := ""
 	if w.Oldest != nil {
@@ -68,14 +68,14 @@ func (w Webhook) String() string {
 	return "all messages are taken"
 }
 
-// WebhookReplay has messages sent again.
+// WebhookReplay is a request to resend webhook messages.
 type WebhookReplay struct {
-	Since *time.Time `json:"since,omitempty"` // of documents that changed then or later; nil: go on where it stopped
+	Since *time.Time `json:"since,omitempty"` // resend changes from this time on; nil to resume where delivery stopped
 }
 
-// WebhookTrial is the answer to a message that says it is a test.
+// WebhookTrial is the result of sending a test message to a webhook.
 type WebhookTrial struct {
-	Status  int    `json:"status,omitempty"` // HTTP; 0: there was no answer
+	Status  int    `json:"status,omitempty"` // HTTP status; 0 if there was no response
 	TookMS  int64  `json:"took_ms"`
-	Trouble string `json:"trouble,omitempty"` // empty: it was taken
+	Trouble string `json:"trouble,omitempty"` // error; empty on success
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// lookConnections asks a running node how its connections to other systems are.
-func lookConnections(ctx context.Context, cfg config.Config, say sayFunc) {
+// checkConnections queries the running node for the status of its connections and reports one finding for each.
+func checkConnections(ctx context.Context, cfg config.Config, say reportFunc) {
 	a, err := node.LocalAccess(cfg.Data)
 	var c *client.Client
 	if err == nil {

@@ -1,5 +1,5 @@
-// Package doctor looks at all that a node needs, whether or not one runs, and says what
-// is wrong and what to do about it. It changes nothing.
+// Package doctor implements "recto doctor". It checks everything that a node needs, whether or not a node is
+// running, and reports each problem with its remedy. It changes nothing.
 package doctor
 
 import (
@@ -28,7 +28,7 @@ import (
 	"github.com/recto-edge/recto/node/record"
 )
 
-// Verdict is how a part looked to the doctor.
+// Verdict is the severity of a finding.
 type Verdict string
 
 // The verdicts.
@@ -38,14 +38,14 @@ const (
 	Bad  Verdict = "bad"
 )
 
-// Finding is what the doctor says about one part, and what to do.
+// Finding is the result of one diagnostic check, with the remedy if the check failed.
 type Finding struct {
 	Part    string  `json:"part"`
 	Verdict Verdict `json:"verdict"`
 	Text    string  `json:"text"`
 }
 
-// Examine looks at each part. It writes nothing but a probe object.
+// Examine runs all diagnostic checks and returns their findings. It writes only temporary probe objects.
 func Examine(ctx context.Context, cfg config.Config) []Finding {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
@@ -57,21 +57,21 @@ func Examine(ctx context.Context, cfg config.Config) []Finding {
 		say("config", Bad, "%v", err)
 		return out
 	}
-	say("config", Good, "data in %s", cfg.Data) // where a node listens says the node, or the port
-	running := lookNode(ctx, cfg, say)
-	lookDisk(cfg, say)
-	lookEncryption(cfg, say)
+	say("config", Good, "data in %s", cfg.Data) // checkNode or checkPort reports the listen address
+	running := checkNode(ctx, cfg, say)
+	checkDisk(cfg, say)
+	checkDiskEncryption(cfg, say)
 	if !running {
-		lookPort(cfg, say)
+		checkPort(cfg, say)
 	}
-	lookBlobs(ctx, cfg, running, say)
-	lookRefused(cfg, say)
+	checkBlobStore(ctx, cfg, running, say)
+	checkRefusedRevisions(cfg, say)
 	if running {
-		lookConnections(ctx, cfg, say)
+		checkConnections(ctx, cfg, say)
 	}
-	lookModels(ctx, cfg, say)
+	checkOCRModels(ctx, cfg, say)
 	for _, f := range cfg.Folder {
-		if err := writable(f.Path); err != nil {
+		if err := checkWritable(f.Path); err != nil {
 			say("folder", Bad, "%s: %v: make it, and let this user write to it", f.Path, err)
 			continue
 		}
@@ -80,10 +80,11 @@ func Examine(ctx context.Context, cfg config.Config) []Finding {
 	return out
 }
 
-type sayFunc func(part string, v Verdict, format string, args ...any)
+// reportFunc records a finding for a component, with a Printf-style message.
+type reportFunc func(part string, v Verdict, format string, args ...any)
 
-// lookNode asks a running node what it lacks, and says whether one runs.
-func lookNode(ctx context.Context, cfg config.Config, say sayFunc) bool {
+// checkNode reports the readiness of the local node, and returns true if a node is running.
+func checkNode(ctx context.Context, cfg config.Config, say reportFunc) bool {
 	a, err := node.LocalAccess(cfg.Data)
 	if err != nil {
 		say("node", Warn, "none has run in %s yet", cfg.Data)
@@ -110,7 +111,9 @@ func lookNode(ctx context.Context, cfg config.Config, say sayFunc) bool {
 	return true
 }
 
-func lookDisk(cfg config.Config, say sayFunc) {
+// checkDisk checks that the data directory, or its nearest existing parent, is writable and has enough free space
+// and inodes.
+func checkDisk(cfg config.Config, say reportFunc) {
 	dir := cfg.Data
 	for {
 		if _, err := os.Stat(dir); err == nil || dir == filepath.Dir(dir) {
@@ -118,18 +121,18 @@ func lookDisk(cfg config.Config, say sayFunc) {
 		}
 		dir = filepath.Dir(dir)
 	}
-	if err := writable(dir); err != nil {
+	if err := checkWritable(dir); err != nil {
 		say("data", Bad, "%s: %v: let this user write to it, or choose another folder with --data", dir, err)
 		return
 	}
-	free, files, err := durable.Room(dir)
+	free, files, err := durable.FreeBytesAndInodes(dir)
 	if err != nil {
 		say("disk", Bad, "%s: %v", dir, err)
 		return
 	}
 	room := fmt.Sprintf("%.1f GB", float64(free)/1e9)
-	if files >= 0 && files*durable.FileRoom < free {
-		free = files * durable.FileRoom
+	if files >= 0 && files*durable.BytesPerInode < free {
+		free = files * durable.BytesPerInode
 		room += fmt.Sprintf(" and places for %d files", files)
 	}
 	verdict, remedy := Good, ""
@@ -142,7 +145,8 @@ func lookDisk(cfg config.Config, say sayFunc) {
 	say("disk", verdict, "%s free at %s%s", room, dir, remedy)
 }
 
-func writable(dir string) error {
+// checkWritable creates and deletes a temporary file in dir.
+func checkWritable(dir string) error {
 	f, err := os.CreateTemp(dir, ".doctor-*")
 	if err != nil {
 		return err
@@ -150,7 +154,8 @@ func writable(dir string) error {
 	return errors.Join(f.Close(), os.Remove(f.Name()))
 }
 
-func lookPort(cfg config.Config, say sayFunc) {
+// checkPort checks that the configured listen address is free.
+func checkPort(cfg config.Config, say reportFunc) {
 	l, err := net.Listen("tcp", cfg.Listen)
 	if err != nil {
 		say("port", Bad, "%v: another program has it; stop that, or choose another with --listen", err)
@@ -163,7 +168,9 @@ func lookPort(cfg config.Config, say sayFunc) {
 	say("port", Good, "%s is free", cfg.Listen)
 }
 
-func lookBlobs(ctx context.Context, cfg config.Config, running bool, say sayFunc) {
+// checkBlobStore checks that the configured S3 or Azure store can be written and read. A local file store is left
+// to the running node.
+func checkBlobStore(ctx context.Context, cfg config.Config, running bool, say reportFunc) {
 	if cfg.Blob.Kind == "files" {
 		if running {
 			say("blobs", Good, "files, checked by the running node")
@@ -183,13 +190,13 @@ func lookBlobs(ctx context.Context, cfg config.Config, running bool, say sayFunc
 		return
 	}
 	say("blobs", Good, "bucket %s at %s can be written and read", cfg.Blob.S3.Bucket, cfg.Blob.S3.Endpoint)
-	if answers.Google(cfg.Blob.S3.Endpoint) {
+	if answers.IsGoogle(cfg.Blob.S3.Endpoint) {
 		say("blobs", Good, "Google keeps erased files for 7 days unless soft delete is off: gcloud storage buckets update gs://%s --clear-soft-delete", cfg.Blob.S3.Bucket)
 	}
 }
 
-// lookRefused names what could not be archived or copied.
-func lookRefused(cfg config.Config, say sayFunc) {
+// checkRefusedRevisions reports the revisions that could not be archived or copied.
+func checkRefusedRevisions(cfg config.Config, say reportFunc) {
 	refused, err := record.ReadRefused(cfg.Data)
 	if err != nil {
 		say("records", Warn, "%v", err)
@@ -199,9 +206,9 @@ func lookRefused(cfg config.Config, say sayFunc) {
 	}
 }
 
-// lookModels reads one line of nothing, which loads the runtime library and
-// the detector: what fails on a system that forbids to run anonymous files.
-func lookModels(ctx context.Context, cfg config.Config, say sayFunc) {
+// checkOCRModels runs OCR on a small dummy image, which loads the runtime library and the text detector. This
+// fails on systems that forbid executing anonymous files.
+func checkOCRModels(ctx context.Context, cfg config.Config, say reportFunc) {
 	picture := image.NewGray(image.Rect(0, 0, 320, 64))
 	for i := range picture.Pix {
 		picture.Pix[i] = 0xff
@@ -210,7 +217,7 @@ func lookModels(ctx context.Context, cfg config.Config, say sayFunc) {
 	var file bytes.Buffer
 	err := png.Encode(&file, picture)
 	if err == nil {
-		err = readOnce(ctx, cfg, file.Bytes())
+		err = extractOnce(ctx, cfg, file.Bytes())
 	}
 	if err != nil {
 		say("models", Bad, "%v", err)
@@ -219,7 +226,8 @@ func lookModels(ctx context.Context, cfg config.Config, say sayFunc) {
 	say("models", Good, "loaded, a picture was read")
 }
 
-func readOnce(ctx context.Context, cfg config.Config, file []byte) error {
+// extractOnce opens a temporary reader and runs extraction on file, discarding the result.
+func extractOnce(ctx context.Context, cfg config.Config, file []byte) error {
 	r, err := reader.Open(reader.Config{Limits: cfg.Limits.Reading(), Languages: cfg.Reading.Languages, Parallel: 1})
 	if err != nil {
 		return err

@@ -17,14 +17,14 @@ func TestExamine_NamesRefusedRecords(t *testing.T) {
 	say := func(part string, v Verdict, format string, args ...any) {
 		got = append(got, fmt.Sprintf("%s %s "+format, append([]any{part, v}, args...)...))
 	}
-	if lookRefused(cfg, say); len(got) != 0 {
+	if checkRefusedRevisions(cfg, say); len(got) != 0 {
 		t.Errorf("nothing was refused: %q", got)
 	}
 	list := `[{"sink":"archive","document":"abc","revision":3,"reason":"not allowed","since":"2026-12-20T01:02:03Z","tries":2}]`
 	if err := os.WriteFile(filepath.Join(cfg.Data, "refused.json"), []byte(list), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if lookRefused(cfg, say); len(got) != 1 || !strings.Contains(got[0], "warn archive refuses revision 3 of document abc") || !strings.Contains(got[0], "not allowed") {
+	if checkRefusedRevisions(cfg, say); len(got) != 1 || !strings.Contains(got[0], "warn archive refuses revision 3 of document abc") || !strings.Contains(got[0], "not allowed") {
 		t.Errorf("got %q", got)
 	}
 }

@@ -12,31 +12,31 @@ import (
 	"github.com/recto-edge/recto/node/config"
 )
 
-// lookEncryption says whether the disk of the data folder is encrypted, as far as Linux tells.
-func lookEncryption(cfg config.Config, say sayFunc) {
+// checkDiskEncryption reports whether the data directory's disk is encrypted, as far as Linux exposes that.
+func checkDiskEncryption(cfg config.Config, say reportFunc) {
 	dir, err := filepath.Abs(cfg.Data)
 	if err != nil {
 		return
 	}
-	device := deviceOf(dir)
+	device := blockDeviceOf(dir)
 	switch {
 	case device == "":
 		say("encryption", Good, "this system does not tell whether the disk of %s is encrypted", dir)
-	case encrypted(device):
+	case isEncrypted(device):
 		say("encryption", Good, "the disk of %s is encrypted", dir)
 	default:
 		say("encryption", Warn, "the disk of %s is not encrypted: who takes it away can read all documents", dir)
 	}
 }
 
-// deviceOf gives the folder of /sys that describes the block device on which dir lies, or "".
-func deviceOf(dir string) string {
+// blockDeviceOf returns the sysfs directory of the block device that holds dir, or "".
+func blockDeviceOf(dir string) string {
 	f, err := os.Open("/proc/self/mountinfo")
 	if err != nil {
 		return ""
 	}
 	defer f.Close()
-	source := sourceOf(f, dir)
+	source := mountSourceOf(f, dir)
 	var s syscall.Stat_t
 	if !strings.HasPrefix(source, "/dev/") || syscall.Stat(source, &s) != nil {
 		return ""
@@ -49,8 +49,9 @@ func deviceOf(dir string) string {
 	return found
 }
 
-// sourceOf gives what is mounted where dir really lies, by a table in the form of mountinfo.
-func sourceOf(mounts io.Reader, dir string) (source string) {
+// mountSourceOf returns the source of the mount that contains dir after resolving symlinks. mounts has the format
+// of /proc/self/mountinfo.
+func mountSourceOf(mounts io.Reader, dir string) (source string) {
 	if target, err := filepath.EvalSymlinks(dir); err == nil {
 		dir = target
 	}
@@ -62,15 +63,15 @@ func sourceOf(mounts io.Reader, dir string) (source string) {
 			continue
 		}
 		at := strings.ReplaceAll(strings.TrimSuffix(mount[4], "/"), `\040`, " ")
-		if len(at) >= longest && (dir == at || strings.HasPrefix(dir, at+"/")) { // a later one covers an earlier one
+		if len(at) >= longest && (dir == at || strings.HasPrefix(dir, at+"/")) { // a later mount hides an earlier one
 			longest, source = len(at), what[1]
 		}
 	}
 	return source
 }
 
-// encrypted says whether dm-crypt (LUKS) stands anywhere between a device and its disks.
-func encrypted(device string) bool {
+// isEncrypted reports whether dm-crypt (LUKS) lies between a device and each of its underlying disks.
+func isEncrypted(device string) bool {
 	if uuid, err := os.ReadFile(filepath.Join(device, "dm", "uuid")); err == nil && strings.HasPrefix(string(uuid), "CRYPT-") {
 		return true
 	}
@@ -79,7 +80,7 @@ func encrypted(device string) bool {
 		return false
 	}
 	for _, b := range below {
-		if at, err := filepath.EvalSymlinks(b); err != nil || !encrypted(at) {
+		if at, err := filepath.EvalSymlinks(b); err != nil || !isEncrypted(at) {
 			return false
 		}
 	}

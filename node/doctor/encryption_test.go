@@ -40,11 +40,11 @@ func TestEncrypted(t *testing.T) {
 	below("half", "crypt0")
 	below("half", "sdb")
 	for device, want := range map[string]bool{"sda": false, "crypt0": true, "whole": true, "half": false} {
-		if got := encrypted(filepath.Join(root, device)); got != want {
+		if got := isEncrypted(filepath.Join(root, device)); got != want {
 			t.Errorf("%s: %v", device, got)
 		}
 	}
-	if at := deviceOf("/proc"); at != "" {
+	if at := blockDeviceOf("/proc"); at != "" {
 		t.Errorf("/proc lies on %s", at)
 	}
 }
@@ -65,7 +65,7 @@ func TestSourceOf(t *testing.T) {
 	at := strings.ReplaceAll(root+"/second disk", " ", `\040`)
 	mounts := "1 0 8:1 / / rw - ext4 /dev/mapper/root rw\n2 1 0:9 / " + at + " rw - autofs systemd-1 rw\n3 2 8:17 / " + at + " rw - ext4 /dev/sdb1 rw\n"
 	for dir, want := range map[string]string{root + "/data": "/dev/sdb1", root: "/dev/mapper/root"} {
-		if got := sourceOf(strings.NewReader(mounts), dir); got != want {
+		if got := mountSourceOf(strings.NewReader(mounts), dir); got != want {
 			t.Errorf("%s lies on %s, want %s", dir, got, want)
 		}
 	}

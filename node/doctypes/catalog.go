@@ -1,8 +1,7 @@
-// Package doctypes owns the catalogue of document types: those that Recto ships, and
-// over them those that an admin added. It is asked for with every document, so a
-// change needs no restart, and a type is parsed once after each change. It guarantees
-// that what is added is valid, that a type which was stored once always loads, and that
-// a change can be taken back. Trials says what a change does before it is made.
+// Package doctypes implements the catalogue of document types: the built-in types, overridden by those that an
+// administrator added. The catalogue is consulted for every document, so changes need no restart; a type is parsed
+// once per change. Added types are validated, a stored type always loads, and changes can be reverted. DryRunner
+// shows the effect of a change before it is saved.
 package doctypes
 
 import (
@@ -18,8 +17,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
-// kind is the section of the control state that holds document types.
-const kind = "type"
+// typeKind is the section of the control state that holds document types.
+const typeKind = "type"
 
 // State is the replicated control state.
 type State interface {
@@ -29,24 +28,25 @@ type State interface {
 	Delete(ctx context.Context, kind, key string) error
 }
 
-// Catalogue is the document types of a site. Its methods may be called from any
-// goroutine.
+// Catalogue holds the built-in and custom document types. It is safe for concurrent use.
 type Catalogue struct {
 	state State
 
 	mu     sync.Mutex
-	parsed map[string]parsedType // those that an admin put, until their text changes
+	parsed map[string]parsedType // cache of custom types, valid until their JSON changes
 }
 
+// parsedType is a cached document type with the JSON that it was parsed from.
 type parsedType struct {
 	raw []byte
 	doc.Type
 }
 
-// New makes the catalogue that is kept in state.
+// New returns a catalogue that is stored in state.
 func New(state State) *Catalogue { return &Catalogue{state: state, parsed: map[string]parsedType{}} }
 
-func (c *Catalogue) parse(name string, raw []byte) (doc.Type, error) {
+// parseCached decodes a stored type, reusing the cached result if raw is unchanged.
+func (c *Catalogue) parseCached(name string, raw []byte) (doc.Type, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if known, ok := c.parsed[name]; ok && bytes.Equal(known.raw, raw) {
@@ -60,14 +60,14 @@ func (c *Catalogue) parse(name string, raw []byte) (doc.Type, error) {
 	return t, nil
 }
 
-// List gives all types by name.
+// List returns all document types, sorted by name.
 func (c *Catalogue) List(context.Context) ([]doc.Type, error) {
 	byName := map[string]doc.Type{}
 	for _, t := range types.Shipped() {
 		byName[t.Name] = t
 	}
-	for name, raw := range c.state.List(kind) {
-		t, err := c.parse(name, raw)
+	for name, raw := range c.state.List(typeKind) {
+		t, err := c.parseCached(name, raw)
 		if err != nil {
 			return nil, err
 		}
@@ -81,7 +81,7 @@ func (c *Catalogue) List(context.Context) ([]doc.Type, error) {
 	return out, nil
 }
 
-// Get gives one type or NotFound.
+// Get returns the named document type. Errors: NotFound.
 func (c *Catalogue) Get(ctx context.Context, name string) (doc.Type, error) {
 	all, err := c.List(ctx)
 	if err != nil {
@@ -90,7 +90,7 @@ func (c *Catalogue) Get(ctx context.Context, name string) (doc.Type, error) {
 	return types.Find(all, name)
 }
 
-// Put adds or replaces a type.
+// Put validates a document type, adds or replaces it, and records the change in the type's history.
 func (c *Catalogue) Put(ctx context.Context, t doc.Type, by string) error {
 	if err := t.Validate(); err != nil {
 		return err
@@ -99,30 +99,31 @@ func (c *Catalogue) Put(ctx context.Context, t doc.Type, by string) error {
 	if err != nil {
 		return fmt.Errorf("document type %s: %w", t.Name, err)
 	}
-	before, version, ok := c.state.Get(kind, t.Name)
-	if ok && len(c.changes(t.Name)) == 0 { // put before changes were remembered
-		if old, err := c.parse(t.Name, before); err == nil {
-			c.keep(ctx, doc.TypeChange{Type: old})
+	before, version, ok := c.state.Get(typeKind, t.Name)
+	if ok && len(c.changeKeys(t.Name)) == 0 { // the stored type has no history yet
+		if old, err := c.parseCached(t.Name, before); err == nil {
+			c.recordChange(ctx, doc.TypeChange{Type: old})
 		}
 	}
-	if err := c.state.Put(ctx, kind, t.Name, raw, version); err != nil {
+	if err := c.state.Put(ctx, typeKind, t.Name, raw, version); err != nil {
 		return err
 	}
-	c.keep(ctx, doc.TypeChange{By: by, Type: t})
+	c.recordChange(ctx, doc.TypeChange{By: by, Type: t})
 	return nil
 }
 
-// Delete removes a type that was put; a shipped one under it comes back.
+// Delete removes a custom type. A built-in type of the same name becomes active again. Built-in types cannot be
+// deleted.
 func (c *Catalogue) Delete(ctx context.Context, name, by string) error {
-	if raw, _, ok := c.state.Get(kind, name); ok {
-		old, err := c.parse(name, raw)
+	if raw, _, ok := c.state.Get(typeKind, name); ok {
+		old, err := c.parseCached(name, raw)
 		if err != nil {
 			old = doc.Type{Name: name}
 		}
-		if err := c.state.Delete(ctx, kind, name); err != nil {
+		if err := c.state.Delete(ctx, typeKind, name); err != nil {
 			return err
 		}
-		c.keep(ctx, doc.TypeChange{By: by, Removed: true, Type: old})
+		c.recordChange(ctx, doc.TypeChange{By: by, Removed: true, Type: old})
 		return nil
 	}
 	if _, err := types.Find(types.Shipped(), name); err != nil {
@@ -131,7 +132,7 @@ func (c *Catalogue) Delete(ctx context.Context, name, by string) error {
 	return doc.Errorf(doc.Conflict, "document type %s is shipped with Recto and cannot be removed; put one of the same name over it", name)
 }
 
-// Has says whether there is a type of this name.
+// Has reports whether a document type with this name exists.
 func (c *Catalogue) Has(name string) bool {
 	_, err := c.Get(context.Background(), name)
 	return err == nil

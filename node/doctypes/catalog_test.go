@@ -13,7 +13,7 @@ func TestStoredTypesLoadWithAnyHint(t *testing.T) {
 	state := authtest.New()
 	types := New(state)
 	raw := `{"name":"note","fields":[{"name":"who","type":"name","hint":"somewhere"}]}`
-	if err := state.Put(t.Context(), kind, "note", []byte(raw), 0); err != nil {
+	if err := state.Put(t.Context(), typeKind, "note", []byte(raw), 0); err != nil {
 		t.Fatal(err)
 	}
 	stored, err := types.Get(t.Context(), "note")
@@ -32,7 +32,7 @@ func TestTypes_AreParsedOnceAChange(t *testing.T) {
 	types := New(state)
 	put := func(title string, version uint64) {
 		raw := fmt.Appendf(nil, `{"name":"permit","title":%q,"fields":[{"name":"number","type":"text"}]}`, title)
-		if err := state.Put(t.Context(), kind, "permit", raw, version); err != nil {
+		if err := state.Put(t.Context(), typeKind, "permit", raw, version); err != nil {
 			t.Fatal(err)
 		}
 	}

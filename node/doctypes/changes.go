@@ -12,29 +12,30 @@ import (
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
-// kindChange is the section of the control state that remembers how types changed:
-// one value a change, under type/time.
+// kindChange is the section of the control state that holds the history of types, with one value per change under
+// the key type/time.
 const kindChange = "type_change"
 
-// maxChanges is how many changes of a type are remembered.
+// maxChanges is the number of history entries kept per type.
 const maxChanges = 30
 
-// keep remembers a change. One that is not remembered is none the less made.
-func (c *Catalogue) keep(ctx context.Context, change doc.TypeChange) {
+// recordChange adds a change to a type's history and trims the history to maxChanges. It ignores errors, because
+// the change itself has already been made.
+func (c *Catalogue) recordChange(ctx context.Context, change doc.TypeChange) {
 	change.At, change.Digest = time.Now().UTC(), change.Type.Revision()
 	raw, err := json.Marshal(change)
 	if err != nil {
 		return
 	}
 	_ = c.state.Put(ctx, kindChange, fmt.Sprintf("%s/%020d", change.Type.Name, change.At.UnixNano()), raw, 0)
-	keys := c.changes(change.Type.Name)
+	keys := c.changeKeys(change.Type.Name)
 	for _, key := range keys[:max(0, len(keys)-maxChanges)] {
 		_ = c.state.Delete(ctx, kindChange, key)
 	}
 }
 
-// changes gives the keys of a type's changes, the oldest first.
-func (c *Catalogue) changes(name string) []string {
+// changeKeys returns the keys of a type's history entries, oldest first.
+func (c *Catalogue) changeKeys(name string) []string {
 	var keys []string
 	for key := range c.state.List(kindChange) {
 		if strings.HasPrefix(key, name+"/") {
@@ -45,12 +46,11 @@ func (c *Catalogue) changes(name string) []string {
 	return keys
 }
 
-// Changes gives how a type changed, the latest first. A shipped one ends with how it
-// was shipped.
+// Changes returns a type's history, newest first. For a built-in type the last entry is the built-in definition.
 func (c *Catalogue) Changes(_ context.Context, name string) ([]doc.TypeChange, error) {
 	out := []doc.TypeChange{}
 	all := c.state.List(kindChange)
-	for _, key := range c.changes(name) {
+	for _, key := range c.changeKeys(name) {
 		var change doc.TypeChange
 		if err := json.Unmarshal(all[key], &change); err != nil {
 			return nil, fmt.Errorf("change %s of a document type: %w", key, err)
@@ -67,7 +67,7 @@ func (c *Catalogue) Changes(_ context.Context, name string) ([]doc.TypeChange, e
 	return out, nil
 }
 
-// PutBack makes a type what it was after one of its changes.
+// PutBack reverts a type to the version in its history that has the given digest.
 func (c *Catalogue) PutBack(ctx context.Context, name, digest, by string) error {
 	all, err := c.Changes(ctx, name)
 	if err != nil {
@@ -77,7 +77,7 @@ func (c *Catalogue) PutBack(ctx context.Context, name, digest, by string) error 
 	if i < 0 {
 		return doc.Errorf(doc.NotFound, "document type %s never was %s", name, digest)
 	}
-	if all[i].At.IsZero() { // as shipped: later versions of Recto may bring a better one
+	if all[i].At.IsZero() { // the built-in version: drop the override so that upgrades apply
 		return c.Delete(ctx, name, by)
 	}
 	return c.Put(ctx, all[i].Type, by)

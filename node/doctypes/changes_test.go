@@ -99,7 +99,7 @@ func TestTrialSaysWhatAChangeDoes(t *testing.T) {
 		s.rows = append(s.rows, doc.Record{Arrival: doc.Arrival{ID: doc.ID(name), Name: name}, Result: &doc.Result{Type: "permit"}})
 	}
 	s.rows[1].Review = &doc.Review{Type: "permit", Labels: map[string]string{"number": "A2"}}
-	trials := Trials{Types: c, Documents: s, Reader: s}
+	trials := DryRunner{Types: c, Documents: s, Reader: s}
 	got, err := trials.Try(t.Context(), permit("Parking permit"), "")
 	if err != nil || got.Documents != 3 || got.Same != 1 || got.Better != 1 || got.Worse != 1 || got.Changed[0].Name != "worse" {
 		t.Errorf("trial %+v, %v", got, err)

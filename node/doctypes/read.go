@@ -8,16 +8,17 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// maxRead is how many documents a trial shows with all that would be read of them.
-const maxRead = 5
+// maxSamples is the number of documents for which a dry run shows all extracted values.
+const maxSamples = 5
 
-// read gives all that draft would have read of its examples and, up to maxRead, of further documents of
-// the list on which it finds at least half of its fields: of a new type nobody knows yet which those are.
-func (t Trials) read(ctx context.Context, draft doc.Type, examples []doc.ID, more []doc.Summary) []doc.TriedDocument {
+// extractSamples returns all values that draft extracts from up to maxSamples documents: first the examples, then
+// those in more on which it finds at least half of its fields. The threshold is needed because no documents are
+// assigned to a new type yet.
+func (t DryRunner) extractSamples(ctx context.Context, draft doc.Type, examples []doc.ID, more []doc.Summary) []doc.TriedDocument {
 	var out []doc.TriedDocument
 	seen := map[doc.ID]bool{}
 	add := func(id doc.ID, least int) {
-		if seen[id] || len(out) == maxRead || ctx.Err() != nil {
+		if seen[id] || len(out) == maxSamples || ctx.Err() != nil {
 			return
 		}
 		seen[id] = true
@@ -32,11 +33,11 @@ func (t Trials) read(ctx context.Context, draft doc.Type, examples []doc.ID, mor
 		d := doc.TriedDocument{ID: id, Name: r.Name, Verdict: doc.SameAsBefore}
 		found := 0
 		for _, spec := range draft.Fields {
-			f := doc.TriedField{Name: spec.Name, Now: shown(res, spec), Verdict: doc.SameAsBefore}
+			f := doc.TriedField{Name: spec.Name, Now: displayValue(res, spec), Verdict: doc.SameAsBefore}
 			switch {
 			case f.Now == "" && spec.Required:
 				f.Verdict = doc.Worse
-			case accepted(res, spec.Name):
+			case isAccepted(res, spec.Name):
 				f.Verdict = doc.Better
 			}
 			if f.Now != "" {
@@ -57,8 +58,9 @@ func (t Trials) read(ctx context.Context, draft doc.Type, examples []doc.ID, mor
 	return out
 }
 
-// shown writes a value for people: with its unit or currency, and a table as its rows.
-func shown(r doc.Result, spec doc.FieldSpec) string {
+// displayValue formats a field's values for display, one per line, with unit or currency. A table is shown as one
+// line per row.
+func displayValue(r doc.Result, spec doc.FieldSpec) string {
 	var out []string
 	for _, f := range r.Fields {
 		if f.Name != spec.Name {
@@ -78,6 +80,7 @@ func shown(r doc.Result, spec doc.FieldSpec) string {
 	return strings.Join(out, "\n")
 }
 
+// withUnit returns a field's value followed by its unit or currency, if any.
 func withUnit(f doc.Field) string {
 	return strings.TrimSpace(f.Value + " " + cmp.Or(f.Unit, f.Currency))
 }

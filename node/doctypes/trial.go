@@ -8,55 +8,56 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Documents is the way to documents that are there.
+// Documents provides read access to stored documents.
 type Documents interface {
 	List(ctx context.Context, q doc.Query) (doc.List, error)
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
 }
 
-// Reader reads a document as a type that nobody stored.
+// Reader extracts a document's fields using a type definition that need not be stored.
 type Reader interface {
 	AnswerAs(ctx context.Context, r doc.Record, t doc.Type) (doc.Result, error)
 }
 
-// Trials finds out what a changed type does, before it is stored.
-type Trials struct {
+// DryRunner tests a new or changed document type on existing documents before the type is saved.
+type DryRunner struct {
 	Types     *Catalogue
 	Documents Documents
 	Reader    Reader
-	// Through says how many of the latest documents of a stored type would have needed nobody, were it as
-	// draft has it; nil: nobody knows.
+	// Through counts how many recent documents of a stored type would be processed straight through under draft.
+	// It may be nil.
 	Through func(ctx context.Context, draft doc.Type) (doc.TypeThrough, error)
-	// Drafts gives a described type what an example says of it; nil: nothing.
+	// Drafts completes a described type from an example document. It may be nil.
 	Drafts func(ctx context.Context, t doc.Type, example doc.ID) (doc.Type, error)
-	// Again has documents read again that wait and may be of a stored type, but for some, and counts them; nil: none.
+	// Again reprocesses the waiting documents that may be of a stored type, except those in but, and returns their
+	// number. It may be nil.
 	Again func(ctx context.Context, typeName, by string, but ...doc.ID) (int, error)
 }
 
-// ReadAgain has documents read again that wait and may be of a type which was just stored, but for some, and counts them.
-func (t Trials) ReadAgain(ctx context.Context, typeName, by string, but ...doc.ID) (int, error) {
+// ReadAgain reprocesses the waiting documents that may be of a newly stored type, except those in but, and returns
+// their number.
+func (t DryRunner) ReadAgain(ctx context.Context, typeName, by string, but ...doc.ID) (int, error) {
 	if t.Again == nil {
 		return 0, nil
 	}
 	return t.Again(ctx, typeName, by, but...)
 }
 
-// Draft gives a type that somebody described the captions and kinds that its values have on an example.
-func (t Trials) Draft(ctx context.Context, described doc.Type, example doc.ID) (doc.Type, error) {
+// Draft completes a type described by a user with the labels and value types found on an example document.
+func (t DryRunner) Draft(ctx context.Context, described doc.Type, example doc.ID) (doc.Type, error) {
 	if t.Drafts == nil {
 		return described, nil
 	}
 	return t.Drafts(ctx, described, example)
 }
 
-// MaxTried is how many documents a trial reads at most.
+// MaxTried is the maximum number of documents in a dry run.
 const MaxTried = 50
 
-// Try reads the latest documents of the type as they are read now and as draft has it,
-// and compares. It stops when ctx ends, with what it has by then. A type that is new is
-// tried on documents of type like, or of any; one that is made from examples is read on these, and there
-// is nothing to compare.
-func (t Trials) Try(ctx context.Context, draft doc.Type, like string, examples ...doc.ID) (doc.TypeTrial, error) {
+// Try extracts the type's latest documents with both the current definition and draft, and compares the results.
+// If ctx ends, it returns the results so far. A new type is tested on documents of the type like, or of any type
+// if like is empty. A new type with examples is only extracted, without a comparison.
+func (t DryRunner) Try(ctx context.Context, draft doc.Type, like string, examples ...doc.ID) (doc.TypeTrial, error) {
 	out := doc.TypeTrial{Changed: []doc.TriedDocument{}}
 	if err := draft.Validate(); err != nil {
 		return out, err
@@ -75,7 +76,7 @@ func (t Trials) Try(ctx context.Context, draft doc.Type, like string, examples .
 	if err != nil {
 		return out, err
 	}
-	if out.Read = t.read(ctx, draft, examples, list.Documents); fresh && len(examples) > 0 {
+	if out.Read = t.extractSamples(ctx, draft, examples, list.Documents); fresh && len(examples) > 0 {
 		out.Documents, out.Of = len(out.Read), len(out.Read)
 		return out, nil
 	}
@@ -88,12 +89,12 @@ func (t Trials) Try(ctx context.Context, draft doc.Type, like string, examples .
 	}
 	out.Of = min(list.Matched, MaxTried)
 	for _, row := range list.Documents {
-		tried, ok, err := t.tryOne(ctx, row, now, draft)
+		tried, ok, err := t.compareDocument(ctx, row, now, draft)
 		if ctx.Err() != nil {
 			break
 		}
 		if err != nil || !ok {
-			continue // encrypted, erased meanwhile, never read: nothing to compare
+			continue // encrypted, erased or never processed: nothing to compare
 		}
 		out.Documents++
 		switch tried.Verdict {
@@ -109,16 +110,18 @@ func (t Trials) Try(ctx context.Context, draft doc.Type, like string, examples .
 		}
 		out.Changed = append(out.Changed, tried)
 	}
-	slices.SortStableFunc(out.Changed, func(a, b doc.TriedDocument) int { return cmp.Compare(rank(a.Verdict), rank(b.Verdict)) })
+	slices.SortStableFunc(out.Changed, func(a, b doc.TriedDocument) int { return cmp.Compare(verdictRank(a.Verdict), verdictRank(b.Verdict)) })
 	return out, nil
 }
 
-// rank sorts verdicts: what needs a look first.
-func rank(v doc.Verdict) int {
+// verdictRank returns the sort position of a verdict, the worst first.
+func verdictRank(v doc.Verdict) int {
 	return slices.Index([]doc.Verdict{doc.Worse, doc.Different, doc.Better, doc.SameAsBefore}, v)
 }
 
-func (t Trials) tryOne(ctx context.Context, row doc.Summary, now, draft doc.Type) (doc.TriedDocument, bool, error) {
+// compareDocument extracts one document with the types now and draft and returns the differences. It returns false
+// if the document has no result or was split into parts.
+func (t DryRunner) compareDocument(ctx context.Context, row doc.Summary, now, draft doc.Type) (doc.TriedDocument, bool, error) {
 	out := doc.TriedDocument{ID: row.ID, Name: cmp.Or(row.Headline, row.Name), Verdict: doc.SameAsBefore}
 	r, err := t.Documents.Get(ctx, row.ID)
 	if err != nil || r.Result == nil || len(r.Children) > 0 {
@@ -138,17 +141,18 @@ func (t Trials) tryOne(ctx context.Context, row doc.Summary, now, draft doc.Type
 	if r.Review != nil && r.Review.Type == draft.Name {
 		labels = r.Review.Labels
 	}
-	out.Fields = differences(before, after, labels)
+	out.Fields = diffFields(before, after, labels)
 	for _, f := range out.Fields {
-		if rank(f.Verdict) < rank(out.Verdict) {
+		if verdictRank(f.Verdict) < verdictRank(out.Verdict) {
 			out.Verdict = f.Verdict
 		}
 	}
 	return out, true, nil
 }
 
-// differences gives the values that differ. Tables count by how many rows they have.
-func differences(before, after doc.Result, labels map[string]string) []doc.TriedField {
+// diffFields returns the fields whose value or acceptance differs between two results, each with a verdict. Tables
+// are skipped.
+func diffFields(before, after doc.Result, labels map[string]string) []doc.TriedField {
 	var out []doc.TriedField
 	seen := map[string]bool{}
 	for _, f := range slices.Concat(after.Fields, before.Fields) {
@@ -157,7 +161,7 @@ func differences(before, after doc.Result, labels map[string]string) []doc.Tried
 		}
 		seen[f.Name] = true
 		was, is := doc.JoinValues(before.Values(f.Name)), doc.JoinValues(after.Values(f.Name))
-		sureBefore, sureNow := accepted(before, f.Name), accepted(after, f.Name)
+		sureBefore, sureNow := isAccepted(before, f.Name), isAccepted(after, f.Name)
 		if was == is && sureBefore == sureNow {
 			continue
 		}
@@ -165,23 +169,23 @@ func differences(before, after doc.Result, labels map[string]string) []doc.Tried
 		if label, ok := labels[f.Name]; ok {
 			d.Label = &label
 		}
-		if d.Verdict = judge(d, sureBefore, sureNow); d.Verdict != doc.SameAsBefore {
+		if d.Verdict = verdictFor(d, sureBefore, sureNow); d.Verdict != doc.SameAsBefore {
 			out = append(out, d)
 		}
 	}
 	return out
 }
 
-// judge says which of two readings is better: the one a person called right, else the
-// one that is sure.
-func judge(d doc.TriedField, sureBefore, sureNow bool) doc.Verdict {
+// verdictFor rates the change of a field. The value that matches the reviewer's label is better; otherwise the
+// accepted value is.
+func verdictFor(d doc.TriedField, sureBefore, sureNow bool) doc.Verdict {
 	if d.Label != nil {
 		switch right, was := d.Now == *d.Label, d.Before == *d.Label; {
 		case right && !was:
 			return doc.Better
 		case was && !right:
 			return doc.Worse
-		case !right: // both are wrong: the worse one is sure of it
+		case !right: // both are wrong: an accepted wrong value is worse
 			sureBefore, sureNow = sureNow, sureBefore
 			if sureBefore == sureNow {
 				return doc.SameAsBefore
@@ -199,7 +203,8 @@ func judge(d doc.TriedField, sureBefore, sureNow bool) doc.Verdict {
 	return doc.SameAsBefore
 }
 
-func accepted(r doc.Result, name string) bool {
+// isAccepted reports whether the result has the named field and all its values are accepted.
+func isAccepted(r doc.Result, name string) bool {
 	found := false
 	for _, f := range r.Fields {
 		if f.Name == name {

@@ -18,19 +18,20 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Questions that leave together: each is judged, paid for and written down as if it left alone,
-// and so is the file that carries them.
+// This file implements batched LLM requests. Each request is authorised, charged and logged as if it were sent
+// alone, and the file that carries the requests is logged too.
 
-// maxAnswers bounds the file of the answers to one batch.
-const maxAnswers = 32 << 20
+// maxBatchResponseBytes limits the size of a batch's result file.
+const maxBatchResponseBytes = 32 << 20
 
-// carrier is the source of requests that carry files of questions, or ask about them.
-const carrier = "file of questions"
+// batchFileSource is the Source of requests that upload or query batch files.
+const batchFileSource = "file of questions"
 
-const completions = "/chat/completions"
+const completionsPath = "/chat/completions"
 
-// priced gives a provider with the prices that hold for a question.
-func priced(p doc.Provider, batch bool) doc.Provider {
+// withBatchPrices returns p with its batch discount applied to the prices if batch is set, and p unchanged
+// otherwise.
+func withBatchPrices(p doc.Provider, batch bool) doc.Provider {
 	if !batch || p.Prices == nil || p.Prices.Batch <= 0 {
 		return p
 	}
@@ -39,7 +40,7 @@ func priced(p doc.Provider, batch bool) doc.Provider {
 	return p
 }
 
-// batchLine is a question as the file has it.
+// batchLine is one request in a batch input file (JSON Lines).
 type batchLine struct {
 	ID     string          `json:"custom_id"`
 	Method string          `json:"method"`
@@ -47,11 +48,11 @@ type batchLine struct {
 	Body   json.RawMessage `json:"body"`
 }
 
-// Upload lets questions out in one file called name, and gives what the provider calls that. Of
-// each question it notes the entry in the ledger, or why it was kept here. A line is called by its
-// index. After an error nothing has left, or it is not known.
+// Upload sends LLM requests to the provider as one batch file called name, and returns the provider's file ID, or
+// "" if all requests were refused. It stores in each line the number of its egress log entry or the reason for its
+// refusal. A line's custom_id is its index. After an error, either nothing was sent or the outcome is unknown.
 func (g *Gate) Upload(ctx context.Context, p doc.Provider, name string, lines []doc.BatchLine) (file string, err error) {
-	if err := g.open(ctx); err != nil {
+	if err := g.checkNotStopped(ctx); err != nil {
 		return "", err
 	}
 	if err := g.ledger.Begin(ctx); err != nil {
@@ -60,15 +61,15 @@ func (g *Gate) Upload(ctx context.Context, p doc.Provider, name string, lines []
 	var content bytes.Buffer
 	for i := range lines {
 		l := &lines[i]
-		if err := g.admit(ctx, p, l); err != nil {
+		if err := g.admitBatchLine(ctx, p, l); err != nil {
 			if doc.CodeOf(err) != doc.Forbidden {
 				return "", err
 			}
-			g.refused(p.Name, err)
+			g.countRefused(p.Name, err)
 			l.Refused = err.Error()
 			continue
 		}
-		raw, err := json.Marshal(batchLine{ID: fmt.Sprint(i), Method: http.MethodPost, URL: "/v1" + completions, Body: l.Body})
+		raw, err := json.Marshal(batchLine{ID: fmt.Sprint(i), Method: http.MethodPost, URL: "/v1" + completionsPath, Body: l.Body})
 		if err != nil {
 			return "", err
 		}
@@ -87,7 +88,7 @@ func (g *Gate) Upload(ctx context.Context, p doc.Provider, name string, lines []
 	if err = errors.Join(err, form.WriteField("purpose", "batch"), form.Close()); err != nil {
 		return "", err
 	}
-	raw, err := g.carry(ctx, p, http.MethodPost, "/files", form.FormDataContentType(), body.Bytes(), "a file of questions, each of which has an entry")
+	raw, err := g.sendControlRequest(ctx, p, http.MethodPost, "/files", form.FormDataContentType(), body.Bytes(), "a file of questions, each of which has an entry")
 	var got struct {
 		ID string `json:"id"`
 	}
@@ -97,14 +98,14 @@ func (g *Gate) Upload(ctx context.Context, p doc.Provider, name string, lines []
 	return got.ID, err
 }
 
-// admit judges and reserves one line, and writes it down.
-func (g *Gate) admit(ctx context.Context, p doc.Provider, l *doc.BatchLine) error {
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, strings.TrimSuffix(p.URL, "/")+completions, bytes.NewReader(l.Body))
+// admitBatchLine authorises one request of a batch, reserves its budget and logs its intent.
+func (g *Gate) admitBatchLine(ctx context.Context, p doc.Provider, l *doc.BatchLine) error {
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, strings.TrimSuffix(p.URL, "/")+completionsPath, bytes.NewReader(l.Body))
 	if err != nil {
 		return err
 	}
 	l.Sending.Provider, l.Sending.Model, l.Sending.Attempt, l.Sending.Batch = p.Name, p.Model, 1, true
-	allowed, err := g.judge(l.Sending, r)
+	allowed, err := g.authorise(l.Sending, r)
 	if err != nil {
 		return err
 	}
@@ -113,7 +114,7 @@ func (g *Gate) admit(ctx context.Context, p doc.Provider, l *doc.BatchLine) erro
 	if err != nil {
 		return err
 	}
-	number, err := g.ledger.intend(ctx, allowed)
+	number, err := g.ledger.logIntent(ctx, allowed)
 	if err != nil {
 		settle(0)
 		return err
@@ -125,21 +126,21 @@ func (g *Gate) admit(ctx context.Context, p doc.Provider, l *doc.BatchLine) erro
 	return nil
 }
 
-// Look asks a provider about a file or a batch of questions, which holds nothing of a document.
-// path is one below the provider's address.
+// Look sends a batch management request, such as a status query, that contains no document data. path is relative
+// to the provider's base URL.
 func (g *Gate) Look(ctx context.Context, p doc.Provider, method, path string, body []byte, why string) ([]byte, error) {
-	if err := g.open(ctx); err != nil {
+	if err := g.checkNotStopped(ctx); err != nil {
 		return nil, err
 	}
 	if err := g.ledger.Begin(ctx); err != nil {
 		return nil, err
 	}
-	return g.carry(ctx, p, method, path, "application/json", body, why)
+	return g.sendControlRequest(ctx, p, method, path, "application/json", body, why)
 }
 
-// carry sends a request that costs nothing by itself and gives the answer. Its bytes are not
-// kept: those of documents are with their own entries, and go with them.
-func (g *Gate) carry(ctx context.Context, p doc.Provider, method, path, media string, body []byte, why string) ([]byte, error) {
+// sendControlRequest logs and sends a request that is not billed itself, and returns the response body. The
+// request body is not stored, because document data is stored, and erased, with each request's own entry.
+func (g *Gate) sendControlRequest(ctx context.Context, p doc.Provider, method, path, media string, body []byte, why string) ([]byte, error) {
 	settings, err := g.settings.Get()
 	if err != nil {
 		return nil, err
@@ -148,22 +149,22 @@ func (g *Gate) carry(ctx context.Context, p doc.Provider, method, path, media st
 	if err != nil {
 		return nil, err
 	}
-	if err := leadsTo(p, r.URL); err != nil {
+	if err := checkProviderURL(p, r.URL); err != nil {
 		return nil, err
 	}
 	r.Header.Set("Content-Type", media)
 	sum := sha256.Sum256(body)
 	allowed := permit{provider: p, settings: settings, outcome: new(doc.SendingOutcome), sent: doc.Sent{
-		Sending: doc.Sending{Source: carrier, Why: why, Provider: p.Name, Model: p.Model, Form: doc.CloudText, Attempt: 1, Batch: true},
+		Sending: doc.Sending{Source: batchFileSource, Why: why, Provider: p.Name, Model: p.Model, Form: doc.CloudText, Attempt: 1, Batch: true},
 		To:      r.URL.Host, Settings: settings.Revision, BodySHA256: hex.EncodeToString(sum[:]), Bytes: len(body),
 	}}
-	f := &flight{g: g, p: allowed, settle: func(int64) {}, began: time.Now()}
-	if f.number, err = g.ledger.intend(ctx, allowed); err != nil {
+	f := &activeRequest{g: g, p: allowed, settleBudget: func(int64) {}, began: time.Now()}
+	if f.number, err = g.ledger.logIntent(ctx, allowed); err != nil {
 		return nil, err
 	}
 	f.p.body = body
-	ctx = f.start(ctx)
-	resp, err := f.carry(ctx, r)
+	ctx = f.register(ctx)
+	resp, err := f.roundTrip(ctx, r)
 	var raw []byte
 	if err == nil {
 		raw, err = io.ReadAll(resp.Body)
@@ -172,25 +173,25 @@ func (g *Gate) carry(ctx context.Context, p doc.Provider, method, path, media st
 	outcome := doc.SendingOutcome{}
 	switch {
 	case err != nil:
-		outcome.Error = plain(err)
+		outcome.Error = sanitisedError(err)
 	case resp.StatusCode >= http.StatusBadRequest:
-		outcome.Error = fmt.Sprintf("%s answered with status %d: %s", p.Name, resp.StatusCode, meaning(resp.StatusCode, p))
+		outcome.Error = fmt.Sprintf("%s answered with status %d: %s", p.Name, resp.StatusCode, statusAdvice(resp.StatusCode, p))
 	}
-	if _, unwritten := f.end(outcome); unwritten != nil {
+	if _, unwritten := f.finish(outcome); unwritten != nil {
 		g.cfg.Logger.Error("what came of a batch is not in the ledger", "provider", p.Name, "error", unwritten)
 	}
 	if outcome.Error != "" {
 		out := &doc.Error{Code: doc.Unavailable, Message: outcome.Error, Err: err}
-		if err == nil && refusing(resp.StatusCode) {
-			out.Code, out.Detail = doc.Invalid, codeOf(raw, resp.StatusCode)
+		if err == nil && isPermanentStatus(resp.StatusCode) {
+			out.Code, out.Detail = doc.Invalid, providerErrorCode(raw, resp.StatusCode)
 		}
 		return nil, out
 	}
 	return raw, nil
 }
 
-// refusing says whether a status means that the same request is refused the next time as well.
-func refusing(status int) bool {
+// isPermanentStatus reports whether an HTTP error status means that repeating the request would fail again.
+func isPermanentStatus(status int) bool {
 	switch status {
 	case http.StatusUnauthorized, http.StatusPaymentRequired, http.StatusForbidden, http.StatusRequestTimeout, http.StatusConflict, http.StatusTooManyRequests:
 		return false
@@ -198,27 +199,28 @@ func refusing(status int) bool {
 	return status < http.StatusInternalServerError
 }
 
-var codeForm = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9_.-]{0,60}$`)
+var errorCodePattern = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9_.-]{0,60}$`)
 
-// codeOf gives the provider's name for an error, or else the status. A text of its own is not taken: that may repeat
-// what was asked.
-func codeOf(raw []byte, status int) string {
+// providerErrorCode returns the error code in a provider's response, or else the HTTP status. It never returns the
+// provider's message, which may echo the prompt.
+func providerErrorCode(raw []byte, status int) string {
 	var said struct {
 		Error struct {
 			Code string `json:"code"`
 		} `json:"error"`
 	}
-	if json.Unmarshal(raw, &said) == nil && codeForm.MatchString(said.Error.Code) {
+	if json.Unmarshal(raw, &said) == nil && errorCodePattern.MatchString(said.Error.Code) {
 		return said.Error.Code
 	}
 	return fmt.Sprintf("status %d", status)
 }
 
-// Settle says what came of a line of a batch; without an answer it was not billed. It gives what the
-// line cost. Another member's line, or one from before a restart, stays counted at most.
-func (g *Gate) Settle(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.SendingOutcome) (doc.Cost, error) {
+// RecordOutcome records the outcome of a batch request, releases its budget reservation and returns its cost. A request
+// without a response is not billed. A request reserved by another node or before a restart stays charged at its
+// maximum.
+func (g *Gate) RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.SendingOutcome) (doc.Cost, error) {
 	if o.Cost.TokensIn > 0 || o.Cost.TokensOut > 0 {
-		o.Cost = g.cfg.Purse.Actual(priced(p, true), o.Cost)
+		o.Cost = g.cfg.Purse.ActualCost(withBatchPrices(p, true), o.Cost)
 	}
 	if l.Member != g.cfg.Member || l.Number == 0 {
 		return o.Cost, nil
@@ -230,6 +232,6 @@ func (g *Gate) Settle(ctx context.Context, p doc.Provider, l doc.BatchLine, o do
 	if settle != nil {
 		settle(o.Cost.Micros)
 	}
-	g.count(l.Sending, o)
-	return o.Cost, g.ledger.settle(ctx, permit{sent: doc.Sent{Sending: l.Sending}}, l.Number, o)
+	g.countSent(l.Sending, o)
+	return o.Cost, g.ledger.logOutcome(ctx, permit{sent: doc.Sent{Sending: l.Sending}}, l.Number, o)
 }

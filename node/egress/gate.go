@@ -1,8 +1,7 @@
-// Package egress owns the only way off the site for what documents hold. It guarantees
-// that nothing leaves unless an admin allowed it, that what leaves stands in the ledger
-// before its first byte does, that it goes only where the settings say, and that a stop
-// holds on all members within a second. What is asked, and what an answer is worth, is
-// none of its business.
+// Package egress implements the gate through which all document data is sent to LLM providers. Nothing is sent
+// unless an administrator has allowed it, every request is written to the egress log (the ledger) before its first
+// byte is sent, requests go only to the configured addresses, and an emergency stop takes effect on all nodes
+// within a second. The package neither builds prompts nor evaluates responses.
 package egress
 
 import (
@@ -18,56 +17,56 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Purse is the money for questions.
-type Purse interface {
-	// Most is an upper bound of what a question may cost; refused when there is none.
+// Budget prices LLM requests and enforces the spending limits.
+type Budget interface {
+	// Most returns an upper bound on a request's cost, or an error if no bound is known.
 	Most(p doc.Provider, body []byte) (doc.Cost, error)
-	Actual(p doc.Provider, used doc.Cost) doc.Cost
+	ActualCost(p doc.Provider, used doc.Cost) doc.Cost
 	Reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (settle func(micros int64), err error)
-	// Account is what this member has spent, and Resume takes it back after a restart.
+	// Account returns a snapshot of this node's spending, and Resume restores it after a restart.
 	Account() []byte
 	Resume(account []byte) error
-	Turn(ctx context.Context) error   // begins the next day; one member does it for all
-	Return(ctx context.Context) error // gives back what was not spent
-	// Lower gives back what was drawn of caps that have become less than that.
-	Lower(ctx context.Context, caps doc.CloudCaps) error
+	StartNextDay(ctx context.Context) error   // run by one node for the cluster
+	ReleaseUnspent(ctx context.Context) error // returns this node's unspent allowance
+	// ReleaseExcess returns the allowance drawn from limits that have since been lowered below that amount.
+	ReleaseExcess(ctx context.Context, caps doc.CloudCaps) error
 	Drawn(caps doc.CloudCaps) ([]doc.CapUse, error)
-	// Spent is what all questions of this day and month cost, at most.
+	// Spent returns an upper bound on the spending today and this month.
 	Spent() (doc.CloudSpent, error)
 }
 
-// Metrics counts questions to models by provider and what came of them.
+// Metrics counts LLM requests by provider and outcome.
 type Metrics interface {
 	Asked(provider, outcome string, tokensIn, tokensOut int, micros int64)
 }
 
-// Config says whose gate it is.
+// Config holds the dependencies of a Gate.
 type Config struct {
-	Member  string // its ID
-	Dir     string // of this member's own notes
+	Member  string // ID of this node
+	Dir     string // directory for this node's local state
 	State   State
 	Store   blob.Store
-	Purse   Purse
-	Silence func() time.Duration         // since the leader was heard
-	Key     func(provider string) string // of this member's configuration
-	Secrets State                        // sealed settings of all members; nil: none
-	// Duty says whether this member does now what one does for all; nil: never.
+	Purse   Budget
+	Silence func() time.Duration         // time since the last contact with the leader
+	Key     func(provider string) string // API key from this node's configuration
+	Secrets State                        // the cluster's encrypted settings; may be nil
+	// Duty reports whether this node currently holds the leader task. If it is nil, the node never does.
 	Duty func(context.Context) (duty context.Context, done func(), yes bool)
-	// Ask goes through the questions about a document, for a preview.
+	// Ask builds the LLM requests for a document, for a preview.
 	Ask func(context.Context, doc.ID) error
-	// Gone says whether a document was erased; nil: none was.
+	// Gone reports whether a document has been erased. It may be nil.
 	Gone func(doc.ID) bool
-	// Trouble says which models that are on do not answer, and why; nil: nobody knows.
+	// Trouble describes which enabled models are not responding, and why. It may be nil.
 	Trouble func() string
-	// Report is told how it stands when that changed, and whether all is well; "" while nobody is asked. It may be nil.
+	// Report is called with the status text and health whenever they change. The text is empty while no model is
+	// in use. It may be nil.
 	Report func(text string, well bool)
-	// Metrics counts questions; nil: nobody does.
+	// Metrics counts LLM requests. It may be nil.
 	Metrics Metrics
 	Logger  *slog.Logger
 }
 
-// Gate is the way off the site from this member. Its methods may be called from any
-// goroutine.
+// Gate authorises, logs and sends this node's outbound LLM requests. It is safe for concurrent use.
 type Gate struct {
 	cfg      Config
 	settings Settings
@@ -75,28 +74,28 @@ type Gate struct {
 	work     *background.Group
 
 	mu      sync.Mutex
-	flights map[*flight]context.CancelCauseFunc
-	batched map[uint64]func(micros int64) // settle lines of batches that left from here, by entry
+	active  map[*activeRequest]context.CancelCauseFunc
+	batched map[uint64]func(micros int64) // settles this node's batch reservations, by entry number
 
 	reported string
-	swept    time.Time // of upkeep alone
+	swept    time.Time // accessed only by upkeep
 }
 
-// Open makes the gate. It is closed until settings open it.
+// Open returns a gate and starts its background work. The gate refuses document data until the settings allow it.
 func Open(cfg Config) *Gate {
 	g := &Gate{
 		cfg: cfg, settings: Settings{cfg.State}, ledger: newLedger(cfg), work: background.New(),
-		flights: map[*flight]context.CancelCauseFunc{}, batched: map[uint64]func(int64){},
+		active: map[*activeRequest]context.CancelCauseFunc{}, batched: map[uint64]func(int64){},
 	}
 	changed, cancel := cfg.State.Watch(stateKind)
 	g.work.Go(func(ctx context.Context) {
 		defer cancel()
 		for {
 			if g.settings.Stopped() != nil {
-				g.callBack()
+				g.cancelAll()
 			}
-			g.lower(ctx)
-			g.report()
+			g.applyLoweredCaps(ctx)
+			g.reportStatus()
 			select {
 			case <-changed:
 			case <-ctx.Done():
@@ -104,70 +103,72 @@ func Open(cfg Config) *Gate {
 			}
 		}
 	})
-	g.work.Every(endPeriod, g.ledger.TellEnd)
+	g.work.Every(headPublishInterval, g.ledger.PublishEnd)
 	g.work.Every(upkeepPeriod, g.upkeep)
 	return g
 }
 
-// Settings gives what governs the gate.
+// Settings returns the store of the gate's settings.
 func (g *Gate) Settings() Settings { return g.settings }
 
-// callBack ends all sendings under way.
-func (g *Gate) callBack() {
+// cancelAll cancels all requests in flight.
+func (g *Gate) cancelAll() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	for _, cancel := range g.flights {
-		cancel(stopped(nil))
+	for _, cancel := range g.active {
+		cancel(stoppedError(nil))
 	}
 }
 
-func stopped(s *doc.CloudStop) error {
+// stoppedError returns the error for a request refused by an emergency stop. s may be nil.
+func stoppedError(s *doc.CloudStop) error {
 	who := ""
 	if s != nil {
 		who = " by " + s.By + " on " + s.At.Format("2006-01-02 15:04 MST")
 	}
-	return refused(doc.DetailCloudStopped, "everything that leaves was stopped%s: recto cloud resume ends that", who)
+	return refusalError(doc.DetailCloudStopped, "everything that leaves was stopped%s: recto cloud resume ends that", who)
 }
 
 const (
-	mostSilence = time.Second     // a stop may have been decided since
-	patience    = 3 * time.Second // for the leader to be heard again
+	maxLeaderSilence = time.Second     // beyond this, a stop may have been missed
+	leaderWait       = 3 * time.Second // for contact with the leader to resume
 )
 
-// open says whether anything may leave now. Where the leader was not heard just now it
-// waits a little.
-func (g *Gate) open(ctx context.Context) error {
-	for limit := time.Now().Add(patience); ; {
+// checkNotStopped returns an error if an emergency stop is active or cannot be ruled out. Without recent contact
+// with the leader it waits up to leaderWait.
+func (g *Gate) checkNotStopped(ctx context.Context) error {
+	for limit := time.Now().Add(leaderWait); ; {
 		if s := g.settings.Stopped(); s != nil {
-			return stopped(s)
+			return stoppedError(s)
 		}
-		if g.cfg.Silence() <= mostSilence {
+		if g.cfg.Silence() <= maxLeaderSilence {
 			return nil
 		}
 		if time.Now().After(limit) || !background.Pause(ctx, 50*time.Millisecond) {
-			return refused(doc.DetailCloudStopped, "this member hears nothing from the one that leads, so it cannot know whether something may leave: see recto nodes")
+			return refusalError(doc.DetailCloudStopped, "this member hears nothing from the one that leads, so it cannot know whether something may leave: see recto nodes")
 		}
 	}
 }
 
-// Send lets one request out, or says why not; see doc.Sending. An answer that leads
-// elsewhere is an error: nothing follows it.
+// Send authorises, logs and sends one request, or returns the reason for refusing it; see doc.Sending. Redirects
+// are not followed and are returned as errors.
 func (g *Gate) Send(ctx context.Context, s doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
-	p, err := g.judge(s, r)
+	p, err := g.authorise(s, r)
 	if seen := previewOf(ctx); seen != nil {
 		seen.add(p, err)
 		return nil, nil, ErrPreview
 	}
 	if err != nil {
-		g.refused(s.Provider, err)
+		g.countRefused(s.Provider, err)
 		return nil, nil, err
 	}
-	return g.send(ctx, p, r)
+	return g.sendAuthorised(ctx, p, r)
 }
 
-func (g *Gate) send(ctx context.Context, p permit, r *http.Request) (_ *http.Response, _ func(doc.SendingOutcome) (doc.Cost, error), err error) {
-	defer func() { g.refused(p.sent.Provider, err) }()
-	if err := g.open(ctx); err != nil {
+// sendAuthorised reserves budget for an authorised request, logs its intent and sends it.
+func (g *Gate) sendAuthorised(ctx context.Context, p permit, r *http.Request) (_ *http.Response, _ func(doc.SendingOutcome) (doc.Cost, error), err error) {
+	defer func() { g.countRefused(p.sent.Provider, err) }()
+	if err := g.checkNotStopped(ctx); err != nil {
 		return nil, nil, err
 	}
 	if err := g.ledger.Begin(ctx); err != nil {
@@ -178,19 +179,19 @@ func (g *Gate) send(ctx context.Context, p permit, r *http.Request) (_ *http.Res
 	if err != nil {
 		return nil, nil, err
 	}
-	f := &flight{g: g, p: p, settle: settle, began: time.Now()}
-	if f.number, err = g.ledger.intend(ctx, p); err != nil {
+	f := &activeRequest{g: g, p: p, settleBudget: settle, began: time.Now()}
+	if f.number, err = g.ledger.logIntent(ctx, p); err != nil {
 		settle(0)
 		return nil, nil, err
 	}
-	ctx = f.start(ctx)
-	resp, err := f.carry(ctx, r)
+	ctx = f.register(ctx)
+	resp, err := f.roundTrip(ctx, r)
 	if err != nil {
 		if why := context.Cause(ctx); why != nil && doc.DetailOf(why) != "" {
 			err = why
 		}
-		_, unwritten := f.end(doc.SendingOutcome{Error: plain(err)})
+		_, unwritten := f.finish(doc.SendingOutcome{Error: sanitisedError(err)})
 		return nil, nil, errors.Join(err, unwritten)
 	}
-	return resp, f.end, nil
+	return resp, f.finish, nil
 }

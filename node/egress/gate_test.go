@@ -137,7 +137,7 @@ type site struct {
 	state   *shared
 	store   blob.Store
 	gate    *egress.Gate
-	purse   *spend.Purse
+	purse   *spend.Budget
 	silence atomic.Int64
 	out     *provider
 }
@@ -458,7 +458,7 @@ func TestTrial_LeavesBeforeAnythingIsAllowed(t *testing.T) {
 	s := newSite(t)
 	s.open(1_000_000)
 	s.change(func(c *doc.CloudSettings) { c.Providers[0].On, c.Policy.Rules = false, nil })
-	q := egress.TrialQuestion()
+	q := egress.ConnectionTestRequest()
 	q.Sending.Provider, q.Sending.Model = "outside", "m"
 	for system, may := range map[string]bool{
 		q.System: true, q.System + "\nAnswer with one JSON object of this schema and nothing else:\n" + string(q.Schema): true, q.System + "\nErika Mustermann": false, q.System + "\nErika Mustermann\n" + string(q.Schema): false,

@@ -9,17 +9,17 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// secretKind is where keys stand among the sealed settings, by the name of the provider.
+// secretKind is the section of the encrypted settings that holds API keys, by provider name.
 const secretKind = "cloud-key"
 
-// secret is the key of a provider. It goes to one host: who changes the address has to
-// give it again.
-type secret struct {
+// storedKey is a provider's API key, bound to one host. After the address changes, the key must be entered again.
+type storedKey struct {
 	Key  string `json:"key"`
 	Host string `json:"host"`
 }
 
-func hostOf(p doc.Provider) string {
+// originOf returns the scheme and lower-case host of a provider's URL.
+func originOf(p doc.Provider) string {
 	u, err := url.Parse(p.URL)
 	if err != nil {
 		return ""
@@ -27,27 +27,27 @@ func hostOf(p doc.Provider) string {
 	return u.Scheme + "://" + strings.ToLower(u.Host)
 }
 
-// key gives the key of a provider: that of this member's configuration, or that of all
-// members.
-func (g *Gate) key(p doc.Provider) string {
+// apiKey returns a provider's API key from this node's configuration or, failing that, from the cluster's
+// encrypted settings.
+func (g *Gate) apiKey(p doc.Provider) string {
 	if key := g.cfg.Key(p.Name); key != "" || g.cfg.Secrets == nil {
 		return key
 	}
-	for _, name := range []string{p.Name, p.Name + changedKey} {
+	for _, name := range []string{p.Name, p.Name + pendingKeySuffix} {
 		raw, _, ok := g.cfg.Secrets.Get(secretKind, name)
-		var s secret
-		if ok && json.Unmarshal(raw, &s) == nil && s.Host == hostOf(p) {
+		var s storedKey
+		if ok && json.Unmarshal(raw, &s) == nil && s.Host == originOf(p) {
 			return s.Key
 		}
 	}
-	return "" // sealed with a key that is not here yet, or for another address
+	return "" // not yet decryptable here, or bound to another host
 }
 
-// changedKey ends the name under which the key stands for the other address of a changed provider,
-// while the one that it has now goes on answering.
-const changedKey = "+changed"
+// pendingKeySuffix is appended to the provider's name to store the API key for a changed address that awaits
+// approval, while the current address stays in use.
+const pendingKeySuffix = "+changed"
 
-// SetKey gives all members the key of a provider, sealed; an empty one removes it.
+// SetKey stores a provider's API key, encrypted, for all nodes. An empty key deletes it.
 func (g *Gate) SetKey(ctx context.Context, name, key string) error {
 	s, err := g.settings.Get()
 	if err != nil {
@@ -61,13 +61,13 @@ func (g *Gate) SetKey(ctx context.Context, name, key string) error {
 	if strings.ContainsAny(key, " \r\n\t") {
 		return doc.Errorf(doc.Invalid, "a key is one word")
 	}
-	if now, live := s.Provider(name); live && hostOf(now) != hostOf(p) {
-		name += changedKey
+	if now, live := s.Provider(name); live && originOf(now) != originOf(p) {
+		name += pendingKeySuffix
 	}
 	if key == "" {
 		return g.cfg.Secrets.Delete(ctx, secretKind, name)
 	}
-	raw, err := json.Marshal(secret{Key: key, Host: hostOf(p)})
+	raw, err := json.Marshal(storedKey{Key: key, Host: originOf(p)})
 	if err != nil {
 		return err
 	}

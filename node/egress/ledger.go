@@ -14,19 +14,20 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Where entries and the bodies that left are kept in the store.
+// Key prefixes of egress log entries and request bodies in the blob store.
 const (
 	entryPrefix = "egress/"
 	bodyPrefix  = "egress-bodies/"
-	noDocument  = "none" // for what belongs to none
+	noDocument  = "none" // for requests without a document
 )
 
-// endPeriod is how often the other members hear where this one's entries end, so that a cut end is noticed.
-const endPeriod = time.Minute
+// headPublishInterval is how often a node publishes the head of its log to the other nodes, so that truncation can
+// be detected.
+const headPublishInterval = time.Minute
 
-var ends = chain.Ends{Kind: stateKind, Prefix: keyHead}
+var ledgerHeads = chain.Ends{Kind: stateKind, Prefix: keyHead}
 
-// ledger writes this member's entries, one after the other.
+// ledger appends this node's entries to the hash-chained egress log.
 type ledger struct {
 	cfg Config
 	*chain.Writer
@@ -35,16 +36,17 @@ type ledger struct {
 func newLedger(cfg Config) *ledger {
 	l := &ledger{cfg: cfg}
 	l.Writer = chain.New(chain.Config{
-		Member: cfg.Member, File: filepath.Join(cfg.Dir, "last.json"), Store: cfg.Store, State: cfg.State, Ends: ends, Name: "the ledger of what leaves",
-		Later: l.later, Account: func() []byte { return cfg.Purse.Account() }, Resume: func(account []byte) error { return cfg.Purse.Resume(account) }, Logger: cfg.Logger,
+		Member: cfg.Member, File: filepath.Join(cfg.Dir, "last.json"), Store: cfg.Store, State: cfg.State, Ends: ledgerHeads, Name: "the ledger of what leaves",
+		Later: l.lastEntryAfter, Account: func() []byte { return cfg.Purse.Account() }, Resume: func(account []byte) error { return cfg.Purse.Resume(account) }, Logger: cfg.Logger,
 	})
 	return l
 }
 
 func memberPrefix(member string) string { return entryPrefix + member + "/" }
 
-// later gives the last entry that the store has behind one: what the member spent until then is not known.
-func (l *ledger) later(ctx context.Context, behind chain.Last) (*chain.Last, error) {
+// lastEntryAfter returns this node's last stored entry if it is later than behind, and nil otherwise. The node's
+// spending up to that entry is unknown.
+func (l *ledger) lastEntryAfter(ctx context.Context, behind chain.Last) (*chain.Last, error) {
 	last := ""
 	if err := l.cfg.Store.List(ctx, memberPrefix(l.cfg.Member), behind.Key, func(i blob.Info) error { last = i.Key; return nil }); err != nil {
 		return nil, doc.Errorf(doc.Unavailable, "the ledger of what leaves cannot be read, so nothing does: %w", err)
@@ -59,35 +61,39 @@ func (l *ledger) later(ctx context.Context, behind chain.Last) (*chain.Last, err
 	return &chain.Last{Number: e.Number, Key: last, Entry: raw}, nil
 }
 
-// intend makes durable what is about to leave, and gives the number of the entry.
-func (l *ledger) intend(ctx context.Context, p permit) (uint64, error) {
+// logIntent durably records a request before it is sent, with its body if bodies are retained, and returns the
+// entry's number.
+func (l *ledger) logIntent(ctx context.Context, p permit) (uint64, error) {
 	if len(p.body) > 0 && p.settings.KeepBodiesDays > 0 {
 		if err := l.cfg.Store.Put(ctx, bodyKey(p.sent), bytes.NewReader(p.body), int64(len(p.body))); err != nil {
-			return 0, unwritten(err)
+			return 0, intentError(err)
 		}
 	}
-	n, err := l.append(ctx, p.sent.Document, doc.LedgerEntry{Sent: &p.sent})
+	n, err := l.appendEntry(ctx, p.sent.Document, doc.LedgerEntry{Sent: &p.sent})
 	if err != nil {
-		return 0, unwritten(err)
+		return 0, intentError(err)
 	}
 	return n, nil
 }
 
-func unwritten(err error) error {
+// intentError wraps a failure to log a request, which prevents the request from being sent.
+func intentError(err error) error {
 	return doc.Errorf(doc.Unavailable, "what leaves cannot be written down first, so it does not leave: %w", err)
 }
 
-func (l *ledger) settle(ctx context.Context, p permit, number uint64, o doc.SendingOutcome) error {
-	_, err := l.append(ctx, p.sent.Document, doc.LedgerEntry{Of: number, Outcome: &o})
+// logOutcome records the outcome of the request in the entry with the given number.
+func (l *ledger) logOutcome(ctx context.Context, p permit, number uint64, o doc.SendingOutcome) error {
+	_, err := l.appendEntry(ctx, p.sent.Document, doc.LedgerEntry{Of: number, Outcome: &o})
 	if err != nil {
 		return fmt.Errorf("write down what came of a question: %w", err)
 	}
 	return nil
 }
 
-func bodyKey(s doc.Sent) string { return bodyPrefix + folder(s.Document) + "/" + s.BodySHA256 }
+func bodyKey(s doc.Sent) string { return bodyPrefix + documentSegment(s.Document) + "/" + s.BodySHA256 }
 
-func folder(id doc.ID) string {
+// documentSegment returns the part of a blob key that names a document: its ID, or noDocument.
+func documentSegment(id doc.ID) string {
 	if id == "" {
 		return noDocument
 	}
@@ -95,11 +101,12 @@ func folder(id doc.ID) string {
 }
 
 func entryKey(member string, number uint64, id doc.ID, sum string) string {
-	return fmt.Sprintf("%s%012d-%s-%s.json", memberPrefix(member), number, folder(id), sum[:24])
+	return fmt.Sprintf("%s%012d-%s-%s.json", memberPrefix(member), number, documentSegment(id), sum[:24])
 }
 
-// append writes the next entry. After an error it may be there all the same.
-func (l *ledger) append(ctx context.Context, id doc.ID, e doc.LedgerEntry) (uint64, error) {
+// appendEntry writes the next entry and returns its number. The entry may have been stored even if an error is
+// returned.
+func (l *ledger) appendEntry(ctx context.Context, id doc.ID, e doc.LedgerEntry) (uint64, error) {
 	return l.Append(ctx, func(link chain.Link) (string, []byte, error) {
 		e.Member, e.Number, e.Prev, e.At = link.Member, link.Number, link.Prev, link.At
 		raw, err := json.Marshal(e)
@@ -107,6 +114,7 @@ func (l *ledger) append(ctx context.Context, id doc.ID, e doc.LedgerEntry) (uint
 	})
 }
 
+// readEntry returns the egress log entry stored under key, both decoded and as raw bytes.
 func readEntry(ctx context.Context, s blob.Store, key string) (doc.LedgerEntry, []byte, error) {
 	const most = 64 << 10
 	var e doc.LedgerEntry

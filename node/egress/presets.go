@@ -8,8 +8,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// presets are rows for models that many sites use, to begin with. Prices, ends and
-// successors are what the providers said in December 2026; an admin corrects them.
+// presets are initial settings for commonly used models. Prices, retirement dates and successors are as published
+// in December 2026; an administrator can correct them.
 var presets = []doc.Provider{
 	{
 		Name: "gpt-4o", Kind: doc.ProviderOpenAI, URL: "https://api.openai.com/v1", Model: "gpt-4o-2024-11-20",
@@ -29,22 +29,22 @@ var presets = []doc.Provider{
 	},
 }
 
-// Presets gives them.
+// Presets returns the initial settings for commonly used models.
 func Presets() []doc.Provider { return presets }
 
-// warnBefore is how long before its end a model is warned of.
-const warnBefore = 45 * 24 * time.Hour
+// retirementNotice is how long before a model's retirement the warnings begin.
+const retirementNotice = 45 * 24 * time.Hour
 
-// Warnings says what an admin has to do about the providers that are there: before one ends also
-// where it is off, since nobody should begin with it then.
+// Warnings returns advice about configured models that are retired or about to be. An upcoming retirement is
+// reported for disabled models too, so that nobody starts using them.
 func Warnings(s doc.CloudSettings, now time.Time) []string {
 	var out []string
 	for _, p := range s.Providers {
 		ends, err := time.Parse(time.DateOnly, p.Ends)
-		if err != nil || now.Add(warnBefore).Before(ends) {
+		if err != nil || now.Add(retirementNotice).Before(ends) {
 			continue
 		}
-		do, replaced := successor(s, p)
+		do, replaced := successorAdvice(s, p)
 		switch ended := !now.Before(ends); {
 		case ended && p.On && replaced:
 			out = append(out, fmt.Sprintf("%s has not been answering since %s: recto cloud off %s", p.Name, p.Ends, p.Name))
@@ -57,8 +57,8 @@ func Warnings(s doc.CloudSettings, now time.Time) []string {
 	return out
 }
 
-// successor says what to do for a model that takes the place of p, and whether one has.
-func successor(s doc.CloudSettings, p doc.Provider) (do string, replaced bool) {
+// successorAdvice returns the next step for replacing p, and whether its successor is already enabled.
+func successorAdvice(s doc.CloudSettings, p doc.Provider) (do string, replaced bool) {
 	if p.Successor == "" {
 		return "add another model", false
 	}

@@ -9,22 +9,25 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// ErrPreview is what Send answers under the context of a preview, where nothing leaves.
+// ErrPreview is returned by Send during a preview, in which nothing is sent.
 var ErrPreview = &doc.Error{Code: doc.Forbidden, Detail: "cloud_preview", Message: "only a preview: nothing left"}
 
 type previewKey struct{}
 
-type seen struct {
+// previewRecorder collects the requests that would have been sent during a preview.
+type previewRecorder struct {
 	mu   sync.Mutex
 	list []doc.PreviewBody
 }
 
-func previewOf(ctx context.Context) *seen {
-	s, _ := ctx.Value(previewKey{}).(*seen)
+// previewOf returns the context's preview recorder, or nil outside a preview.
+func previewOf(ctx context.Context) *previewRecorder {
+	s, _ := ctx.Value(previewKey{}).(*previewRecorder)
 	return s
 }
 
-func (s *seen) add(p permit, err error) {
+// add records a request and, if err is not nil, the reason why it would be refused.
+func (s *previewRecorder) add(p permit, err error) {
 	b := doc.PreviewBody{Sent: p.sent, Body: p.body}
 	if err != nil {
 		b.Refused = err.Error()
@@ -34,10 +37,10 @@ func (s *seen) add(p permit, err error) {
 	s.list = append(s.list, b)
 }
 
-// Preview runs ask, which would send questions, and gives those with every byte. None of
-// them leaves, costs anything or stands in the ledger.
+// Preview runs ask as a dry run and returns the exact requests that ask tried to send. Nothing is sent, charged or
+// logged.
 func Preview(ctx context.Context, ask func(context.Context) error) ([]doc.PreviewBody, error) {
-	s := &seen{}
+	s := &previewRecorder{}
 	err := ask(context.WithValue(ctx, previewKey{}, s))
 	if errors.Is(err, ErrPreview) {
 		err = nil
@@ -45,7 +48,7 @@ func Preview(ctx context.Context, ask func(context.Context) error) ([]doc.Previe
 	return s.list, err
 }
 
-// Preview gives what would leave for a document now, byte by byte.
+// Preview returns the exact requests that would be sent for a document now.
 func (g *Gate) Preview(ctx context.Context, id doc.ID) (doc.Preview, error) {
 	out := doc.Preview{Document: id}
 	settings, err := g.settings.Get()

@@ -14,20 +14,20 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Departures gives what left the site, newest first, at most limit: of one document, or
-// of all when id is empty.
+// Departures returns up to limit logged requests, newest first, for the document id or, if id is empty, for all
+// documents.
 func (g *Gate) Departures(ctx context.Context, id doc.ID, limit int) ([]doc.Departure, error) {
-	heads, err := g.heads()
+	heads, err := g.lastEntryNumbers()
 	if err != nil {
 		return nil, err
 	}
 	var out []doc.Departure
 	for member, last := range heads {
 		after := ""
-		if id == "" && last > uint64(2*limit) { // each has an outcome, too
+		if id == "" && last > uint64(2*limit) { // each request also has an outcome entry
 			after = fmt.Sprintf("%s%012d", memberPrefix(member), last-uint64(2*limit))
 		}
-		found, err := g.departures(ctx, memberPrefix(member), after, id)
+		found, err := g.readRequests(ctx, memberPrefix(member), after, id)
 		if err != nil {
 			return nil, err
 		}
@@ -37,9 +37,9 @@ func (g *Gate) Departures(ctx context.Context, id doc.ID, limit int) ([]doc.Depa
 	return out[:min(limit, len(out))], nil
 }
 
-// heads gives the members that ever sent something, and about where their entries end.
-func (g *Gate) heads() (map[string]uint64, error) {
-	told, err := ends.Of(g.cfg.State)
+// lastEntryNumbers returns the approximate number of the last egress log entry of each node that has a log.
+func (g *Gate) lastEntryNumbers() (map[string]uint64, error) {
+	told, err := ledgerHeads.Of(g.cfg.State)
 	out := map[string]uint64{}
 	for member, end := range told {
 		out[member] = end.Number
@@ -48,11 +48,12 @@ func (g *Gate) heads() (map[string]uint64, error) {
 	return out, err
 }
 
-// departures reads the entries under prefix, with their outcomes.
-func (g *Gate) departures(ctx context.Context, prefix, after string, id doc.ID) ([]doc.Departure, error) {
+// readRequests returns the logged requests under prefix whose keys sort after after, joined with their outcomes. A
+// non-empty id selects one document.
+func (g *Gate) readRequests(ctx context.Context, prefix, after string, id doc.ID) ([]doc.Departure, error) {
 	var out []doc.Departure
 	at := map[uint64]int{}
-	keys, err := g.keys(ctx, prefix, after, id)
+	keys, err := g.listEntryKeys(ctx, prefix, after, id)
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +72,8 @@ func (g *Gate) departures(ctx context.Context, prefix, after string, id doc.ID) 
 	return out, nil
 }
 
-func (g *Gate) keys(ctx context.Context, prefix, after string, id doc.ID) ([]string, error) {
+// listEntryKeys returns the keys under prefix that sort after after. A non-empty id selects one document.
+func (g *Gate) listEntryKeys(ctx context.Context, prefix, after string, id doc.ID) ([]string, error) {
 	var keys []string
 	err := g.cfg.Store.List(ctx, prefix, after, func(i blob.Info) error {
 		if id == "" || strings.Contains(path.Base(i.Key), "-"+string(id)+"-") {
@@ -82,14 +84,14 @@ func (g *Gate) keys(ctx context.Context, prefix, after string, id doc.ID) ([]str
 	return keys, err
 }
 
-// Departure gives one, with the bytes that left if they are still kept.
+// Departure returns the logged request with the given ID, and its body if that is still retained.
 func (g *Gate) Departure(ctx context.Context, name string) (doc.Departure, []byte, error) {
 	unknown := doc.Errorf(doc.NotFound, "nothing left under the name %q: see recto egress ls", name)
 	member, number, ok := doc.ParseDeparture(name)
 	if !ok || strings.ContainsAny(member, "/.") {
 		return doc.Departure{}, nil, unknown
 	}
-	keys, err := g.keys(ctx, fmt.Sprintf("%s%012d-", memberPrefix(member), number), "", "")
+	keys, err := g.listEntryKeys(ctx, fmt.Sprintf("%s%012d-", memberPrefix(member), number), "", "")
 	if err != nil || len(keys) == 0 {
 		return doc.Departure{}, nil, cmp.Or(err, error(unknown))
 	}
@@ -100,33 +102,34 @@ func (g *Gate) Departure(ctx context.Context, name string) (doc.Departure, []byt
 	if e.Sent == nil {
 		return doc.Departure{}, nil, unknown
 	}
-	all, err := g.departures(ctx, memberPrefix(member), fmt.Sprintf("%s%012d", memberPrefix(member), number), folderID(e.Sent.Document))
+	all, err := g.readRequests(ctx, memberPrefix(member), fmt.Sprintf("%s%012d", memberPrefix(member), number), documentSegmentID(e.Sent.Document))
 	if err != nil || len(all) == 0 {
 		return doc.Departure{}, nil, cmp.Or(err, error(unknown))
 	}
-	body, err := blob.ReadAll(ctx, g.cfg.Store, bodyKey(*e.Sent), maxPicture)
+	body, err := blob.ReadAll(ctx, g.cfg.Store, bodyKey(*e.Sent), maxImageBytes)
 	if doc.CodeOf(err) == doc.NotFound {
-		err = nil // its time is over, or its document was erased
+		err = nil // the body expired, or its document was erased
 	}
 	return all[0], body, err
 }
 
-func folderID(id doc.ID) doc.ID { return doc.ID(folder(id)) }
+// documentSegmentID returns documentSegment(id) as a doc.ID, for filtering entry keys.
+func documentSegmentID(id doc.ID) doc.ID { return doc.ID(documentSegment(id)) }
 
-// Check reads the whole ledger and says whether anything in it is missing or changed.
+// Check verifies the whole egress log and reports missing or altered entries.
 func (g *Gate) Check(ctx context.Context) (doc.LedgerCheck, error) {
 	var out doc.LedgerCheck
 	if err := g.ledger.Settle(ctx); err != nil {
 		return out, err
 	}
-	told, err := ends.Of(g.cfg.State)
+	told, err := ledgerHeads.Of(g.cfg.State)
 	if err != nil {
 		return out, err
 	}
 	if own := g.ledger.End(); own.Number > 0 {
 		told[g.cfg.Member] = own
 	}
-	keys, err := g.keys(ctx, entryPrefix, "", "")
+	keys, err := g.listEntryKeys(ctx, entryPrefix, "", "")
 	if err != nil {
 		return out, err
 	}
@@ -140,7 +143,7 @@ func (g *Gate) Check(ctx context.Context) (doc.LedgerCheck, error) {
 	}
 	out.Members = len(by)
 	for member, keys := range by {
-		if err := g.checkMember(ctx, chain.Follower{Member: member, Told: told[member]}, keys, &out); err != nil {
+		if err := g.verifyNodeChain(ctx, chain.Verifier{Member: member, Told: told[member]}, keys, &out); err != nil {
 			return out, err
 		}
 	}
@@ -148,7 +151,8 @@ func (g *Gate) Check(ctx context.Context) (doc.LedgerCheck, error) {
 	return out, g.cfg.Store.List(ctx, bodyPrefix, "", func(blob.Info) error { out.Bodies++; return nil })
 }
 
-func (g *Gate) checkMember(ctx context.Context, f chain.Follower, keys []string, out *doc.LedgerCheck) error {
+// verifyNodeChain verifies the hash chain of one node's entries and adds the counts and problems to out.
+func (g *Gate) verifyNodeChain(ctx context.Context, f chain.Verifier, keys []string, out *doc.LedgerCheck) error {
 	open := map[uint64]bool{}
 	for _, key := range keys {
 		e, raw, err := readEntry(ctx, g.cfg.Store, key)

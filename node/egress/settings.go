@@ -10,7 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// State is what all members agree on.
+// State is the cluster's replicated key-value state.
 type State interface {
 	Get(kind, key string) (value []byte, version uint64, ok bool)
 	List(kind string) map[string][]byte
@@ -19,31 +19,31 @@ type State interface {
 	Watch(kind string) (changed <-chan struct{}, stop func())
 }
 
-// What this package keeps there.
+// The kind and keys that this package uses in State.
 const (
 	stateKind   = "cloud"
 	keySettings = "settings"
 	keyStop     = "stop"
-	keyHead     = "head/" // and the ID of a member: where its part of the ledger ends
+	keyHead     = "head/" // plus a node ID: the head of that node's egress log
 )
 
-// Settings are the rules for what may leave the site. Their methods may be called from
-// any goroutine.
+// Settings reads and changes the LLM settings and the emergency stop in the replicated state. It is safe for
+// concurrent use.
 type Settings struct{ state State }
 
-// NewSettings gives the settings in a state.
+// NewSettings returns the Settings stored in s.
 func NewSettings(s State) Settings { return Settings{s} }
 
-// defaults is what holds until an admin says otherwise: nobody is asked.
-func defaults() doc.CloudSettings {
+// defaultSettings returns the initial settings, in which no provider is configured.
+func defaultSettings() doc.CloudSettings {
 	return doc.CloudSettings{
 		Caps: doc.CloudCaps{{Per: doc.CapMonth, Micros: 10_000_000}}, Currency: "USD", TeachPerVendor: 2, KeepBodiesDays: 30,
 	}
 }
 
-// Get gives what is set now.
+// Get returns the current settings.
 func (s Settings) Get() (doc.CloudSettings, error) {
-	out := defaults()
+	out := defaultSettings()
 	raw, version, ok := s.state.Get(stateKind, keySettings)
 	if !ok {
 		return out, nil
@@ -56,9 +56,8 @@ func (s Settings) Get() (doc.CloudSettings, error) {
 	return out, nil
 }
 
-// Change has change adapt the settings, and keeps them when they are valid. Given
-// revision is what the caller has seen: when it is another by now, that is a Conflict; 0
-// takes whichever there is.
+// Change applies change to the settings and stores the result if it is valid. It returns a Conflict error if
+// revision is not the current one. With revision 0 it uses the current settings and retries on conflicts.
 func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.CloudSettings) error) (doc.CloudSettings, error) {
 	for {
 		now, err := s.Get()
@@ -91,7 +90,7 @@ func (s Settings) Change(ctx context.Context, revision uint64, change func(*doc.
 	}
 }
 
-// Stop lets nothing leave any more, on any member, until Resume.
+// Stop activates the emergency stop, which blocks outbound LLM requests on all nodes until Resume is called.
 func (s Settings) Stop(ctx context.Context, by string) error {
 	raw, err := json.Marshal(doc.CloudStop{By: by, At: time.Now().UTC()})
 	if err != nil {
@@ -106,12 +105,12 @@ func (s Settings) Stop(ctx context.Context, by string) error {
 	}
 }
 
-// Resume ends a stop.
+// Resume lifts the emergency stop.
 func (s Settings) Resume(ctx context.Context) error {
 	return s.state.Delete(ctx, stateKind, keyStop)
 }
 
-// Stopped says who stopped everything, or gives nil.
+// Stopped returns the active emergency stop, or nil if there is none.
 func (s Settings) Stopped() *doc.CloudStop {
 	raw, _, ok := s.state.Get(stateKind, keyStop)
 	if !ok {
@@ -119,12 +118,12 @@ func (s Settings) Stopped() *doc.CloudStop {
 	}
 	var out doc.CloudStop
 	if err := json.Unmarshal(raw, &out); err != nil {
-		out.By = "somebody" // whatever it says, it is a stop
+		out.By = "somebody" // an unreadable record still counts as a stop
 	}
 	return &out
 }
 
-// Set replaces the settings by what was made of those of s.Revision.
+// Set replaces the settings with s. It returns a Conflict error unless s.Revision is the current revision.
 func (g *Gate) Set(ctx context.Context, s doc.CloudSettings) (doc.CloudSettings, error) {
 	return g.settings.Change(ctx, s.Revision, func(now *doc.CloudSettings) error {
 		if s.Revision == 0 && now.Revision != 0 {
@@ -135,8 +134,8 @@ func (g *Gate) Set(ctx context.Context, s doc.CloudSettings) (doc.CloudSettings,
 	})
 }
 
-// Stop lets nothing leave any more, on any member.
+// Stop activates the emergency stop, which blocks outbound LLM requests on all nodes.
 func (g *Gate) Stop(ctx context.Context, by string) error { return g.settings.Stop(ctx, by) }
 
-// Resume ends a stop.
+// Resume lifts the emergency stop.
 func (g *Gate) Resume(ctx context.Context) error { return g.settings.Resume(ctx) }

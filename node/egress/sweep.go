@@ -10,24 +10,23 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// answerPrefix is where answers are kept by whoever asks, one folder a document. They go
-// with their document as the bodies do.
-const answerPrefix = "answers/"
+// responsePrefix is the key prefix under which callers store LLM responses, with one folder per document. Like
+// request bodies, they are deleted with their document.
+const responsePrefix = "answers/"
 
-// Erased removes the bodies that left for a document that was erased, and the answers.
-// What the ledger says of it stays: it holds no value of the document. What cannot be
-// removed now is removed by the next sweep.
+// Erased deletes the request bodies and responses of an erased document. The egress log entries stay, because they
+// contain no document values. Anything that cannot be deleted now is deleted by the next sweep.
 func (g *Gate) Erased(id doc.ID) {
-	ctx, cancel := context.WithTimeout(context.Background(), endTime)
+	ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)
 	defer cancel()
 	all := func(blob.Info) bool { return true }
-	err := errors.Join(g.drop(ctx, bodyPrefix+string(id)+"/", all), g.drop(ctx, answerPrefix+string(id)+"/", all))
+	err := errors.Join(g.deleteMatching(ctx, bodyPrefix+string(id)+"/", all), g.deleteMatching(ctx, responsePrefix+string(id)+"/", all))
 	if err != nil {
 		g.cfg.Logger.Warn("what left for an erased document is removed later", "id", id, "error", err)
 	}
 }
 
-// sweep removes the bodies whose time is over, and what is left of erased documents.
+// sweep deletes expired request bodies and any remaining data of erased documents.
 func (g *Gate) sweep(ctx context.Context) error {
 	s, err := g.settings.Get()
 	if err != nil {
@@ -40,12 +39,13 @@ func (g *Gate) sweep(ctx context.Context) error {
 		return id != noDocument && g.cfg.Gone != nil && g.cfg.Gone(doc.ID(id))
 	}
 	return errors.Join(
-		g.drop(ctx, bodyPrefix, func(i blob.Info) bool { return i.Modified.Before(before) || gone(i) }),
-		g.drop(ctx, answerPrefix, gone),
+		g.deleteMatching(ctx, bodyPrefix, func(i blob.Info) bool { return i.Modified.Before(before) || gone(i) }),
+		g.deleteMatching(ctx, responsePrefix, gone),
 	)
 }
 
-func (g *Gate) drop(ctx context.Context, prefix string, over func(blob.Info) bool) error {
+// deleteMatching deletes the blobs under prefix for which over returns true.
+func (g *Gate) deleteMatching(ctx context.Context, prefix string, over func(blob.Info) bool) error {
 	var keys []string
 	err := g.cfg.Store.List(ctx, prefix, "", func(i blob.Info) error {
 		if over(i) {

@@ -9,8 +9,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// The one question that belongs to no document, so that it may be asked before anything is allowed.
-// Stop, caps and ledger hold all the same.
+// The fixed request of the connection test. It contains no document data, so it may be sent before the policy
+// allows anything. The emergency stop, the spending limits and the egress log still apply.
 const (
 	trialSource = "trial"
 	trialAnswer = "1.487,50"
@@ -18,28 +18,29 @@ const (
 	trialUser   = "total_gross: amount to pay (money)\n16|62,68|MwSt 19 % 237,50 EUR\n17|62,71|Gesamtbetrag " + trialAnswer + " EUR"
 	trialSchema = `{"type":"object","additionalProperties":false,"required":["total_gross"],"properties":{"total_gross":{"$ref":"#/$defs/found"}},` +
 		`"$defs":{"found":{"anyOf":[{"type":"object","additionalProperties":false,"required":["line","text"],"properties":{"line":{"type":"integer"},"text":{"type":"string"}}},{"type":"null"}]}}}`
-	trialForm   = "\nAnswer with one JSON object of this schema and nothing else:\n" // to models that keep to none, as package llm says it
-	trialLength = 80                                                                 // tokens of the answer, as for a question about one field
+	trialForm   = "\nAnswer with one JSON object of this schema and nothing else:\n" // for models without schema support, as in package provider
+	trialLength = 80                                                                 // response tokens, as for a request about one field
 )
 
-// TrialQuestion gives that question, to be sent as any other.
-func TrialQuestion() doc.ModelQuestion {
+// ConnectionTestRequest returns the fixed LLM request of the connection test, which is sent like any other
+// request.
+func ConnectionTestRequest() doc.ModelQuestion {
 	return doc.ModelQuestion{
 		System: trialSystem, User: trialUser, Schema: []byte(trialSchema), Longest: trialLength,
 		Sending: doc.Sending{Source: trialSource, Why: "a trial with no document", Form: doc.CloudText},
 	}
 }
 
-// LongTrialQuestion is the same question with the amount at the top of as many lines as a document of some pages has. A
-// server whose context is too small drops the top without a word.
-func LongTrialQuestion() doc.ModelQuestion {
-	q := TrialQuestion()
-	q.User = trialLong
+// LongContextTestRequest is like ConnectionTestRequest, but the amount is followed by several pages of text. A
+// server whose context window is too small silently drops the beginning.
+func LongContextTestRequest() doc.ModelQuestion {
+	q := ConnectionTestRequest()
+	q.User = longTestPrompt
 	return q
 }
 
-// trialLong takes some 9,000 tokens: few documents need more.
-var trialLong = func() string {
+// longTestPrompt has about 9,000 tokens; few documents need more.
+var longTestPrompt = func() string {
 	const lines, first = 420, 18
 	var b strings.Builder
 	b.WriteString(trialUser)
@@ -49,11 +50,12 @@ var trialLong = func() string {
 	return b.String()
 }()
 
-// AnswersTrial says whether a model's answer to it is right.
-func AnswersTrial(text string) bool { return strings.Contains(text, trialAnswer) }
+// IsCorrectTestResponse reports whether a response to a test request contains the expected amount.
+func IsCorrectTestResponse(text string) bool { return strings.Contains(text, trialAnswer) }
 
-// isTrial says whether a request holds the words of that question, and nothing that may be of a document.
-func isTrial(s doc.Sending, body []byte) bool {
+// isConnectionTest reports whether a request's messages are exactly those of a test request, and so contain no
+// document data.
+func isConnectionTest(s doc.Sending, body []byte) bool {
 	var q struct {
 		Messages []struct {
 			Role    string `json:"role"`
@@ -64,12 +66,12 @@ func isTrial(s doc.Sending, body []byte) bool {
 		return false
 	}
 	system := q.Messages[0].Content
-	return (system == trialSystem || system == trialSystem+trialForm+trialSchema) && (q.Messages[1].Content == trialUser || q.Messages[1].Content == trialLong)
+	return (system == trialSystem || system == trialSystem+trialForm+trialSchema) && (q.Messages[1].Content == trialUser || q.Messages[1].Content == longTestPrompt)
 }
 
-// meaning says what to do about a status. The provider's own text is not shown: it may
-// repeat what was asked.
-func meaning(status int, p doc.Provider) string {
+// statusAdvice returns advice for an HTTP error status. The provider's own message is not shown because it may
+// echo the prompt.
+func statusAdvice(status int, p doc.Provider) string {
 	switch status {
 	case http.StatusUnauthorized, http.StatusForbidden:
 		return "its key is missing or wrong: recto cloud key " + p.Name

@@ -14,14 +14,14 @@ import (
 const (
 	upkeepPeriod = 10 * time.Second
 	sweepPeriod  = time.Hour
-	returnTime   = 2 * time.Second
+	closeTimeout = 2 * time.Second
 )
 
-// upkeep does what one member does for all: begin the next day of the caps, and remove
-// bodies whose time is over.
+// upkeep runs the gate's periodic maintenance. On the node with the leader task it also starts the next budget day
+// and deletes expired request bodies.
 func (g *Gate) upkeep(ctx context.Context) {
-	g.report()
-	g.lower(ctx)
+	g.reportStatus()
+	g.applyLoweredCaps(ctx)
 	if g.cfg.Duty == nil {
 		return
 	}
@@ -30,7 +30,7 @@ func (g *Gate) upkeep(ctx context.Context) {
 	if !yes {
 		return
 	}
-	err := g.cfg.Purse.Turn(duty)
+	err := g.cfg.Purse.StartNextDay(duty)
 	if time.Since(g.swept) > sweepPeriod {
 		g.swept = time.Now()
 		err = errors.Join(err, g.sweep(duty))
@@ -40,31 +40,31 @@ func (g *Gate) upkeep(ctx context.Context) {
 	}
 }
 
-// lower tells the purse what the caps are now. One that was lowered holds at once; what this member gives back here the
-// others may spend.
-func (g *Gate) lower(ctx context.Context) {
+// applyLoweredCaps passes the current spending limits to the budget. A lowered limit applies at once, and the
+// allowance that this node returns becomes available to the other nodes.
+func (g *Gate) applyLoweredCaps(ctx context.Context) {
 	s, err := g.settings.Get()
 	if err == nil {
-		err = g.cfg.Purse.Lower(ctx, s.Caps)
+		err = g.cfg.Purse.ReleaseExcess(ctx, s.Caps)
 	}
 	if err != nil && ctx.Err() == nil {
 		g.cfg.Logger.Info("what was drawn of a lowered cap is not given back yet; trying again", "error", err)
 	}
 }
 
-// Close ends what is under way, waits for it, and gives back the money that is left.
+// Close cancels the requests in flight, stops the background work and returns this node's unspent allowance.
 func (g *Gate) Close() {
-	g.callBack()
+	g.cancelAll()
 	g.work.Stop()
-	ctx, cancel := context.WithTimeout(context.Background(), returnTime)
+	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
-	g.ledger.TellEnd(ctx)
-	if err := g.cfg.Purse.Return(ctx); err != nil {
+	g.ledger.PublishEnd(ctx)
+	if err := g.cfg.Purse.ReleaseUnspent(ctx); err != nil {
 		g.cfg.Logger.Info("what this member drew and did not spend is missing until the caps begin anew", "error", err)
 	}
 }
 
-// Status says how it stands.
+// Status returns the LLM settings, the emergency stop, the spending and any configuration warnings.
 func (g *Gate) Status() (doc.CloudStatus, error) {
 	s, err := g.settings.Get()
 	if err != nil {
@@ -72,7 +72,7 @@ func (g *Gate) Status() (doc.CloudStatus, error) {
 	}
 	out := doc.CloudStatus{Settings: s, Stopped: g.settings.Stopped(), Keys: map[string]bool{}, Warnings: Warnings(s, time.Now()), Presets: presets}
 	for _, p := range s.Providers {
-		has := g.key(p) != ""
+		has := g.apiKey(p) != ""
 		out.Keys[p.Name] = has
 		if p.On && !p.LAN && !has {
 			out.Warnings = append(out.Warnings, fmt.Sprintf("there is no key for %s: recto cloud key %s", p.Name, p.Name))
@@ -81,7 +81,7 @@ func (g *Gate) Status() (doc.CloudStatus, error) {
 			out.Warnings = append(out.Warnings, fmt.Sprintf("%s is on, and no rule lets anything leave: see recto cloud policy", p.Name))
 		}
 	}
-	if outside := slices.IndexFunc(s.Providers, func(p doc.Provider) bool { return p.On && !p.LAN }); outside >= 0 && !slices.ContainsFunc(s.Caps, forAll) {
+	if outside := slices.IndexFunc(s.Providers, func(p doc.Provider) bool { return p.On && !p.LAN }); outside >= 0 && !slices.ContainsFunc(s.Caps, isGlobalCap) {
 		out.Warnings = append(out.Warnings, fmt.Sprintf("%s is on, and no cap lets it cost anything: recto cloud caps month=10", s.Providers[outside].Name))
 	}
 	if out.Caps, err = g.cfg.Purse.Drawn(s.Caps); err != nil {
@@ -91,11 +91,12 @@ func (g *Gate) Status() (doc.CloudStatus, error) {
 	return out, err
 }
 
-// forAll says whether a cap is for all questions together; without one nothing is asked outside.
-func forAll(c doc.CloudCap) bool { return c.Type == "" && c.Source == "" }
+// isGlobalCap reports whether a spending limit covers all requests. External providers are not used without such a
+// limit.
+func isGlobalCap(c doc.CloudCap) bool { return c.Type == "" && c.Source == "" }
 
-// report tells the status page what an admin should know.
-func (g *Gate) report() {
+// reportStatus passes the gate's status text to Config.Report if the text has changed.
+func (g *Gate) reportStatus() {
 	if g.cfg.Report == nil {
 		return
 	}
@@ -132,9 +133,9 @@ func (g *Gate) report() {
 	}
 }
 
-// count counts a question that left.
-func (g *Gate) count(s doc.Sending, o doc.SendingOutcome) {
-	if g.cfg.Metrics == nil || s.Source == carrier {
+// countSent updates the metrics for a request that was sent. Batch file requests are not counted.
+func (g *Gate) countSent(s doc.Sending, o doc.SendingOutcome) {
+	if g.cfg.Metrics == nil || s.Source == batchFileSource {
 		return
 	}
 	outcome := "answered"
@@ -144,8 +145,8 @@ func (g *Gate) count(s doc.Sending, o doc.SendingOutcome) {
 	g.cfg.Metrics.Asked(s.Provider, outcome, o.Cost.TokensIn, o.Cost.TokensOut, o.Cost.Micros)
 }
 
-// refused counts a question that was kept here, by the reason.
-func (g *Gate) refused(provider string, err error) {
+// countRefused updates the metrics, by reason, if err is a refusal by the gate.
+func (g *Gate) countRefused(provider string, err error) {
 	if detail := doc.DetailOf(err); g.cfg.Metrics != nil && doc.CodeOf(err) == doc.Forbidden && detail != "" {
 		g.cfg.Metrics.Asked(provider, "refused_"+strings.TrimPrefix(detail, "cloud_"), 0, 0, 0)
 	}

@@ -9,14 +9,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-var nameForm = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{0,62}$`)
+var providerNamePattern = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{0,62}$`)
 
-// Validate says what is wrong with settings, and what to do.
+// Validate returns an Invalid error that describes the first problem in the settings and how to fix it.
 func Validate(s doc.CloudSettings) error {
-	if err := validProviders(s.Trying); err != nil {
+	if err := validateProviders(s.Trying); err != nil {
 		return err
 	}
-	if err := validProviders(s.Providers); err != nil {
+	if err := validateProviders(s.Providers); err != nil {
 		return err
 	}
 	for _, w := range s.Wait {
@@ -54,24 +54,25 @@ func Validate(s doc.CloudSettings) error {
 	return nil
 }
 
-func validProviders(all []doc.Provider) error {
+// validateProviders checks each provider's settings and that the names are unique.
+func validateProviders(all []doc.Provider) error {
 	seen := map[string]bool{}
 	for _, p := range all {
 		if seen[p.Name] {
 			return doc.Errorf(doc.Invalid, "%s is there twice: give each its own name", p.Name)
 		}
 		seen[p.Name] = true
-		if err := validProvider(p); err != nil {
+		if err := validateProvider(p); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-var efforts = []string{"", "none", "minimal", "low", "medium", "high", "xhigh", "max"}
+var reasoningEfforts = []string{"", "none", "minimal", "low", "medium", "high", "xhigh", "max"}
 
-func validProvider(p doc.Provider) error {
-	if !nameForm.MatchString(p.Name) {
+func validateProvider(p doc.Provider) error {
+	if !providerNamePattern.MatchString(p.Name) {
 		return doc.Errorf(doc.Invalid, "%q cannot be the name of a provider: use lower-case letters, digits, points and hyphens", p.Name)
 	}
 	if !slices.Contains([]doc.ProviderKind{doc.ProviderOpenAI, doc.ProviderAzure, doc.ProviderCompatible}, p.Kind) {
@@ -80,7 +81,7 @@ func validProvider(p doc.Provider) error {
 	if p.Model == "" {
 		return doc.Errorf(doc.Invalid, "%s: name its model", p.Name)
 	}
-	if !slices.Contains(efforts, p.Abilities.Effort) {
+	if !slices.Contains(reasoningEfforts, p.Abilities.Effort) {
 		return doc.Errorf(doc.Invalid, "%s: %q is not a valid effort: use none, minimal, low, medium, high, xhigh or max", p.Name, p.Abilities.Effort)
 	}
 	u, err := url.Parse(p.URL)

@@ -13,25 +13,24 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// How long each part of a request may take. The caller's context bounds all of it.
+// Timeouts for the phases of a request. The caller's context also applies.
 const (
-	dialTime   = 5 * time.Second
-	tlsTime    = 10 * time.Second
-	answerTime = 4 * time.Minute  // until the answer begins: a model on a small machine thinks for long, and first about another one
-	gapTime    = 30 * time.Second // between two parts of an answer
-	flightTime = 5 * time.Minute  // all together
+	dialTimeout           = 5 * time.Second
+	tlsTimeout            = 10 * time.Second
+	responseHeaderTimeout = 4 * time.Minute  // a model on small hardware is slow and may be busy
+	readIdleTimeout       = 30 * time.Second // between reads of a response
+	requestTimeout        = 5 * time.Minute  // for the whole request
 )
 
-// way makes what carries one request to a provider. It is used once: a connection that
-// was kept would go on sending when nothing may leave any more, and could lead to where
-// a name pointed before.
-func way(p doc.Provider, proxy string) (*http.Transport, error) {
+// newTransport returns a single-use HTTP transport for a provider. Connections are not reused, because a kept
+// connection could go on sending after an emergency stop, or lead to an outdated address.
+func newTransport(p doc.Provider, proxy string) (*http.Transport, error) {
 	plain := false
 	if u, err := url.Parse(p.URL); err == nil {
 		plain = u.Scheme == "http"
 	}
 	t := &http.Transport{
-		DisableKeepAlives: true, TLSHandshakeTimeout: tlsTime, ResponseHeaderTimeout: answerTime, MaxResponseHeaderBytes: 64 << 10,
+		DisableKeepAlives: true, TLSHandshakeTimeout: tlsTimeout, ResponseHeaderTimeout: responseHeaderTimeout, MaxResponseHeaderBytes: 64 << 10,
 	}
 	through := proxy != "" && !p.LAN
 	if through {
@@ -41,24 +40,24 @@ func way(p doc.Provider, proxy string) (*http.Transport, error) {
 		}
 		t.Proxy = http.ProxyURL(u)
 	}
-	d := net.Dialer{Timeout: dialTime, ControlContext: func(_ context.Context, _, address string, _ syscall.RawConn) error {
+	d := net.Dialer{Timeout: dialTimeout, ControlContext: func(_ context.Context, _, address string, _ syscall.RawConn) error {
 		at, err := netip.ParseAddrPort(address)
 		if err != nil {
 			return err
 		}
-		return mayReach(p, at.Addr().Unmap(), plain && !through)
+		return checkResolvedAddress(p, at.Addr().Unmap(), plain && !through)
 	}}
 	t.DialContext = d.DialContext
 	return t, nil
 }
 
-// Knock opens a connection to a model server within the site and ends it. Nothing is sent.
+// Knock checks that a LAN provider is reachable by opening and closing a TCP connection. It sends no data.
 func (g *Gate) Knock(ctx context.Context, p doc.Provider) error {
 	u, err := url.Parse(p.URL)
 	if err != nil || !p.LAN {
-		return refused(doc.DetailCloudPolicy, "%s is not within the site", p.Name)
+		return refusalError(doc.DetailCloudPolicy, "%s is not within the site", p.Name)
 	}
-	t, err := way(p, "")
+	t, err := newTransport(p, "")
 	if err != nil {
 		return err
 	}
@@ -70,8 +69,9 @@ func (g *Gate) Knock(ctx context.Context, p doc.Provider) error {
 	return c.Close()
 }
 
-// mayReach decides by the address that a name stands for now.
-func mayReach(p doc.Provider, ip netip.Addr, plain bool) error {
+// checkResolvedAddress returns an error if the IP address is not allowed for the provider. LAN providers and plain
+// HTTP require a private or loopback address; link-local, multicast and unspecified addresses are never allowed.
+func checkResolvedAddress(p doc.Provider, ip netip.Addr, plain bool) error {
 	inside := ip.IsLoopback() || ip.IsPrivate()
 	var why string
 	switch {
@@ -84,10 +84,11 @@ func mayReach(p doc.Provider, ip netip.Addr, plain bool) error {
 	default:
 		return nil
 	}
-	return refused(doc.DetailCloudPolicy, "%s is at %s, and %s", p.Name, ip, why)
+	return refusalError(doc.DetailCloudPolicy, "%s is at %s, and %s", p.Name, ip, why)
 }
 
-func refused(detail, format string, args ...any) error {
+// refusalError returns a Forbidden error with the given detail code and message.
+func refusalError(detail, format string, args ...any) error {
 	e := doc.Errorf(doc.Forbidden, format, args...)
 	e.Detail = detail
 	return e

@@ -27,7 +27,7 @@ func TestMayReach_DecidesByTheAddress(t *testing.T) {
 		{cloud, "203.0.113.7", true, false}, // without TLS
 		{cloud, "10.0.0.8", false, true},    // a private way to the provider
 	} {
-		if err := mayReach(c.p, netip.MustParseAddr(c.ip), c.plain); (err == nil) != c.ok {
+		if err := checkResolvedAddress(c.p, netip.MustParseAddr(c.ip), c.plain); (err == nil) != c.ok {
 			t.Errorf("%s at %s: %v", c.p.Name, c.ip, err)
 		}
 	}
@@ -65,7 +65,7 @@ func TestWarnings_NameTheSuccessor(t *testing.T) {
 		if p.LAN {
 			p.Model = "chosen by the admin"
 		}
-		if err := validProvider(p); err != nil {
+		if err := validateProvider(p); err != nil {
 			t.Error(err)
 		}
 	}

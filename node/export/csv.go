@@ -9,13 +9,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// csvWriter writes one table by RFC 4180, in UTF-8, with names in the first line.
+// csvWriter writes one table as RFC 4180 CSV in UTF-8, with a header row.
 type csvWriter struct {
 	out     *csv.Writer
 	columns []column
 }
 
-func newCSV(w io.Writer, t table) (*csvWriter, error) {
+// newCSVWriter returns a CSV writer for t and writes the header row.
+func newCSVWriter(w io.Writer, t table) (*csvWriter, error) {
 	c := &csvWriter{csv.NewWriter(w), t.columns}
 	names := make([]string, len(t.columns))
 	for i, col := range t.columns {
@@ -24,10 +25,10 @@ func newCSV(w io.Writer, t table) (*csvWriter, error) {
 	return c, c.out.Write(names)
 }
 
-func (c *csvWriter) row(_ int, r row) error {
+func (c *csvWriter) writeRow(_ int, r row) error {
 	for i, v := range r.values {
-		if k := c.columns[i].kind; k == text || (k == number || k == money) && !doc.IsDecimal(v) {
-			r.values[i] = plain(v)
+		if k := c.columns[i].kind; k == kindText || (k == kindNumber || k == kindMoney) && !doc.IsDecimal(v) {
+			r.values[i] = escapeFormula(v)
 		}
 	}
 	return c.out.Write(r.values)
@@ -38,9 +39,9 @@ func (c *csvWriter) close() error {
 	return c.out.Error()
 }
 
-// plain keeps a spreadsheet from taking a text for a formula, which may fetch pages and
-// start programs: an apostrophe before it says that it is none.
-func plain(s string) string {
+// escapeFormula prefixes an apostrophe to text that a spreadsheet would evaluate as a formula, to prevent CSV
+// injection.
+func escapeFormula(s string) string {
 	first, _ := utf8.DecodeRuneInString(s)
 	if strings.ContainsRune("=+-@\t\r\n＝＋－＠", first) && s != "" {
 		return "'" + s

@@ -111,7 +111,7 @@ func TestDoubts_AreSeenInTheCell(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer f.Close()
-	if text, err := io.ReadAll(f); err != nil || strings.Count(string(text), forPrograms.note) != 2 || !strings.Contains(string(text), `ref="M2"`) {
+	if text, err := io.ReadAll(f); err != nil || strings.Count(string(text), machineStyle.note) != 2 || !strings.Contains(string(text), `ref="M2"`) {
 		t.Errorf("notes %s, %v", text, err)
 	}
 	python := os.Getenv("RECTO_PYTHON")

@@ -1,7 +1,6 @@
-// Package export owns the files that documents are given to other programs in: CSV,
-// Excel, JSON lines and Parquet. It guarantees that the same documents give the same
-// bytes, that what it holds in memory does not grow with their number, and that a text
-// never becomes a formula. Which documents there are it asks by an interface of its own.
+// Package export writes documents as CSV, Excel, JSON Lines and Parquet files. The same documents always produce
+// the same bytes, memory use does not grow with the number of documents, and text is never interpreted as a
+// formula. The package reads documents through its own interfaces.
 package export
 
 import (
@@ -11,24 +10,25 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Documents is the index: it gives the next documents behind after that match q, by ID,
-// and how far it looked; "" at the end.
+// Documents is the document index. Select returns, in ID order, the next documents after the given ID that match
+// q, and the last ID examined, which is "" at the end.
 type Documents interface {
 	Select(ctx context.Context, q doc.Query, after doc.ID, limit int) (found []doc.Record, last doc.ID, err error)
 }
 
-// Types is the way to document types.
+// Types provides the document types.
 type Types interface {
-	// Get gives a type or NotFound.
+	// Get returns the named type. Errors: NotFound.
 	Get(ctx context.Context, name string) (doc.Type, error)
 	List(ctx context.Context) ([]doc.Type, error)
 }
 
-// Open prepares the file that is asked for. A readable one takes its words from say. Errors: Invalid, NotFound (no such type).
+// Open prepares the export file that ask describes. say translates the headings of a readable file. Errors:
+// Invalid, NotFound (no such type).
 func Open(ctx context.Context, docs interface {
 	Documents
 	Lists
-}, types Types, ask doc.Export, say Words) (f *File, err error) {
+}, types Types, ask doc.Export, say Translator) (f *File, err error) {
 	var typ doc.Type
 	if ask.Query.Type != "" {
 		if typ, err = types.Get(ctx, ask.Query.Type); err != nil {
@@ -54,36 +54,37 @@ func Open(ctx context.Context, docs interface {
 	})
 }
 
-// atOnce is how many documents are held in memory.
-const atOnce = 200
+// pageSize is the number of documents held in memory at a time.
+const pageSize = 200
 
-// writer takes the rows of one or several tables and makes a file of them. The rows that
-// belong to a document follow its own row.
-type writer interface {
-	// row takes a row of the table with this number, with a value for each column.
-	row(table int, r row) error
-	// close writes what is left; the file is whole then.
+// formatWriter encodes the rows of one or more tables in a file format. The rows of a document's nested tables
+// follow the document's own row.
+type formatWriter interface {
+	// writeRow writes a row, with one value per column, to the table with the given index.
+	writeRow(table int, r row) error
+	// close flushes the remaining data and completes the file.
 	close() error
 }
 
-// File is a file to be written.
+// File is a prepared export, which Write streams.
 type File struct {
 	doc.File
-	ask    doc.Export
-	tables []table
-	// next gives the next documents behind a place, "" for the beginning, and the place where it ended; "" at the end.
-	next func(ctx context.Context, place string) (found []doc.Record, end string, err error)
-	look look // of Excel files
+	request doc.Export
+	tables  []table
+	// next returns the page of documents at the cursor place, "" for the first, and the next cursor, "" at the
+	// end.
+	next  func(ctx context.Context, place string) (found []doc.Record, end string, err error)
+	style workbookStyle // for Excel files
 }
 
-// New prepares a file. typ is the type that is asked for, the zero value for any: then
-// there is a column for each fact that all types share instead of one for each field.
+// New prepares a machine-readable export with one column per field of typ. If typ is the zero value, documents of
+// any type are exported, with one column per fact instead.
 func New(docs Documents, ask doc.Export, typ doc.Type) (*File, error) {
 	if err := ask.Query.Validate(); err != nil {
 		return nil, err
 	}
-	f := &File{ask: ask, look: forPrograms, next: func(ctx context.Context, place string) ([]doc.Record, string, error) {
-		found, last, err := docs.Select(ctx, ask.Query, doc.ID(place), atOnce)
+	f := &File{request: ask, style: machineStyle, next: func(ctx context.Context, place string) ([]doc.Record, string, error) {
+		found, last, err := docs.Select(ctx, ask.Query, doc.ID(place), pageSize)
 		return found, string(last), err
 	}}
 	what := "documents"
@@ -110,7 +111,7 @@ func New(docs Documents, ask doc.Export, typ doc.Type) (*File, error) {
 	default:
 		f.tables = all
 	}
-	media, ok := medias[ask.Format]
+	media, ok := mediaTypes[ask.Format]
 	if !ok {
 		return nil, doc.Errorf(doc.Invalid, "unknown format %q: use csv, xlsx, jsonl or parquet", ask.Format)
 	}
@@ -118,20 +119,20 @@ func New(docs Documents, ask doc.Export, typ doc.Type) (*File, error) {
 	return f, nil
 }
 
-var medias = map[doc.ExportFormat]string{
+var mediaTypes = map[doc.ExportFormat]string{
 	doc.ExportCSV:     "text/csv; charset=utf-8",
 	doc.ExportXLSX:    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
 	doc.ExportLines:   "application/jsonl",
 	doc.ExportParquet: "application/vnd.apache.parquet",
 }
 
-// Write writes the file to w while it reads the documents.
+// Write streams the export to w, reading the documents page by page.
 func (f *File) Write(ctx context.Context, w io.Writer) error {
-	out, err := f.open(w)
+	out, err := f.newFormatWriter(w)
 	if err != nil {
 		return err
 	}
-	for place, more := string(f.ask.After), true; more; more = place != "" {
+	for place, more := string(f.request.After), true; more; more = place != "" {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
@@ -140,7 +141,7 @@ func (f *File) Write(ctx context.Context, w io.Writer) error {
 			return err
 		}
 		for _, r := range found {
-			if err := f.add(out, r); err != nil {
+			if err := f.writeDocument(out, r); err != nil {
 				return err
 			}
 		}
@@ -149,19 +150,20 @@ func (f *File) Write(ctx context.Context, w io.Writer) error {
 	return out.close()
 }
 
-// add writes the rows of a document. Of a table that may lack rows nothing is sure.
-func (f *File) add(out writer, r doc.Record) error {
-	doubts := doubtsOf(r)
+// writeDocument writes a document's rows to all tables. If only verified values are requested, it skips a table
+// that may lack rows.
+func (f *File) writeDocument(out formatWriter, r doc.Record) error {
+	doubts := unverifiedNames(r)
 	for i, t := range f.tables {
-		if f.ask.Sure && doubts[t.name] && t.inner {
+		if f.request.Sure && doubts[t.name] && t.nested {
 			continue
 		}
 		for _, row := range t.rows(r, doubts) {
-			if f.ask.Table != "" && doubts[t.name] {
-				row.within = []string{t.name} // no row of the document says so
+			if f.request.Table != "" && doubts[t.name] {
+				row.unverifiedTables = []string{t.name} // the file has no document row that would show this
 			}
-			row.close(t.columns, f.ask.Sure)
-			if err := out.row(i, row); err != nil {
+			row.finishRow(t.columns, f.request.Sure)
+			if err := out.writeRow(i, row); err != nil {
 				return err
 			}
 		}
@@ -169,14 +171,15 @@ func (f *File) add(out writer, r doc.Record) error {
 	return nil
 }
 
-func (f *File) open(w io.Writer) (writer, error) {
-	switch f.ask.Format {
+// newFormatWriter returns the writer for the requested file format.
+func (f *File) newFormatWriter(w io.Writer) (formatWriter, error) {
+	switch f.request.Format {
 	case doc.ExportXLSX:
-		return newSheets(w, f.tables, f.look)
+		return newXLSXWriter(w, f.tables, f.style)
 	case doc.ExportLines:
-		return newLines(w, f.tables), nil
+		return newJSONLWriter(w, f.tables), nil
 	case doc.ExportParquet:
-		return newParquet(w, f.tables[0]), nil
+		return newParquetWriter(w, f.tables[0]), nil
 	}
-	return newCSV(w, f.tables[0])
+	return newCSVWriter(w, f.tables[0])
 }

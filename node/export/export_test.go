@@ -278,13 +278,13 @@ assert len(i) == 900 and i[0]["quantity"] == 0.333 and i[1]["quantity"] is None 
 func TestSheets_GoOnOnTheNextOne(t *testing.T) {
 	t.Parallel()
 	var out bytes.Buffer
-	s, err := newSheets(&out, []table{{name: "documents", columns: []column{{"n", whole}}}}, forPrograms)
+	s, err := newXLSXWriter(&out, []table{{name: "documents", columns: []column{{"n", kindInteger}}}}, machineStyle)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.parts[0].most = 3
+	s.parts[0].rowLimit = 3
 	for range 3 { // one more than there is room for beside the head
-		if err := s.row(0, row{values: []string{"1"}}); err != nil {
+		if err := s.writeRow(0, row{values: []string{"1"}}); err != nil {
 			t.Fatal(err)
 		}
 	}

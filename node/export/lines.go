@@ -10,89 +10,89 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// lines writes a JSON object a document, with its tables as arrays of objects. What a
-// document does not have is not there.
-type lines struct {
+// jsonlWriter writes one JSON object per document, with nested tables as arrays of objects. Empty values are
+// omitted.
+type jsonlWriter struct {
 	out    *bufio.Writer
 	tables []table
-	now    bytes.Buffer // the object begun
-	inner  int          // table of the array begun; 0: none
+	buf    bytes.Buffer // the object in progress
+	inner  int          // table of the open array; 0 if none
 }
 
-func newLines(w io.Writer, tables []table) *lines {
-	return &lines{out: bufio.NewWriterSize(w, 1<<16), tables: tables}
+func newJSONLWriter(w io.Writer, tables []table) *jsonlWriter {
+	return &jsonlWriter{out: bufio.NewWriterSize(w, 1<<16), tables: tables}
 }
 
-func (l *lines) row(i int, r row) error {
+func (l *jsonlWriter) writeRow(i int, r row) error {
 	if i == 0 {
-		if err := l.end(); err != nil {
+		if err := l.flushObject(); err != nil {
 			return err
 		}
-		l.now.WriteByte('{')
-		return l.members(l.tables[0].columns, r.values)
+		l.buf.WriteByte('{')
+		return l.writeMembers(l.tables[0].columns, r.values)
 	}
 	switch {
 	case l.inner == i:
-		l.now.WriteByte(',')
+		l.buf.WriteByte(',')
 	case l.inner != 0:
-		l.now.WriteByte(']')
+		l.buf.WriteByte(']')
 		fallthrough
 	default:
-		l.now.WriteString(`,"` + unlike(l.tables[i].name, general) + `":[`) // names of tables need no quoting
+		l.buf.WriteString(`,"` + uniqueColumnName(l.tables[i].name, commonColumns) + `":[`) // table names need no escaping
 		l.inner = i
 	}
-	l.now.WriteByte('{')
-	err := l.members(l.tables[i].columns[1:], r.values[1:]) // the document is the one around it
-	l.now.WriteByte('}')
+	l.buf.WriteByte('{')
+	err := l.writeMembers(l.tables[i].columns[1:], r.values[1:]) // omit the document ID: the enclosing object has it
+	l.buf.WriteByte('}')
 	return err
 }
 
-// members writes the values that there are.
-func (l *lines) members(columns []column, values []string) error {
+// writeMembers writes the non-empty values as JSON object members.
+func (l *jsonlWriter) writeMembers(columns []column, values []string) error {
 	first := true
 	for i, v := range values {
 		if v == "" {
 			continue
 		}
 		if !first {
-			l.now.WriteByte(',')
+			l.buf.WriteByte(',')
 		}
 		first = false
-		l.now.WriteString(`"` + columns[i].name + `":`)
-		if k := columns[i].kind; (k == whole || k == number || k == money) && doc.IsDecimal(v) && json.Valid([]byte(v)) {
-			l.now.WriteString(v)
+		l.buf.WriteString(`"` + columns[i].name + `":`)
+		if k := columns[i].kind; (k == kindInteger || k == kindNumber || k == kindMoney) && doc.IsDecimal(v) && json.Valid([]byte(v)) {
+			l.buf.WriteString(v)
 			continue
 		}
-		if columns[i].kind == names {
-			l.now.WriteString(`["` + strings.ReplaceAll(v, inDoubtComma, `","`) + `"]`)
+		if columns[i].kind == kindNameList {
+			l.buf.WriteString(`["` + strings.ReplaceAll(v, nameSeparator, `","`) + `"]`)
 			continue
 		}
-		enc := json.NewEncoder(&l.now)
+		enc := json.NewEncoder(&l.buf)
 		enc.SetEscapeHTML(false)
 		if err := enc.Encode(v); err != nil {
 			return err
 		}
-		l.now.Truncate(l.now.Len() - 1) // the end of the line that Encode adds
+		l.buf.Truncate(l.buf.Len() - 1) // drop the newline that Encode adds
 	}
 	return nil
 }
 
-// end writes the object begun.
-func (l *lines) end() error {
-	if l.now.Len() == 0 {
+// flushObject closes and writes the object in progress, if any.
+func (l *jsonlWriter) flushObject() error {
+	if l.buf.Len() == 0 {
 		return nil
 	}
 	if l.inner != 0 {
-		l.now.WriteByte(']')
+		l.buf.WriteByte(']')
 	}
 	l.inner = 0
-	l.now.WriteString("}\n")
-	_, err := l.now.WriteTo(l.out)
+	l.buf.WriteString("}\n")
+	_, err := l.buf.WriteTo(l.out)
 	return err
 }
 
-func (l *lines) close() error {
-	if err := l.end(); err != nil {
+func (l *jsonlWriter) close() error {
+	if err := l.flushObject(); err != nil {
 		return err
 	}
 	return l.out.Flush()

@@ -17,11 +17,11 @@ type endless struct {
 
 func (e *endless) Select(context.Context, doc.Query, doc.ID, int) ([]doc.Record, doc.ID, error) {
 	var out []doc.Record
-	for range min(atOnce, e.n-e.given) {
+	for range min(pageSize, e.n-e.given) {
 		out = append(out, bill(e.given))
 		e.given++
 	}
-	if e.given%(20*atOnce) == 0 || e.given == e.n {
+	if e.given%(20*pageSize) == 0 || e.given == e.n {
 		runtime.GC()
 		runtime.GC() // what lies in pools for use again goes with the second
 		var m runtime.MemStats

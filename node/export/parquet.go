@@ -13,37 +13,37 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// groupBytes is about how much text is gathered before it is written: readers take whole
-// groups, and so does this writer's memory.
-const groupBytes = 4 << 20
+// rowGroupBytes is the approximate size of a Parquet row group. Both readers and this writer hold a whole group in
+// memory.
+const rowGroupBytes = 4 << 20
 
-// parquetWriter writes one table, with typed columns that may all be empty.
+// parquetWriter writes one table as Parquet, with typed, nullable columns.
 type parquetWriter struct {
 	out     *parquet.GenericWriter[any]
 	columns []column
 	bytes   int
 }
 
-// places of money: no currency has more.
-const places, precision = 3, 18
+// The scale and precision of amounts. No currency has more than three decimal places.
+const moneyScale, moneyPrecision = 3, 18
 
-func newParquet(w io.Writer, t table) *parquetWriter {
-	root := inOrder{Group: parquet.Group{}}
+func newParquetWriter(w io.Writer, t table) *parquetWriter {
+	root := orderedGroup{Group: parquet.Group{}}
 	for _, c := range t.columns {
-		root.Group[c.name] = parquet.Optional(nodeOf(c.kind))
+		root.Group[c.name] = parquet.Optional(parquetNodeFor(c.kind))
 		root.order = append(root.order, c.name)
 	}
 	return &parquetWriter{out: parquet.NewGenericWriter[any](w, parquet.NewSchema(t.name, root), parquet.Compression(&parquet.Zstd), parquet.CreatedBy("recto", "", "")), columns: t.columns}
 }
 
-// inOrder is a group whose columns stand as they were named and not by the alphabet.
-type inOrder struct {
+// orderedGroup is a Parquet group whose columns keep the given order instead of being sorted by name.
+type orderedGroup struct {
 	parquet.Group
 	order []string
 }
 
 // Fields implements parquet.Node.
-func (g inOrder) Fields() []parquet.Field {
+func (g orderedGroup) Fields() []parquet.Field {
 	fields := g.Group.Fields()
 	slices.SortFunc(fields, func(a, b parquet.Field) int {
 		return slices.Index(g.order, a.Name()) - slices.Index(g.order, b.Name())
@@ -51,26 +51,27 @@ func (g inOrder) Fields() []parquet.Field {
 	return fields
 }
 
-func nodeOf(k kind) parquet.Node {
+// parquetNodeFor returns the Parquet type for a column kind.
+func parquetNodeFor(k columnKind) parquet.Node {
 	switch k {
-	case whole:
+	case kindInteger:
 		return parquet.Int(64)
-	case number:
+	case kindNumber:
 		return parquet.Leaf(parquet.DoubleType)
-	case money:
-		return parquet.Decimal(places, precision, parquet.Int64Type)
-	case day:
+	case kindMoney:
+		return parquet.Decimal(moneyScale, moneyPrecision, parquet.Int64Type)
+	case kindDate:
 		return parquet.Date()
-	case moment:
+	case kindTimestamp:
 		return parquet.Timestamp(parquet.Millisecond)
 	}
 	return parquet.String()
 }
 
-func (p *parquetWriter) row(_ int, r row) error {
+func (p *parquetWriter) writeRow(_ int, r row) error {
 	row := make(parquet.Row, len(r.values))
 	for i, v := range r.values {
-		value, ok := typed(p.columns[i].kind, v)
+		value, ok := parquetValue(p.columns[i].kind, v)
 		if ok && v != "" {
 			row[i] = value.Level(0, 1, i)
 		} else {
@@ -81,7 +82,7 @@ func (p *parquetWriter) row(_ int, r row) error {
 	if _, err := p.out.WriteRows([]parquet.Row{row}); err != nil {
 		return err
 	}
-	if p.bytes < groupBytes {
+	if p.bytes < rowGroupBytes {
 		return nil
 	}
 	p.bytes = 0
@@ -90,26 +91,27 @@ func (p *parquetWriter) row(_ int, r row) error {
 
 func (p *parquetWriter) close() error { return p.out.Close() }
 
-// typed gives a value as its column has it; false when it is none of that kind.
-func typed(k kind, v string) (parquet.Value, bool) {
+// parquetValue converts v to the Parquet value for the column kind k. It returns false if v is not valid for that
+// kind.
+func parquetValue(k columnKind, v string) (parquet.Value, bool) {
 	switch k {
-	case whole:
+	case kindInteger:
 		n, err := strconv.ParseInt(v, 10, 64)
 		return parquet.Int64Value(n), err == nil
-	case number:
+	case kindNumber:
 		n, err := strconv.ParseFloat(v, 64)
 		return parquet.DoubleValue(n), err == nil && !math.IsInf(n, 0) && !math.IsNaN(n)
-	case money:
+	case kindMoney:
 		units, part, _ := strings.Cut(v, ".")
-		if len(strings.TrimRight(part, "0")) > places || !doc.IsDecimal(v) {
+		if len(strings.TrimRight(part, "0")) > moneyScale || !doc.IsDecimal(v) {
 			return parquet.Value{}, false
 		}
-		n, err := strconv.ParseInt(units+(part + "000")[:places], 10, 64)
+		n, err := strconv.ParseInt(units+(part + "000")[:moneyScale], 10, 64)
 		return parquet.Int64Value(n), err == nil
-	case day:
+	case kindDate:
 		t, err := time.Parse(time.DateOnly, v)
 		return parquet.Int32Value(int32(t.Unix() / 86400)), err == nil
-	case moment:
+	case kindTimestamp:
 		t, err := time.Parse(time.RFC3339, v)
 		return parquet.Int64Value(t.UnixMilli()), err == nil
 	}

@@ -10,22 +10,22 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Lists is the index as people see it: sorted.
+// Lists is the document index with the sort order that users see.
 type Lists interface {
-	// List gives a page of the documents that match q, in its order.
+	// List returns a page of the documents that match q, in the order that q specifies.
 	List(ctx context.Context, q doc.Query) (doc.List, error)
-	// Get gives the newest revision of a document. Errors: NotFound.
+	// Get returns the latest revision of a document. Errors: NotFound.
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
 }
 
-// Words puts a word into the language of a file: group is "title" for titles of types and fields,
-// "type" for names of types, "state" for states, "excel" for all else.
-type Words func(group, word string) string
+// Translator translates a word into the language of the export. group is "title" for titles of types and fields,
+// "type" for type names, "state" for states and "excel" for everything else.
+type Translator func(group, word string) string
 
-// Readable prepares an Excel file for people: headings in words, first what the document says of
-// supplier, number, days and amounts, last what Recto knows of it. Line items name their supplier
-// and number, too. Documents come as the list has them, or as they were picked.
-func Readable(docs Lists, ask doc.Export, typ doc.Type, say Words) (*File, error) {
+// Readable prepares an Excel file for human readers, with translated headings. Supplier, number, dates and amounts
+// come first and Recto's metadata last. Line items repeat their document's supplier and number. Documents are in
+// list order, or in the order of ask.IDs.
+func Readable(docs Lists, ask doc.Export, typ doc.Type, say Translator) (*File, error) {
 	switch {
 	case ask.Format != doc.ExportXLSX:
 		return nil, doc.Errorf(doc.Invalid, "only Excel files can be readable: use the format xlsx")
@@ -39,22 +39,23 @@ func Readable(docs Lists, ask doc.Export, typ doc.Type, say Words) (*File, error
 	if typ.Name != "" {
 		name = say("title", typ.Title)
 	}
-	f := &File{ask: ask, tables: readableTables(name, typ, say), next: listed(docs, ask.Query)}
+	f := &File{request: ask, tables: readableTables(name, typ, say), next: pagerForQuery(docs, ask.Query)}
 	if len(ask.IDs) > 0 {
-		f.next = picked(docs, ask.IDs)
+		f.next = pagerForIDs(docs, ask.IDs)
 	}
-	f.look = look{styles: localDays, note: say("excel", "note"), arrows: true}
-	f.File = doc.File{Name: name + ".xlsx", Media: medias[doc.ExportXLSX]}
+	f.style = workbookStyle{styles: localDateStyles, note: say("excel", "note"), autoFilter: true}
+	f.File = doc.File{Name: name + ".xlsx", Media: mediaTypes[doc.ExportXLSX]}
 	return f, nil
 }
 
-// localDays writes days and times as the reader's system does.
-var localDays = strings.NewReplacer(`<xf numFmtId="164"`, `<xf numFmtId="14"`, `<xf numFmtId="165"`, `<xf numFmtId="22"`).Replace(styleSheet)
+// localDateStyles is the style sheet that formats dates and times in the reader's locale.
+var localDateStyles = strings.NewReplacer(`<xf numFmtId="164"`, `<xf numFmtId="14"`, `<xf numFmtId="165"`, `<xf numFmtId="22"`).Replace(styleSheet)
 
-func listed(docs Lists, q doc.Query) func(context.Context, string) ([]doc.Record, string, error) {
+// pagerForQuery returns a function that fetches the documents matching q page by page, in list order.
+func pagerForQuery(docs Lists, q doc.Query) func(context.Context, string) ([]doc.Record, string, error) {
 	return func(ctx context.Context, place string) ([]doc.Record, string, error) {
 		q := q
-		q.Cursor, q.Limit, q.CountTo = place, atOnce, 1
+		q.Cursor, q.Limit, q.CountTo = place, pageSize, 1
 		list, err := docs.List(ctx, q)
 		if err != nil {
 			return nil, "", err
@@ -63,20 +64,21 @@ func listed(docs Lists, q doc.Query) func(context.Context, string) ([]doc.Record
 		for i, d := range list.Documents {
 			ids[i] = d.ID
 		}
-		found, err := get(ctx, docs, ids)
+		found, err := getRecords(ctx, docs, ids)
 		return found, list.Next, err
 	}
 }
 
-func picked(docs Lists, ids []doc.ID) func(context.Context, string) ([]doc.Record, string, error) {
+// pagerForIDs returns a function that fetches the given documents as a single page.
+func pagerForIDs(docs Lists, ids []doc.ID) func(context.Context, string) ([]doc.Record, string, error) {
 	return func(ctx context.Context, _ string) ([]doc.Record, string, error) {
-		found, err := get(ctx, docs, ids)
+		found, err := getRecords(ctx, docs, ids)
 		return found, "", err
 	}
 }
 
-// get gives documents but for those that were erased meanwhile.
-func get(ctx context.Context, docs Lists, ids []doc.ID) ([]doc.Record, error) {
+// getRecords returns the records with the given IDs, skipping those that no longer exist.
+func getRecords(ctx context.Context, docs Lists, ids []doc.ID) ([]doc.Record, error) {
 	var out []doc.Record
 	for _, id := range ids {
 		r, err := docs.Get(ctx, id)
@@ -91,47 +93,50 @@ func get(ctx context.Context, docs Lists, ids []doc.ID) ([]doc.Record, error) {
 	return out, nil
 }
 
-// cell gives a value of a document, and whether it is in doubt.
-type cell func(r doc.Record, doubts map[string]bool) (string, bool)
+// cellFunc returns a column's value for a document and whether that value is unverified.
+type cellFunc func(r doc.Record, doubts map[string]bool) (string, bool)
 
+// readableColumn is a column of a readable export with the function that computes its cells.
 type readableColumn struct {
 	column
-	cell cell
+	cell cellFunc
 }
 
-// first are the facts that people look for first, in their order.
-var first = []column{
-	{"vendor", text}, {"number", text}, {"issued_on", day}, {"due_on", day}, {"net", money}, {"tax", money}, {"gross", money}, {"currency", text},
+// leadingFacts are the facts shown in the first columns of a readable export, in order.
+var leadingFacts = []column{
+	{"vendor", kindText}, {"number", kindText}, {"issued_on", kindDate}, {"due_on", kindDate}, {"net", kindMoney}, {"tax", kindMoney}, {"gross", kindMoney}, {"currency", kindText},
 }
 
-func readableTables(name string, t doc.Type, say Words) []table {
+// readableTables returns the tables of a readable export: the documents, followed by one table per table field of
+// t.
+func readableTables(name string, t doc.Type, say Translator) []table {
 	columns := factColumns(say)
 	if t.Name != "" {
 		columns = fieldColumns(t, say)
 	}
-	head := factColumns(say)[:2] // whose rows they are
+	head := factColumns(say)[:2] // vendor and number identify a row's document
 	if t.Name == "" {
-		columns = append(columns, readableColumn{column{say("excel", "type"), text}, func(r doc.Record, _ map[string]bool) (string, bool) { return say("type", typeOf(r)), false }})
+		columns = append(columns, readableColumn{column{say("excel", "type"), kindText}, func(r doc.Record, _ map[string]bool) (string, bool) { return say("type", documentTypeOf(r)), false }})
 	}
-	columns = append(columns, aboutColumns(say)...)
+	columns = append(columns, metadataColumns(say)...)
 	out := []table{readableTable(name, columns, t, say)}
 	for _, f := range t.Fields {
 		if f.Type != doc.Table {
 			continue
 		}
-		out = append(out, readableRows(f, head, say))
+		out = append(out, readableNestedTable(f, head, say))
 	}
 	return out
 }
 
-// factColumns are those of documents of any type.
-func factColumns(say Words) []readableColumn {
+// factColumns returns the columns for leadingFacts, which apply to documents of any type.
+func factColumns(say Translator) []readableColumn {
 	values := []func(doc.Facts) string{
 		func(f doc.Facts) string { return f.Vendor }, func(f doc.Facts) string { return f.Number }, func(f doc.Facts) string { return f.Issued }, func(f doc.Facts) string { return f.Due },
 		func(f doc.Facts) string { return f.Net }, func(f doc.Facts) string { return f.Tax }, func(f doc.Facts) string { return f.Gross }, func(f doc.Facts) string { return f.Currency },
 	}
 	var out []readableColumn
-	for i, c := range first {
+	for i, c := range leadingFacts {
 		out = append(out, readableColumn{column{say("excel", c.name), c.kind}, func(r doc.Record, doubts map[string]bool) (string, bool) {
 			v := values[i](r.Result.Facts())
 			return v, v != "" && len(doubts) > 0 && doubts[r.Result.FactField(c.name)]
@@ -140,10 +145,11 @@ func factColumns(say Words) []readableColumn {
 	return out
 }
 
-// fieldColumns are the fields of a type, those first that people look for first.
-func fieldColumns(t doc.Type, say Words) []readableColumn {
+// fieldColumns returns a column for each field of t that is not a table, starting with the fields that supply
+// leadingFacts.
+func fieldColumns(t doc.Type, say Translator) []readableColumn {
 	var names []string
-	for _, c := range first {
+	for _, c := range leadingFacts {
 		for _, n := range doc.FactFields(c.name) {
 			if _, known := t.Field(n); known && !slices.Contains(names, n) {
 				names = append(names, n)
@@ -161,63 +167,69 @@ func fieldColumns(t doc.Type, say Words) []readableColumn {
 		f, _ := t.Field(n)
 		k := kindOf(f.Type)
 		if f.Repeated {
-			k = text
+			k = kindText
 		}
-		out = append(out, readableColumn{column{titleOf(f, say), k}, func(r doc.Record, doubts map[string]bool) (string, bool) { return valueOf(r.Result, n), doubts[n] }})
+		out = append(out, readableColumn{column{fieldTitle(f, say), k}, func(r doc.Record, doubts map[string]bool) (string, bool) { return fieldValue(r.Result, n), doubts[n] }})
 	}
 	if _, known := t.Field("currency"); !known {
-		out = append(out, readableColumn{column{say("excel", "currency"), text}, func(r doc.Record, _ map[string]bool) (string, bool) { return r.Result.Facts().Currency, false }})
+		out = append(out, readableColumn{column{say("excel", "currency"), kindText}, func(r doc.Record, _ map[string]bool) (string, bool) { return r.Result.Facts().Currency, false }})
 	}
 	if t.OpenKeys {
-		out = append(out, readableColumn{column{say("excel", "other_values"), text}, func(r doc.Record, doubts map[string]bool) (string, bool) { return others(r.Result, t, doubts) }})
+		out = append(out, readableColumn{column{say("excel", "other_values"), kindText}, func(r doc.Record, doubts map[string]bool) (string, bool) {
+			return undeclaredValues(r.Result, t, doubts)
+		}})
 	}
 	return out
 }
 
-// aboutColumns are what Recto knows of a document.
-func aboutColumns(say Words) []readableColumn {
-	about := func(name string, k kind, value func(r doc.Record) string) readableColumn {
+// metadataColumns returns the columns for a document's state, reviewer, tags, file name, arrival time and ID.
+func metadataColumns(say Translator) []readableColumn {
+	about := func(name string, k columnKind, value func(r doc.Record) string) readableColumn {
 		return readableColumn{column{say("excel", name), k}, func(r doc.Record, _ map[string]bool) (string, bool) { return value(r), false }}
 	}
 	return []readableColumn{
-		about("state", text, func(r doc.Record) string { return say("state", string(r.Listed())) }),
-		about("reviewed_by", text, func(r doc.Record) string {
+		about("state", kindText, func(r doc.Record) string { return say("state", string(r.Listed())) }),
+		about("reviewed_by", kindText, func(r doc.Record) string {
 			if r.Review == nil {
 				return ""
 			}
 			_, name, _ := strings.Cut(r.Review.By, ":")
 			return name
 		}),
-		about("tags", text, func(r doc.Record) string { return strings.Join(r.Tags, ", ") }),
-		about("file", text, func(r doc.Record) string { return r.Name }),
-		about("received", moment, func(r doc.Record) string { return wallClock(r.ReceivedAt) }),
-		about("document", text, func(r doc.Record) string { return string(r.ID) }),
+		about("tags", kindText, func(r doc.Record) string { return strings.Join(r.Tags, ", ") }),
+		about("file", kindText, func(r doc.Record) string { return r.Name }),
+		about("received", kindTimestamp, func(r doc.Record) string { return wallClock(r.ReceivedAt) }),
+		about("document", kindText, func(r doc.Record) string { return string(r.ID) }),
 	}
 }
 
-// wallClock writes a time as a clock where Recto runs shows it.
+// wallClock formats t in the node's local time but with a Z suffix, so that Excel shows the local time unchanged.
 func wallClock(t time.Time) string { return t.Local().Format("2006-01-02T15:04:05") + "Z" }
 
-func typeOf(r doc.Record) string {
+// documentTypeOf returns the type in a document's result, or the requested type if there is no result.
+func documentTypeOf(r doc.Record) string {
 	if r.Result != nil {
 		return r.Result.Type
 	}
 	return r.Type
 }
 
-func titleOf(f doc.FieldSpec, say Words) string {
+// fieldTitle returns the translated heading of a field.
+func fieldTitle(f doc.FieldSpec, say Translator) string {
 	if f.Title != "" {
 		return say("title", f.Title)
 	}
 	return say("field", f.Name)
 }
 
-func readableTable(name string, columns []readableColumn, t doc.Type, say Words) table {
+// readableTable returns the main table of a readable export, with one row per document and a last column that
+// lists the unverified values.
+func readableTable(name string, columns []readableColumn, t doc.Type, say Translator) table {
 	out := table{name: "documents", title: name}
 	for _, c := range columns {
 		out.columns = append(out.columns, c.column)
 	}
-	out.columns = append(out.columns, column{say("excel", "in_doubt"), names})
+	out.columns = append(out.columns, column{say("excel", "in_doubt"), kindNameList})
 	out.rows = func(r doc.Record, doubts map[string]bool) []row {
 		var now row
 		for _, c := range columns {
@@ -225,7 +237,7 @@ func readableTable(name string, columns []readableColumn, t doc.Type, say Words)
 		}
 		for _, f := range t.Fields {
 			if f.Type == doc.Table && (doubts[f.Name] || doubts[f.Name+"["]) {
-				now.within = append(now.within, titleOf(f, say))
+				now.unverifiedTables = append(now.unverifiedTables, fieldTitle(f, say))
 			}
 		}
 		return []row{now}
@@ -233,19 +245,20 @@ func readableTable(name string, columns []readableColumn, t doc.Type, say Words)
 	return out
 }
 
-// readableRows is a table within documents: each row names whose it is.
-func readableRows(spec doc.FieldSpec, head []readableColumn, say Words) table {
-	inner := innerTable(spec)
+// readableNestedTable returns the table for a table field in a readable export. Each row starts with the head
+// columns, which identify its document.
+func readableNestedTable(spec doc.FieldSpec, head []readableColumn, say Translator) table {
+	inner := nestedTable(spec)
 	rows := inner.rows
-	inner.title, inner.columns = titleOf(spec, say), nil
+	inner.title, inner.columns = fieldTitle(spec, say), nil
 	for _, c := range head {
 		inner.columns = append(inner.columns, c.column)
 	}
-	inner.columns = append(inner.columns, column{say("excel", "row"), whole})
+	inner.columns = append(inner.columns, column{say("excel", "row"), kindInteger})
 	for _, c := range spec.Columns {
-		inner.columns = append(inner.columns, column{titleOf(c, say), kindOf(c.Type)})
+		inner.columns = append(inner.columns, column{fieldTitle(c, say), kindOf(c.Type)})
 	}
-	inner.columns = append(inner.columns, column{say("excel", "in_doubt"), names})
+	inner.columns = append(inner.columns, column{say("excel", "in_doubt"), kindNameList})
 	inner.rows = func(r doc.Record, doubts map[string]bool) []row {
 		var whose row
 		for _, c := range head {
@@ -253,9 +266,9 @@ func readableRows(spec doc.FieldSpec, head []readableColumn, say Words) table {
 		}
 		out := rows(r, doubts)
 		for i := range out {
-			out[i].values = slices.Concat(whose.values, []string{strconv.Itoa(i + 1)}, out[i].values[len(place):])
-			for k := range out[i].doubts {
-				out[i].doubts[k] += len(head) + 1 - len(place)
+			out[i].values = slices.Concat(whose.values, []string{strconv.Itoa(i + 1)}, out[i].values[len(rowKeyColumns):])
+			for k := range out[i].unverified {
+				out[i].unverified[k] += len(head) + 1 - len(rowKeyColumns)
 			}
 		}
 		return out

@@ -18,68 +18,68 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Excel's own bounds.
+// Excel's limits.
 const (
-	maxRows  = 1 << 20 // of a sheet
-	maxChars = 32767   // of a cell
-	digits   = 15      // that a number keeps
+	maxRows   = 1 << 20 // per sheet
+	maxChars  = 32767   // per cell
+	maxDigits = 15      // significant digits of a number
 )
 
-// sheets writes an Excel workbook (ISO 29500) as it goes: the first table straight into
-// the file, the others beside it, since a file in a ZIP ends before the next one begins.
-type sheets struct {
+// xlsxWriter streams an Excel workbook (ISO 29500). The first table goes directly into the output and the others
+// into temporary files, because ZIP entries cannot be interleaved.
+type xlsxWriter struct {
 	out   *zip.Writer
-	parts []*sheetPart
-	look  look
+	parts []*tableSheets
+	style workbookStyle
 }
 
-// look is what differs between files for programs and for people.
-type look struct {
-	styles string
-	note   string // at a value that is in doubt
-	arrows bool   // to filter and sort by
+// workbookStyle holds the presentation settings that differ between machine-readable and readable Excel files.
+type workbookStyle struct {
+	styles     string
+	note       string // shown on an unverified value
+	autoFilter bool   // add filter and sort buttons
 }
 
-var forPrograms = look{styles: styleSheet, note: "In doubt: compare this value with the document."}
+var machineStyle = workbookStyle{styles: styleSheet, note: "In doubt: compare this value with the document."}
 
-// sheetPart is the sheets of one table.
-type sheetPart struct {
+// tableSheets writes the worksheets of one table, starting a new sheet whenever one is full.
+type tableSheets struct {
 	table
-	zip   *zip.Writer
-	aside *os.File // nil for the first table
-	now   *bufio.Writer
-	no    int // of the table
-	rows  int // of the sheet begun
-	most  int // of one sheet; what is more stands on the next one
-	begun int // sheets
-	notes notes
+	zip        *zip.Writer
+	tempFile   *os.File // nil for the first table
+	buf        *bufio.Writer
+	no         int // 1-based number of the table
+	rows       int // rows in the current sheet
+	rowLimit   int // per sheet; further rows go to the next sheet
+	sheetCount int
+	notes      cellNotes
 
-	arrows bool
+	autoFilter bool
 }
 
 // The cell formats in styles.xml.
 const (
-	styleDay = iota + 1
-	styleMoment
+	styleDate = iota + 1
+	styleTimestamp
 	styleMoney
 	styleHead
-	inDoubtStyles // the same as before, with a colour
+	unverifiedStyleOffset // offset of the highlighted variants
 )
 
 const (
-	spreadsheet = `http://schemas.openxmlformats.org/spreadsheetml/2006/main`
-	office      = `http://schemas.openxmlformats.org/officeDocument/2006/relationships`
-	packages    = `http://schemas.openxmlformats.org/package/2006/`
-	openXML     = `application/vnd.openxmlformats-`
+	nsSpreadsheet = `http://schemas.openxmlformats.org/spreadsheetml/2006/main`
+	nsOfficeRels  = `http://schemas.openxmlformats.org/officeDocument/2006/relationships`
+	nsPackage     = `http://schemas.openxmlformats.org/package/2006/`
+	openXML       = `application/vnd.openxmlformats-`
 
-	// Every XML that is not named is a sheet, however many there are.
-	contentTypes = xml.Header + `<Types xmlns="` + packages + `content-types"><Default Extension="rels" ContentType="` + openXML + `package.relationships+xml"/>` +
+	// Any XML part without an override is a worksheet, so sheets need not be listed.
+	contentTypes = xml.Header + `<Types xmlns="` + nsPackage + `content-types"><Default Extension="rels" ContentType="` + openXML + `package.relationships+xml"/>` +
 		`<Default Extension="xml" ContentType="` + openXML + `officedocument.spreadsheetml.worksheet+xml"/>` +
 		`<Override PartName="/xl/workbook.xml" ContentType="` + openXML + `officedocument.spreadsheetml.sheet.main+xml"/>` +
 		`<Override PartName="/xl/styles.xml" ContentType="` + openXML + `officedocument.spreadsheetml.styles+xml"/>` +
 		`<Default Extension="vml" ContentType="` + openXML + `officedocument.vmlDrawing"/>`
-	rootRelations = xml.Header + `<Relationships xmlns="` + packages + `relationships"><Relationship Id="rId1" Type="` + office + `/officeDocument" Target="xl/workbook.xml"/></Relationships>`
-	styleSheet    = xml.Header + `<styleSheet xmlns="` + spreadsheet + `"><numFmts count="2"><numFmt numFmtId="164" formatCode="yyyy\-mm\-dd"/><numFmt numFmtId="165" formatCode="yyyy\-mm\-dd\ hh:mm:ss"/></numFmts>` +
+	rootRelations = xml.Header + `<Relationships xmlns="` + nsPackage + `relationships"><Relationship Id="rId1" Type="` + nsOfficeRels + `/officeDocument" Target="xl/workbook.xml"/></Relationships>`
+	styleSheet    = xml.Header + `<styleSheet xmlns="` + nsSpreadsheet + `"><numFmts count="2"><numFmt numFmtId="164" formatCode="yyyy\-mm\-dd"/><numFmt numFmtId="165" formatCode="yyyy\-mm\-dd\ hh:mm:ss"/></numFmts>` +
 		`<fonts count="2"><font><sz val="11"/><name val="Calibri"/></font><font><b/><sz val="11"/><name val="Calibri"/></font></fonts>` +
 		`<fills count="3"><fill><patternFill patternType="none"/></fill><fill><patternFill patternType="gray125"/></fill>` +
 		`<fill><patternFill patternType="solid"><fgColor rgb="FFFFE699"/></patternFill></fill></fills><borders count="1"><border/></borders>` +
@@ -89,31 +89,33 @@ const (
 		`<xf numFmtId="4" applyNumberFormat="1" fillId="2" applyFill="1"/></cellXfs></styleSheet>`
 )
 
-func newSheets(w io.Writer, tables []table, l look) (*sheets, error) {
-	s := &sheets{out: zip.NewWriter(w), look: l}
+// newXLSXWriter starts a workbook on w and creates a temporary file for each table but the first.
+func newXLSXWriter(w io.Writer, tables []table, l workbookStyle) (*xlsxWriter, error) {
+	s := &xlsxWriter{out: zip.NewWriter(w), style: l}
 	for _, f := range [][2]string{{"_rels/.rels", rootRelations}, {"xl/styles.xml", l.styles}} {
-		if err := s.file(f[0], f[1]); err != nil {
+		if err := s.writeZipEntry(f[0], f[1]); err != nil {
 			return nil, err
 		}
 	}
 	for i, t := range tables {
-		p := &sheetPart{table: t, no: i + 1, zip: s.out, most: maxRows, arrows: l.arrows}
+		p := &tableSheets{table: t, no: i + 1, zip: s.out, rowLimit: maxRows, autoFilter: l.autoFilter}
 		if i > 0 {
 			var err error
-			if p.aside, err = os.CreateTemp("", "recto-export-"); err == nil {
-				err = os.Remove(p.aside.Name()) // its space is free again whatever happens
+			if p.tempFile, err = os.CreateTemp("", "recto-export-"); err == nil {
+				err = os.Remove(p.tempFile.Name()) // unlink now so that the space is always freed
 			}
 			if err != nil {
-				return nil, errors.Join(fmt.Errorf("write sheet %s: %w", t.name, err), s.closeAside())
+				return nil, errors.Join(fmt.Errorf("write sheet %s: %w", t.name, err), s.closeTempFiles())
 			}
-			p.zip = zip.NewWriter(p.aside)
+			p.zip = zip.NewWriter(p.tempFile)
 		}
 		s.parts = append(s.parts, p)
 	}
 	return s, nil
 }
 
-func (s *sheets) file(name, content string) error {
+// writeZipEntry adds a file with the given content to the workbook's ZIP archive.
+func (s *xlsxWriter) writeZipEntry(name, content string) error {
 	w, err := s.out.Create(name)
 	if err == nil {
 		_, err = io.WriteString(w, content)
@@ -121,157 +123,161 @@ func (s *sheets) file(name, content string) error {
 	return err
 }
 
-func (s *sheets) row(i int, r row) error { return s.parts[i].add(r) }
+func (s *xlsxWriter) writeRow(i int, r row) error { return s.parts[i].appendRow(r) }
 
-// file names the file of a sheet: no two tables have the same, whatever they are called.
-func (p *sheetPart) file(sheet int) string { return fmt.Sprintf("sheet%d-%d", p.no, sheet) }
+// sheetFileName returns the base name of a sheet's file. It is unique regardless of the tables' names.
+func (p *tableSheets) sheetFileName(sheet int) string { return fmt.Sprintf("sheet%d-%d", p.no, sheet) }
 
-// begin begins the next sheet of a table.
-func (p *sheetPart) begin() error {
-	p.begun++
-	w, err := p.zip.Create("xl/worksheets/" + p.file(p.begun) + ".xml")
+// beginSheet starts the table's next worksheet and writes its header row.
+func (p *tableSheets) beginSheet() error {
+	p.sheetCount++
+	w, err := p.zip.Create("xl/worksheets/" + p.sheetFileName(p.sheetCount) + ".xml")
 	if err != nil {
 		return err
 	}
-	p.now, p.rows = bufio.NewWriterSize(w, 1<<16), 1
-	fmt.Fprintf(p.now, `%s<worksheet xmlns="%s" xmlns:r="%s"><sheetViews><sheetView workbookViewId="0"><pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews>`+
-		`<cols><col min="1" max="%d" width="18" customWidth="1"/></cols><sheetData><row r="1">`, xml.Header, spreadsheet, office, len(p.columns))
+	p.buf, p.rows = bufio.NewWriterSize(w, 1<<16), 1
+	fmt.Fprintf(p.buf, `%s<worksheet xmlns="%s" xmlns:r="%s"><sheetViews><sheetView workbookViewId="0"><pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews>`+
+		`<cols><col min="1" max="%d" width="18" customWidth="1"/></cols><sheetData><row r="1">`, xml.Header, nsSpreadsheet, nsOfficeRels, len(p.columns))
 	for i, c := range p.columns {
-		p.text(i, styleHead, c.name)
+		p.writeTextCell(i, styleHead, c.name)
 	}
-	_, err = p.now.WriteString(`</row>`)
+	_, err = p.buf.WriteString(`</row>`)
 	return err
 }
 
-func (p *sheetPart) end() error {
-	if p.now == nil {
+// endSheet completes and flushes the current worksheet, if any.
+func (p *tableSheets) endSheet() error {
+	if p.buf == nil {
 		return nil
 	}
 	end := `</sheetData>`
-	if p.arrows {
-		end += fmt.Sprintf(`<autoFilter ref="A1:%s%d"/>`, letters(len(p.columns)-1), p.rows)
+	if p.autoFilter {
+		end += fmt.Sprintf(`<autoFilter ref="A1:%s%d"/>`, columnLetters(len(p.columns)-1), p.rows)
 	}
-	if len(p.notes.of(p.begun)) > 0 {
+	if len(p.notes.forSheet(p.sheetCount)) > 0 {
 		end += `<legacyDrawing r:id="rId1"/>`
 	}
-	if _, err := p.now.WriteString(end + `</worksheet>`); err != nil {
+	if _, err := p.buf.WriteString(end + `</worksheet>`); err != nil {
 		return err
 	}
-	return p.now.Flush()
+	return p.buf.Flush()
 }
 
-func (p *sheetPart) add(r row) error {
-	if p.now == nil || p.rows == p.most {
-		if err := errors.Join(p.end(), p.begin()); err != nil {
+// appendRow writes a row, starting a new sheet if necessary. Unverified values are highlighted and get a note.
+func (p *tableSheets) appendRow(r row) error {
+	if p.buf == nil || p.rows == p.rowLimit {
+		if err := errors.Join(p.endSheet(), p.beginSheet()); err != nil {
 			return err
 		}
 	}
 	p.rows++
-	fmt.Fprintf(p.now, `<row r="%d">`, p.rows)
+	fmt.Fprintf(p.buf, `<row r="%d">`, p.rows)
 	for i, v := range r.values {
 		if v == "" {
 			continue
 		}
 		extra := 0
-		if slices.Contains(r.doubts, i) {
-			extra = inDoubtStyles
-			p.notes.add(p.begun, p.rows, i)
+		if slices.Contains(r.unverified, i) {
+			extra = unverifiedStyleOffset
+			p.notes.add(p.sheetCount, p.rows, i)
 		}
-		p.cell(i, p.columns[i].kind, extra, v)
+		p.writeCell(i, p.columns[i].kind, extra, v)
 	}
-	_, err := p.now.WriteString(`</row>`)
+	_, err := p.buf.WriteString(`</row>`)
 	return err
 }
 
-// cell writes a value as its kind is shown; extra is added to its style.
-func (p *sheetPart) cell(i int, k kind, extra int, v string) {
+// writeCell writes v in column i as a date, number or text, according to k. extra is added to the style index.
+func (p *tableSheets) writeCell(i int, k columnKind, extra int, v string) {
 	style := 0
 	switch k {
-	case day, moment:
+	case kindDate, kindTimestamp:
 		layout := time.DateOnly
-		style = styleDay
-		if k == moment {
-			layout, style = time.RFC3339, styleMoment
+		style = styleDate
+		if k == kindTimestamp {
+			layout, style = time.RFC3339, styleTimestamp
 		}
 		t, err := time.Parse(layout, v)
-		if err != nil || t.Year() < 1901 { // its calendar begins in 1900, with a day too many
-			p.text(i, extra, v)
+		if err != nil || t.Year() < 1901 { // Excel's calendar starts in 1900 and wrongly has a leap day then
+			p.writeTextCell(i, extra, v)
 			return
 		}
 		v = strconv.FormatFloat(float64(t.UnixMilli())/86_400_000+25569, 'f', -1, 64)
-	case whole, number, money:
-		if !doc.IsDecimal(v) || len(v) > digits {
-			p.text(i, extra, v)
+	case kindInteger, kindNumber, kindMoney:
+		if !doc.IsDecimal(v) || len(v) > maxDigits {
+			p.writeTextCell(i, extra, v)
 			return
 		}
-		if k == money {
+		if k == kindMoney {
 			style = styleMoney
 		}
 	default:
-		p.text(i, extra, v)
+		p.writeTextCell(i, extra, v)
 		return
 	}
-	fmt.Fprintf(p.now, `<c r="%s%d" s="%d"><v>%s</v></c>`, letters(i), p.rows, style+extra, v)
+	fmt.Fprintf(p.buf, `<c r="%s%d" s="%d"><v>%s</v></c>`, columnLetters(i), p.rows, style+extra, v)
 }
 
-// coded is what Excel takes for a character by its number: a text that has it is written so that it stays.
-var coded = regexp.MustCompile(`_(x[0-9A-Fa-f]{4}_)`)
+// excelEscape matches Excel's _xHHHH_ character escapes, which must themselves be escaped in literal text.
+var excelEscape = regexp.MustCompile(`_(x[0-9A-Fa-f]{4}_)`)
 
-// text writes a cell that is a text whatever it begins with.
-func (p *sheetPart) text(i, style int, v string) {
+// writeTextCell writes v as an inline string, which Excel never evaluates as a formula. Long text is truncated to
+// maxChars.
+func (p *tableSheets) writeTextCell(i, style int, v string) {
 	if r := []rune(v); len(r) > maxChars {
 		v = string(r[:maxChars])
 	}
-	fmt.Fprintf(p.now, `<c r="%s%d" s="%d" t="inlineStr"><is><t xml:space="preserve">`, letters(i), p.rows, style)
-	_ = xml.EscapeText(p.now, []byte(coded.ReplaceAllString(v, "_x005F_$1"))) // a failure of now comes again when it is flushed
-	_, _ = p.now.WriteString(`</t></is></c>`)
+	fmt.Fprintf(p.buf, `<c r="%s%d" s="%d" t="inlineStr"><is><t xml:space="preserve">`, columnLetters(i), p.rows, style)
+	_ = xml.EscapeText(p.buf, []byte(excelEscape.ReplaceAllString(v, "_x005F_$1"))) // a write error resurfaces on Flush
+	_, _ = p.buf.WriteString(`</t></is></c>`)
 }
 
-// letters names a column: A, B … Z, AA, and so on.
-func letters(i int) string {
+// columnLetters returns the name of the column with zero-based index i: A, B … Z, AA and so on.
+func columnLetters(i int) string {
 	if i < 26 {
 		return string(rune('A' + i))
 	}
-	return letters(i/26-1) + string(rune('A'+i%26))
+	return columnLetters(i/26-1) + string(rune('A'+i%26))
 }
 
-func (s *sheets) close() error {
-	err := s.finish()
-	return errors.Join(err, s.closeAside())
+func (s *xlsxWriter) close() error {
+	err := s.finishWorkbook()
+	return errors.Join(err, s.closeTempFiles())
 }
 
-func (s *sheets) finish() error {
+// finishWorkbook completes all sheets, writes the workbook's index parts and closes the ZIP archive.
+func (s *xlsxWriter) finishWorkbook() error {
 	var list, filters, relations, types strings.Builder
-	taken := []string{"history"} // Excel keeps that name for itself
+	taken := []string{"history"} // reserved by Excel
 	n := 0
 	for _, p := range s.parts {
-		if p.now == nil { // without one row there is still the head
-			if err := p.begin(); err != nil {
+		if p.buf == nil { // an empty table still gets its header row
+			if err := p.beginSheet(); err != nil {
 				return err
 			}
 		}
-		if err := p.end(); err != nil {
+		if err := p.endSheet(); err != nil {
 			return err
 		}
-		for i := 1; i <= p.begun; i++ {
+		for i := 1; i <= p.sheetCount; i++ {
 			n++
-			taken = append(taken, sheetName(cmp.Or(p.title, p.name), taken))
-			fmt.Fprintf(&list, `<sheet name="%s" sheetId="%d" r:id="rId%d"/>`, escaped(taken[n]), n, n)
-			if p.arrows {
+			taken = append(taken, uniqueSheetName(cmp.Or(p.title, p.name), taken))
+			fmt.Fprintf(&list, `<sheet name="%s" sheetId="%d" r:id="rId%d"/>`, escapeXML(taken[n]), n, n)
+			if p.autoFilter {
 				fmt.Fprintf(&filters, `<definedName name="_xlnm._FilterDatabase" localSheetId="%d" hidden="1">'%s'!$A$1:$%s$%d</definedName>`,
-					n-1, escaped(strings.ReplaceAll(taken[n], "'", "''")), letters(len(p.columns)-1), p.rowsOf(i))
+					n-1, escapeXML(strings.ReplaceAll(taken[n], "'", "''")), columnLetters(len(p.columns)-1), p.rowsInSheet(i))
 			}
-			fmt.Fprintf(&relations, `<Relationship Id="rId%d" Type="%s/worksheet" Target="worksheets/%s.xml"/>`, n, office, p.file(i))
-			if len(p.notes.of(i)) == 0 {
+			fmt.Fprintf(&relations, `<Relationship Id="rId%d" Type="%s/worksheet" Target="worksheets/%s.xml"/>`, n, nsOfficeRels, p.sheetFileName(i))
+			if len(p.notes.forSheet(i)) == 0 {
 				continue
 			}
-			fmt.Fprintf(&types, `<Override PartName="/xl/notes/%s.xml" ContentType="%sofficedocument.spreadsheetml.comments+xml"/>`, p.file(i), openXML)
-			if err := s.notes(p.file(i), p.notes.of(i)); err != nil {
+			fmt.Fprintf(&types, `<Override PartName="/xl/notes/%s.xml" ContentType="%sofficedocument.spreadsheetml.comments+xml"/>`, p.sheetFileName(i), openXML)
+			if err := s.writeNotes(p.sheetFileName(i), p.notes.forSheet(i)); err != nil {
 				return err
 			}
 		}
-		if p.aside != nil {
-			if err := p.moveTo(s.out); err != nil {
+		if p.tempFile != nil {
+			if err := p.copyTo(s.out); err != nil {
 				return err
 			}
 		}
@@ -282,41 +288,41 @@ func (s *sheets) finish() error {
 	}
 	for _, f := range [][2]string{
 		{"[Content_Types].xml", contentTypes + types.String() + `</Types>`},
-		{"xl/workbook.xml", xml.Header + `<workbook xmlns="` + spreadsheet + `" xmlns:r="` + office + `"><sheets>` + list.String() + `</sheets>` + named + `</workbook>`},
-		{"xl/_rels/workbook.xml.rels", xml.Header + `<Relationships xmlns="` + packages + `relationships">` + relations.String() +
-			fmt.Sprintf(`<Relationship Id="rId%d" Type="%s/styles" Target="styles.xml"/></Relationships>`, n+1, office)},
+		{"xl/workbook.xml", xml.Header + `<workbook xmlns="` + nsSpreadsheet + `" xmlns:r="` + nsOfficeRels + `"><sheets>` + list.String() + `</sheets>` + named + `</workbook>`},
+		{"xl/_rels/workbook.xml.rels", xml.Header + `<Relationships xmlns="` + nsPackage + `relationships">` + relations.String() +
+			fmt.Sprintf(`<Relationship Id="rId%d" Type="%s/styles" Target="styles.xml"/></Relationships>`, n+1, nsOfficeRels)},
 	} {
-		if err := s.file(f[0], f[1]); err != nil {
+		if err := s.writeZipEntry(f[0], f[1]); err != nil {
 			return err
 		}
 	}
 	return s.out.Close()
 }
 
-// rowsOf is how many rows a sheet of the table has; all but the last one are full.
-func (p *sheetPart) rowsOf(sheet int) int {
-	if sheet < p.begun {
-		return p.most
+// rowsInSheet returns the number of rows in one of the table's sheets. All sheets but the last are full.
+func (p *tableSheets) rowsInSheet(sheet int) int {
+	if sheet < p.sheetCount {
+		return p.rowLimit
 	}
 	return p.rows
 }
 
-func escaped(s string) string {
+func escapeXML(s string) string {
 	var b strings.Builder
-	_ = xml.EscapeText(&b, []byte(s)) // a strings.Builder takes everything
+	_ = xml.EscapeText(&b, []byte(s)) // writing to a strings.Builder cannot fail
 	return b.String()
 }
 
-// mostName is how many characters Excel takes for the name of a sheet, and notInNames are those it doesn't.
+// Excel's limits on sheet names: the maximum length and the forbidden characters.
 const (
-	mostName   = 31
-	notInNames = `[]:*?/\`
+	maxSheetName      = 31
+	invalidSheetChars = `[]:*?/\`
 )
 
-// sheetName gives a sheet a name that no other one has, whatever their case.
-func sheetName(want string, taken []string) string {
+// uniqueSheetName returns a valid sheet name based on want that differs, ignoring case, from all names in taken.
+func uniqueSheetName(want string, taken []string) string {
 	want = strings.Trim(strings.Map(func(r rune) rune {
-		if r < ' ' || r > 0xFFFF || strings.ContainsRune(notInNames, r) {
+		if r < ' ' || r > 0xFFFF || strings.ContainsRune(invalidSheetChars, r) {
 			return ' '
 		}
 		return r
@@ -327,8 +333,8 @@ func sheetName(want string, taken []string) string {
 			end = fmt.Sprintf(" %d", n)
 		}
 		name := want
-		if r := []rune(want); len(r) > mostName-len(end) {
-			name = string(r[:mostName-len(end)])
+		if r := []rune(want); len(r) > maxSheetName-len(end) {
+			name = string(r[:maxSheetName-len(end)])
 		}
 		if name += end; name != "" && !slices.ContainsFunc(taken, func(t string) bool { return strings.EqualFold(t, name) }) {
 			return name
@@ -336,16 +342,16 @@ func sheetName(want string, taken []string) string {
 	}
 }
 
-// moveTo brings the sheets that were written aside into the file, compressed as they are.
-func (p *sheetPart) moveTo(out *zip.Writer) error {
+// copyTo copies the sheets from the temporary file into the workbook without recompressing them.
+func (p *tableSheets) copyTo(out *zip.Writer) error {
 	if err := p.zip.Close(); err != nil {
 		return err
 	}
-	size, err := p.aside.Seek(0, io.SeekEnd)
+	size, err := p.tempFile.Seek(0, io.SeekEnd)
 	if err != nil {
 		return err
 	}
-	r, err := zip.NewReader(p.aside, size)
+	r, err := zip.NewReader(p.tempFile, size)
 	if err != nil {
 		return err
 	}
@@ -357,11 +363,11 @@ func (p *sheetPart) moveTo(out *zip.Writer) error {
 	return nil
 }
 
-func (s *sheets) closeAside() error {
+func (s *xlsxWriter) closeTempFiles() error {
 	var errs []error
 	for _, p := range s.parts {
-		if p.aside != nil {
-			errs = append(errs, p.aside.Close())
+		if p.tempFile != nil {
+			errs = append(errs, p.tempFile.Close())
 		}
 	}
 	return errors.Join(errs...)

@@ -10,118 +10,128 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// kind is what a column holds. Values are canonical texts whatever the kind.
-type kind int
+// columnKind is the data type of a column. Values of all kinds are held as canonical strings.
+type columnKind int
 
 const (
-	text   kind = iota
-	whole       // a whole number
-	number      // any decimal
-	money       // a decimal with at most two places
-	day         // 2026-11-23
-	moment      // RFC 3339, in UTC
-	names       // of columns and tables, with inDoubtComma between them
+	kindText columnKind = iota
+	kindInteger
+	kindNumber    // any decimal
+	kindMoney     // a decimal with at most two places
+	kindDate      // 2026-11-23
+	kindTimestamp // RFC 3339, in UTC
+	kindNameList  // column and table names, joined by nameSeparator
 )
 
+// column is the name and data type of an exported column.
 type column struct {
 	name string
-	kind kind
+	kind columnKind
 }
 
-// table is one of the tables that a file has.
+// table defines one table of an export: its columns and how a document yields its rows.
 type table struct {
 	name    string
-	title   string                                           // for people; empty: the name
-	inner   bool                                             // of documents, not the one that has a row for each
-	columns []column                                         // the last one names what is in doubt
-	rows    func(r doc.Record, doubts map[string]bool) []row // of one document
+	title   string                                           // display name; defaults to name
+	nested  bool                                             // a table field, not the table of documents
+	columns []column                                         // the last one lists unverified values
+	rows    func(r doc.Record, doubts map[string]bool) []row // the rows for one document
 }
 
-// row is a row of a table: a value for each column but the last, "" for none.
+// row holds the values of a table row, "" for a missing one. The last column is added by finishRow.
 type row struct {
-	values []string
-	doubts []int    // places of the values that are in doubt
-	within []string // tables of the document in which something is in doubt
+	values           []string
+	unverified       []int    // indexes of the unverified values
+	unverifiedTables []string // nested tables that contain unverified values
 }
 
+// add appends a value. If doubt is set, a non-empty value is marked as unverified.
 func (r *row) add(value string, doubt bool) {
 	if doubt && value != "" {
-		r.doubts = append(r.doubts, len(r.values))
+		r.unverified = append(r.unverified, len(r.values))
 	}
 	r.values = append(r.values, value)
 }
 
-const inDoubtComma = ", "
+const nameSeparator = ", "
 
-// close names in the last column what is in doubt, and with sure leaves it out.
-func (r *row) close(columns []column, sure bool) {
+// finishRow appends the last column, which lists the unverified values by name. If sure is set, it also blanks
+// those values.
+func (r *row) finishRow(columns []column, sure bool) {
 	var all []string
-	for _, i := range r.doubts {
+	for _, i := range r.unverified {
 		all = append(all, columns[i].name)
 		if sure {
 			r.values[i] = ""
 		}
 	}
 	if sure {
-		r.doubts = nil
+		r.unverified = nil
 	}
-	r.values = append(r.values, strings.Join(append(all, r.within...), inDoubtComma))
+	r.values = append(r.values, strings.Join(append(all, r.unverifiedTables...), nameSeparator))
 }
 
-// inDoubt is the last column of every table. A field of that name keeps its own.
-func inDoubt(before []column) column {
+// unverifiedColumn returns the last column of a table: "in_doubt", or "values_in_doubt" if a column in before has
+// that name.
+func unverifiedColumn(before []column) column {
 	name := "in_doubt"
 	if slices.ContainsFunc(before, func(c column) bool { return c.name == name }) {
 		name = "values_in_doubt"
 	}
-	return column{name, names}
+	return column{name, kindNameList}
 }
 
-// tags is the column with what people marked a document with. A field of that name keeps its own.
-func tags(before []column) []column {
+// tagsColumn returns the column for a document's tags: "tags", or "document_tags" if a column in before has that
+// name.
+func tagsColumn(before []column) []column {
 	name := "tags"
 	if slices.ContainsFunc(before, func(c column) bool { return c.name == name }) {
 		name = "document_tags"
 	}
-	return []column{{name, text}}
+	return []column{{name, kindText}}
 }
 
-// kindOf is the kind of the columns that hold values of a field type.
-func kindOf(t doc.FieldType) kind {
+// kindOf returns the column kind for a field type.
+func kindOf(t doc.FieldType) columnKind {
 	switch t {
 	case doc.Money:
-		return money
+		return kindMoney
 	case doc.Number, doc.Percent:
-		return number
+		return kindNumber
 	case doc.Date:
-		return day
+		return kindDate
 	}
-	return text
+	return kindText
 }
 
-// general are the columns that every document has.
-var general = []column{
-	{"document", text}, {"file", text}, {"state", text}, {"type", text}, {"received_at", moment}, {"updated_at", moment},
-	{"pages", whole}, {"confidence", number}, {"reviewed_by", text},
+// commonColumns are the metadata columns that every document has.
+var commonColumns = []column{
+	{"document", kindText}, {"file", kindText}, {"state", kindText}, {"type", kindText}, {"received_at", kindTimestamp}, {"updated_at", kindTimestamp},
+	{"pages", kindInteger}, {"confidence", kindNumber}, {"reviewed_by", kindText},
 }
 
-func generalValues(r doc.Record) []string {
+// commonValues returns a document's values for commonColumns.
+func commonValues(r doc.Record) []string {
 	typ, pages, least, by := r.Type, "", "", ""
 	if r.Result != nil {
 		typ, pages = r.Result.Type, strconv.Itoa(r.Result.Pages)
-		if c, ok := leastSure(r.Result.Fields); ok {
+		if c, ok := minConfidence(r.Result.Fields); ok {
 			least = strconv.FormatFloat(c, 'f', 3, 64)
 		}
 	}
 	if r.Review != nil {
 		by = r.Review.By
 	}
-	return []string{string(r.ID), r.Name, string(r.State), typ, instant(r.ReceivedAt), instant(r.UpdatedAt), pages, least, by}
+	return []string{string(r.ID), r.Name, string(r.State), typ, formatTimestamp(r.ReceivedAt), formatTimestamp(r.UpdatedAt), pages, least, by}
 }
 
-func instant(t time.Time) string { return t.UTC().Truncate(time.Millisecond).Format(time.RFC3339Nano) }
+// formatTimestamp formats t as RFC 3339 in UTC, truncated to milliseconds.
+func formatTimestamp(t time.Time) string {
+	return t.UTC().Truncate(time.Millisecond).Format(time.RFC3339Nano)
+}
 
-func leastSure(fields []doc.Field) (least float64, found bool) {
+// minConfidence returns the lowest confidence among the non-empty fields, and false if there are none.
+func minConfidence(fields []doc.Field) (least float64, found bool) {
 	least = 1
 	for _, f := range fields {
 		if f.Value != "" || len(f.Rows) > 0 {
@@ -131,56 +141,56 @@ func leastSure(fields []doc.Field) (least float64, found bool) {
 	return least, found
 }
 
-// facts are the columns of documents of any type.
-var facts = []column{
-	{"vendor", text}, {"vendor_tax_id", text}, {"number", text}, {"issued_on", day}, {"due_on", day},
-	{"currency", text}, {"net", money}, {"tax", money}, {"gross", money},
+// factTableColumns are the value columns of an export that covers documents of any type.
+var factTableColumns = []column{
+	{"vendor", kindText}, {"vendor_tax_id", kindText}, {"number", kindText}, {"issued_on", kindDate}, {"due_on", kindDate},
+	{"currency", kindText}, {"net", kindMoney}, {"tax", kindMoney}, {"gross", kindMoney},
 }
 
-// tablesOf gives the table of documents of a type, and then those within them.
+// tablesOf returns the tables for a document type: the table of documents, followed by one table per table field.
 func tablesOf(t doc.Type) []table {
 	if t.Name == "" {
-		return []table{{name: "documents", columns: append(slices.Concat(general, facts, tags(nil)), inDoubt(nil)), rows: factRows}}
+		return []table{{name: "documents", columns: append(slices.Concat(commonColumns, factTableColumns, tagsColumn(nil)), unverifiedColumn(nil)), rows: factRows}}
 	}
-	docs := table{name: "documents", columns: slices.Clone(general)}
+	docs := table{name: "documents", columns: slices.Clone(commonColumns)}
 	var single []string
 	var inner []table
 	for _, f := range t.Fields {
 		if f.Type == doc.Table {
-			inner = append(inner, innerTable(f))
+			inner = append(inner, nestedTable(f))
 			continue
 		}
 		k := kindOf(f.Type)
 		if f.Repeated {
-			k = text
+			k = kindText
 		}
-		docs.columns = append(docs.columns, column{unlike(f.Name, general), k})
+		docs.columns = append(docs.columns, column{uniqueColumnName(f.Name, commonColumns), k})
 		single = append(single, f.Name)
 	}
 	_, hasCurrency := t.Field("currency")
 	if !hasCurrency {
-		docs.columns = append(docs.columns, column{"currency", text})
+		docs.columns = append(docs.columns, column{"currency", kindText})
 	}
 	if t.OpenKeys {
-		docs.columns = append(docs.columns, column{"other_values", text})
+		docs.columns = append(docs.columns, column{"other_values", kindText})
 	}
-	docs.columns = append(docs.columns, tags(docs.columns)...)
-	docs.columns = append(docs.columns, inDoubt(docs.columns))
+	docs.columns = append(docs.columns, tagsColumn(docs.columns)...)
+	docs.columns = append(docs.columns, unverifiedColumn(docs.columns))
 	docs.rows = func(r doc.Record, doubts map[string]bool) []row {
-		out := row{values: generalValues(r)}
+		out := row{values: commonValues(r)}
 		for _, name := range single {
-			out.add(valueOf(r.Result, name), doubts[name])
+			out.add(fieldValue(r.Result, name), doubts[name])
 		}
 		if !hasCurrency {
 			out.add(r.Result.Facts().Currency, false)
 		}
 		if t.OpenKeys {
-			out.add(others(r.Result, t, doubts))
+			out.add(undeclaredValues(r.Result, t, doubts))
 		}
 		out.add(strings.Join(r.Tags, ", "), false)
 		for _, in := range inner {
 			if doubts[in.name] || doubts[in.name+"["] {
-				out.within = append(out.within, in.name)
+				out.unverifiedTables = append(out.unverifiedTables, in.name)
 			}
 		}
 		return []row{out}
@@ -188,19 +198,19 @@ func tablesOf(t doc.Type) []table {
 	return append([]table{docs}, inner...)
 }
 
-// factRows gives the row of a document of any type.
+// factRows returns the single row of a document in an export that covers any type.
 func factRows(r doc.Record, doubts map[string]bool) []row {
-	f, out := r.Result.Facts(), row{values: generalValues(r)}
+	f, out := r.Result.Facts(), row{values: commonValues(r)}
 	for i, v := range []string{f.Vendor, f.TaxID, f.Number, f.Issued, f.Due, f.Currency, f.Net, f.Tax, f.Gross} {
-		out.add(v, v != "" && len(doubts) > 0 && doubts[r.Result.FactField(facts[i].name)])
+		out.add(v, v != "" && len(doubts) > 0 && doubts[r.Result.FactField(factTableColumns[i].name)])
 	}
 	out.add(strings.Join(r.Tags, ", "), false)
 	return []row{out}
 }
 
-// doubtsOf gives what is in doubt in a document, as doc.Result.InDoubt names it. "items[" stands
-// for any cell of a table.
-func doubtsOf(r doc.Record) map[string]bool {
+// unverifiedNames returns the set of a document's unverified values, named as in doc.Result.InDoubt. A key such as
+// "items[" means that some cell of that table is unverified.
+func unverifiedNames(r doc.Record) map[string]bool {
 	if r.Result == nil {
 		return nil
 	}
@@ -214,17 +224,17 @@ func doubtsOf(r doc.Record) map[string]bool {
 	return out
 }
 
-// valueOf gives the value of a field; those of a repeated one stand one a line.
-func valueOf(r *doc.Result, name string) string {
+// fieldValue returns a field's value, with the values of a repeated field on separate lines. r may be nil.
+func fieldValue(r *doc.Result, name string) string {
 	if r == nil {
 		return ""
 	}
 	return doc.JoinValues(r.Values(name))
 }
 
-// others gives the values that no field of the type names: key, colon, value, one a line. It
-// says whether any of them is in doubt.
-func others(r *doc.Result, t doc.Type, doubts map[string]bool) (values string, doubt bool) {
+// undeclaredValues returns the values that belong to no field of t, as "key: value" lines, and whether any of them
+// is unverified.
+func undeclaredValues(r *doc.Result, t doc.Type, doubts map[string]bool) (values string, doubt bool) {
 	if r == nil {
 		return "", false
 	}
@@ -237,15 +247,16 @@ func others(r *doc.Result, t doc.Type, doubts map[string]bool) (values string, d
 	return strings.Join(out, "\n"), doubt
 }
 
-// place are the columns that say where a row of a table stands.
-var place = []column{{"document", text}, {"row", whole}}
+// rowKeyColumns are the columns that identify a row of a nested table: its document and row number.
+var rowKeyColumns = []column{{"document", kindText}, {"row", kindInteger}}
 
-func innerTable(spec doc.FieldSpec) table {
-	t := table{name: spec.Name, inner: true, columns: slices.Clone(place)}
+// nestedTable returns the export table for a table field, such as line items.
+func nestedTable(spec doc.FieldSpec) table {
+	t := table{name: spec.Name, nested: true, columns: slices.Clone(rowKeyColumns)}
 	for _, c := range spec.Columns {
-		t.columns = append(t.columns, column{unlike(c.Name, place), kindOf(c.Type)})
+		t.columns = append(t.columns, column{uniqueColumnName(c.Name, rowKeyColumns), kindOf(c.Type)})
 	}
-	t.columns = append(t.columns, inDoubt(t.columns))
+	t.columns = append(t.columns, unverifiedColumn(t.columns))
 	t.rows = func(r doc.Record, doubts map[string]bool) []row {
 		if r.Result == nil {
 			return nil
@@ -272,8 +283,8 @@ func innerTable(spec doc.FieldSpec) table {
 	return t
 }
 
-// unlike gives a name that none of the columns before has.
-func unlike(name string, before []column) string {
+// uniqueColumnName returns name, prefixed with "field_" if a column in before has that name.
+func uniqueColumnName(name string, before []column) string {
 	if slices.ContainsFunc(before, func(c column) bool { return c.name == name }) {
 		return "field_" + name
 	}

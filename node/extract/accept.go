@@ -7,32 +7,32 @@ import (
 	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
-// exactAccept is the confidence from which a value of an exact source is
-// accepted. Values picked from words are not accepted before their confidence
-// is calibrated: a broken promise is worse than a question too many.
+// exactAccept is the minimum confidence at which a value from an exact source is accepted. Values picked from
+// words are not accepted until their confidence is calibrated, because missing the accuracy target is worse than
+// an extra review.
 const exactAccept = 0.99
 
-// accept marks what may be used without a look: values of exact sources that no
-// check contradicts, what was picked from words with the confidence that the type's
-// target asks for, and what such values prove: tables that add up to them, and the rest of
-// an identity paper.
-func accept(t doc.Type, fs []doc.Field, k lesson.Knowledge) {
+// markAccepted sets Accepted on the values that need no review: values from exact sources that pass all checks,
+// values picked from words whose confidence meets the type's accuracy target, and values confirmed by these, such
+// as tables that add up and the rest of an identity document.
+func markAccepted(t doc.Type, fs []doc.Field, k lesson.Knowledge) {
 	acceptValues(fs, k)
-	for i := range fs { // no promise is needed for what the page itself proves, whoever wrote the document
+	for i := range fs { // values that the page confirms need no threshold, whoever the sender is
 		fs[i].Accepted = fs[i].Accepted || ConfirmedByPage(t, fs[i])
 	}
 	t.AcceptTables(fs)
 	if len(t.Needed) > 0 {
-		acceptPaper(fs)
+		acceptMRZ(fs)
 	}
 }
 
 // ConfirmedByPage reports whether a value is accepted regardless of its confidence, because the page itself
 // confirms the value and no check contradicts it.
 func ConfirmedByPage(t doc.Type, f doc.Field) bool {
-	return len(t.Needed) > 0 && proven(f) && len(f.FailedChecks) == 0
+	return len(t.Needed) > 0 && isPageConfirmed(f) && len(f.FailedChecks) == 0
 }
 
+// acceptValues accepts, by confidence alone, the values from exact sources and those that k accepts.
 func acceptValues(fs []doc.Field, k lesson.Knowledge) {
 	for i := range fs {
 		f := &fs[i]
@@ -44,15 +44,14 @@ func acceptValues(fs []doc.Field, k lesson.Knowledge) {
 	}
 }
 
-// paperAccept is the confidence from which values without a check digit are accepted on an
-// identity paper whose check digits hold. Names that were read well have more.
-const paperAccept = 0.9
+// mrzAccept is the minimum confidence at which a value without a check digit is accepted on an identity document
+// whose check digits are valid. Clearly read names score higher.
+const mrzAccept = 0.9
 
-// acceptPaper accepts what the machine-readable zone of an identity paper says when all of
-// its check digits hold as they were read: a zone that is read so well there is read well
-// elsewhere. The number and a whole date of birth must be among them, for fewer digits hold
-// by chance on papers that have no zone at all.
-func acceptPaper(fs []doc.Field) {
+// acceptMRZ accepts the values in an identity document's machine-readable zone if all check digits are valid as
+// read, which indicates that the rest was read correctly too. The document number and a full date of birth must be
+// among the checked values, because fewer digits can match by chance on a document without such a zone.
+func acceptMRZ(fs []doc.Field) {
 	number, birth := false, false
 	for _, f := range fs {
 		if f.Source != doc.FromMRZ {
@@ -69,9 +68,9 @@ func acceptPaper(fs []doc.Field) {
 	}
 	for i := range fs {
 		f := &fs[i]
-		// The zone as a whole holds free text too, which its last digit alone covers: visas have none.
+		// The whole zone includes free text that only the final check digit covers, and visas lack that digit.
 		covered := f.Name != "mrz" || len(f.Checks) > 0
-		if f.Source == doc.FromMRZ && f.Confidence >= paperAccept && covered {
+		if f.Source == doc.FromMRZ && f.Confidence >= mrzAccept && covered {
 			f.Accepted = true
 		}
 	}

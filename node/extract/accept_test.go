@@ -41,7 +41,7 @@ func TestAccept_IdentityPapersAsAWhole(t *testing.T) {
 		{"a type of before the word", before, paper(number, birth), false},
 	} {
 		c.fs = append(c.fs, zone("mrz", "V<", 0.9, "")) // of a visa
-		accept(c.typ, c.fs, lesson.Knowledge{})
+		markAccepted(c.typ, c.fs, lesson.Knowledge{})
 		if c.fs[5].Accepted != c.accepted || c.fs[6].Accepted {
 			t.Errorf("%s: the zone accepted %v, one without a digit %v", c.name, c.fs[5].Accepted, c.fs[6].Accepted)
 		}

@@ -29,13 +29,13 @@ func otherAccounts(t doc.Type, fs []doc.Field, reading doc.Reading, at *site.Sit
 		return nil
 	}
 	var found []string
-	iban := copyOf(fs, ibanField)
+	iban := fieldOrZero(fs, ibanField)
 	if iban.Source == doc.FromXML {
 		for _, a := range iban.Alternatives {
 			found = append(found, a.Value)
 		}
 	}
-	if number := copyOf(fs, domesticField).Value; len(number) <= site.MaxText && value.HasDigit(number) {
+	if number := fieldOrZero(fs, domesticField).Value; len(number) <= site.MaxText && value.HasDigit(number) {
 		found = append(found, strings.TrimSpace(bankCode(fs)+" "+number))
 	}
 	for _, p := range reading.Pages {
@@ -48,7 +48,7 @@ func otherAccounts(t doc.Type, fs []doc.Field, reading doc.Reading, at *site.Sit
 		found = append(found, findIBANs(l.Text)...)
 	}
 	const skipped = 2
-	out := []string{iban.Value, copyOf(fs, debitedField).Value}
+	out := []string{iban.Value, fieldOrZero(fs, debitedField).Value}
 	for _, account := range append(found, site.DomesticAccounts(lines)...) {
 		if len(out) < skipped+maxAccounts && !at.OwnsAccount(account) && !slices.ContainsFunc(out, func(o string) bool { return site.SameAccount(o, account) }) {
 			out = append(out, account)
@@ -59,7 +59,7 @@ func otherAccounts(t doc.Type, fs []doc.Field, reading doc.Reading, at *site.Sit
 
 // bankCode returns the domestic bank code that an e-invoice states in place of a BIC, if any.
 func bankCode(fs []doc.Field) string {
-	if code := value.Compact(copyOf(fs, "bic").Value); len(code) <= site.MaxText && value.DigitsOnly(code) {
+	if code := value.Compact(fieldOrZero(fs, "bic").Value); len(code) <= site.MaxText && value.DigitsOnly(code) {
 		return code
 	}
 	return ""
@@ -112,7 +112,7 @@ func findIBANs(text string) []string {
 
 // paysOtherAccount reports whether an invoice without an IBAN names only accounts that differ from its supplier's.
 func paysOtherAccount(r *doc.Result, s *site.Supplier) bool {
-	return copyOf(r.Fields, ibanField).Value == "" && len(r.OtherAccounts) > 0 && !slices.ContainsFunc(r.OtherAccounts, func(account string) bool {
+	return fieldOrZero(r.Fields, ibanField).Value == "" && len(r.OtherAccounts) > 0 && !slices.ContainsFunc(r.OtherAccounts, func(account string) bool {
 		_, changed := s.Pays(account)
 		return !changed
 	})

@@ -15,7 +15,7 @@ import (
 // extracted as its buyer, or "". The upper part of the first page has to show the company's name and one of its
 // numbers. The name alone is enough if the extracted buyer has no legal form and there is no delivery address.
 func companyOnPage(at *site.Site, fs []doc.Field, pages []doc.Page) string {
-	buyer := named(fs, "buyer_name")
+	buyer := findField(fs, "buyer_name")
 	if buyer == nil || buyer.Source == doc.FromXML || len(pages) == 0 || len(at.Companies()) == 0 {
 		return ""
 	}

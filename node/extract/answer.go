@@ -42,7 +42,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 		return Output{Parts: w.Parts, Result: doc.Result{
 			Type: typeGeneric, Fields: []doc.Field{}, Route: way, TimingsMS: sw.milliseconds(w.spent), Warnings: orEmpty(w.warnings),
 		}}, nil
-	case w.batch():
+	case w.isBatch():
 		return r.answerBatch(w, q, sw), nil
 	}
 	stop := sw.stage("fields")
@@ -79,14 +79,14 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	if res.Company == "" && t.Name == typeInvoice {
 		res.Company = companyOnPage(q.Site, res.Fields, w.Reading.Pages)
 	}
-	accept(t, res.Fields, learned)
-	res.Fields = withPaper(t, res.Fields, w.Reading.Pages, requestsAdvance(flags))
+	markAccepted(t, res.Fields, learned)
+	res.Fields = withNoticeKind(t, res.Fields, w.Reading.Pages, requestsAdvance(flags))
 	way, warnings := route(t, res.Fields), res.Warnings
-	if way == doc.RouteLocal && verdict.Confidence < kind.Sure && provesKind(t, res.Fields, w.Reading) {
+	if way == doc.RouteLocal && verdict.Confidence < kind.Sure && fieldsConfirmType(t, res.Fields, w.Reading) {
 		verdict.Confidence = kind.Sure
 	}
 	way = cmp.Or(res.Route, way)
-	for _, doubt := range slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), notToPost(q, t, res.Fields, w.Reading.Pages)) {
+	for _, doubt := range slices.Concat(typeInDoubt(verdict), splitInDoubt(w.plan), bookingWarnings(q, t, res.Fields, w.Reading.Pages)) {
 		way, warnings = doc.RouteReview, append(warnings, doubt)
 	}
 	if len(flags) > 0 || w.incomplete || hasUnreadablePage(w.Reading.Pages) {
@@ -96,7 +96,7 @@ func (r *Reader) Answer(w Words, q Question) (Output, error) {
 	return Output{Reading: w.Reading, Parts: w.Parts, Result: doc.Result{
 		Type: t.Name, TypeRevision: t.Revision(), TypeConfidence: verdict.Confidence, Pages: w.pages,
 		Fields: orEmpty(res.Fields), Route: way, TimingsMS: sw.milliseconds(w.spent), Supplier: res.Supplier, Company: res.Company,
-		Warnings: orEmpty(warnings), Models: append(r.used(w.Reading), q.knowledge().Models(t.Name)...), Split: proposed(w.plan), Flags: flags,
+		Warnings: orEmpty(warnings), Models: append(r.modelsUsed(w.Reading), q.knowledge().Models(t.Name)...), Split: proposed(w.plan), Flags: flags,
 		OtherAccounts: res.OtherAccounts,
 	}}, nil
 }
@@ -136,9 +136,9 @@ func choose(q Question, f facts, pages []doc.Page) (doc.Type, kind.Verdict, erro
 	case len(f.mrz) > 0:
 		v.Type, v.Confidence = typeIdentity, sureZone
 	default:
-		v = asForm(q, noticed(plainly(kind.Classify(doc.Reading{Pages: pages}, types), types, pages), types, pages), types, pages)
+		v = classifyByLayout(q, reclassifyAsNotice(classifyByFields(kind.Classify(doc.Reading{Pages: pages}, types), types, pages), types, pages), types, pages)
 	}
-	t, ok := typeNamed(types, v.Type)
+	t, ok := findType(types, v.Type)
 	if !ok {
 		return doc.Type{}, v, doc.Errorf(doc.Internal, "there is no document type %s", v.Type)
 	}
@@ -163,21 +163,21 @@ func pick(t doc.Type, f facts, pages []doc.Page, k lesson.Knowledge, at *site.Si
 	switch {
 	case f.answer(t) && t.Name == typeInvoice:
 		fs = einvoice.Reconcile(f.xml, pages)
-		return fs, contradictions(t, fs, pages), senderOf(at, t, fs)
+		return fs, crossCheckEInvoice(t, fs, pages), senderFromFields(at, t, fs)
 	case f.answer(t):
 		if len(f.mrz) == 0 {
 			return nil, []string{"no machine-readable zone was found: is the lower edge of the page on the picture?"}, sender
 		}
-		fs, warnings = besideZone(t, f.mrz, pages)
+		fs, warnings = completeMRZ(t, f.mrz, pages)
 		return fs, warnings, sender
 	}
 	reading := doc.Reading{Pages: pages}
 	fs, sender = fields.PickAt(reading, t, k, at)
-	if rest, left := withoutSlip(reading, f.code, fs); left {
+	if rest, left := withoutUnrelatedSlip(reading, f.code, fs); left {
 		fs, sender = fields.PickAt(rest, t, k, at)
 	}
-	doubtStrangers(f.code, fs)
-	for _, exact := range slices.Concat(f.xml, ofDocument(f.code, fs), f.form) {
+	unconfirmUnrelatedPayee(f.code, fs)
+	for _, exact := range slices.Concat(f.xml, usableCodeFields(f.code, fs), f.form) {
 		fs = overrule(fs, t, exact)
 	}
 	if t.OpenKeys {
@@ -204,14 +204,14 @@ func overrule(fs []doc.Field, t doc.Type, exact doc.Field) []doc.Field {
 		fs = slices.DeleteFunc(fs, func(x doc.Field) bool { return x.Name == exact.Name && x.Value == exact.Value })
 		return append(fs, exact)
 	}
-	picked := named(fs, exact.Name)
+	picked := findField(fs, exact.Name)
 	if picked == nil {
 		return append(fs, exact)
 	}
 	switch same, weak := picked.Value == exact.Value, exact.Confidence < exactAccept; {
 	case weak && !same && slices.Contains(picked.Checks, "sum"):
 		return fs // a code for payment says what is due, which is less than the total where something was paid
-	case weak && same && proven(*picked):
+	case weak && same && isPageConfirmed(*picked):
 		return fs // the page says so, too, and proves it
 	case same && exact.Box == nil: // seen on the page too
 		exact.Page, exact.Box, exact.Raw = picked.Page, picked.Box, picked.Raw
@@ -223,7 +223,7 @@ func overrule(fs []doc.Field, t doc.Type, exact doc.Field) []doc.Field {
 // asMeant gives what was filled into a form as a value of the field; none where it is no such value.
 func asMeant(f doc.Field, spec doc.FieldSpec) doc.Field {
 	f.Type = spec.Type
-	if forms.Ticked(spec) && (f.Value == "true" || f.Value == "false") {
+	if forms.IsCheckboxField(spec) && (f.Value == "true" || f.Value == "false") {
 		f.Value = "" // which words the box has stands beside it
 		return f
 	}

@@ -42,7 +42,7 @@ func (r *Reader) answerBatch(w Words, q Question, sw *stopwatch) Output {
 	out := Output{Reading: w.Reading, Parts: slices.Clone(w.Parts)}
 	warnings := slices.Clone(w.warnings)
 	for i, d := range w.plan.Documents {
-		if _, ok := typeNamed(q.Types, d.Type); d.Type != "" && !ok {
+		if _, ok := findType(q.Types, d.Type); d.Type != "" && !ok {
 			warnings = append(warnings, fmt.Sprintf("the separator sheet before page %d asks for document type %q, which does not exist; the type is recognised instead", d.Pages[0], d.Type))
 			d.Type = ""
 		}
@@ -51,7 +51,7 @@ func (r *Reader) answerBatch(w Words, q Question, sw *stopwatch) Output {
 	}
 	out.Result = doc.Result{
 		Type: typeGeneric, TypeConfidence: 1, Pages: w.pages, Fields: []doc.Field{}, Route: doc.RouteLocal,
-		TimingsMS: sw.milliseconds(w.spent), Warnings: orEmpty(warnings), Models: r.used(w.Reading), Split: b,
+		TimingsMS: sw.milliseconds(w.spent), Warnings: orEmpty(warnings), Models: r.modelsUsed(w.Reading), Split: b,
 	}
 	return out
 }

@@ -8,30 +8,36 @@ import (
 	"github.com/recto-edge/recto/node/extract/page"
 )
 
-// inDoubt is the confidence in what the page neither confirms nor contradicts: a person is asked.
-const inDoubt = 0.6
+// unverifiedConfidence is the confidence of a value that the page neither confirms nor contradicts, which leads to
+// a review.
+const unverifiedConfidence = 0.6
 
-// named gives the first field of a name, nil for none.
-func named(fs []doc.Field, name string) *doc.Field { return (&doc.Result{Fields: fs}).Field(name) }
+// findField returns the first field with the given name, or nil.
+func findField(fs []doc.Field, name string) *doc.Field { return (&doc.Result{Fields: fs}).Field(name) }
 
-// copyOf gives a copy of the first field of a name; an empty one where there is none.
-func copyOf(fs []doc.Field, name string) doc.Field { return *cmp.Or(named(fs, name), &doc.Field{}) }
+// fieldOrZero returns a copy of the first field with the given name, or a zero Field.
+func fieldOrZero(fs []doc.Field, name string) doc.Field {
+	return *cmp.Or(findField(fs, name), &doc.Field{})
+}
 
-func proven(f doc.Field) bool { return slices.Contains(f.Checks, page.Proven) }
+// isPageConfirmed reports whether the field has passed the check page.Proven.
+func isPageConfirmed(f doc.Field) bool { return slices.Contains(f.Checks, page.Proven) }
 
-// with and without give new lists of checks: fields share theirs with their copies.
-func with(checks []string, check string) []string {
+// withCheck returns checks with check added, unless it is present. It never modifies checks, which copies of a
+// field share.
+func withCheck(checks []string, check string) []string {
 	if slices.Contains(checks, check) {
 		return checks
 	}
 	return append(slices.Clone(checks), check)
 }
 
-func without(checks []string, names ...string) []string {
+// withoutChecks returns a copy of checks without the given names.
+func withoutChecks(checks []string, names ...string) []string {
 	return slices.DeleteFunc(slices.Clone(checks), func(c string) bool { return slices.Contains(names, c) })
 }
 
-func typeNamed(types []doc.Type, name string) (doc.Type, bool) {
+func findType(types []doc.Type, name string) (doc.Type, bool) {
 	if i := slices.IndexFunc(types, func(t doc.Type) bool { return t.Name == name }); i >= 0 {
 		return types[i], true
 	}

@@ -46,11 +46,11 @@ func TestContradictions(t *testing.T) {
 		"a field not compared": {"delivery_date", "2025-10-01", false},
 	} {
 		data := []doc.Field{{Name: c.field, Value: c.value, Confidence: 1, Source: doc.FromXML}}
-		warnings := contradictions(invoice, data, []doc.Page{page})
+		warnings := crossCheckEInvoice(invoice, data, []doc.Page{page})
 		if (len(warnings) > 0) != c.warned || slices.Contains(data[0].FailedChecks, found.FoundOnPage) != c.warned {
 			t.Errorf("%s: %q, %v", name, warnings, data[0].FailedChecks)
 		}
-		if accept(invoice, data, Known(nil).Of("invoice")); data[0].Accepted == c.warned {
+		if markAccepted(invoice, data, Known(nil).Of("invoice")); data[0].Accepted == c.warned {
 			t.Errorf("%s: accepted %v", name, data[0].Accepted)
 		}
 	}
@@ -66,7 +66,7 @@ func TestContradictions_AmountDue(t *testing.T) {
 	pages := []doc.Page{pageOf("R-2026-0815", "Paper | 120,00", "Amount due | 99,00")}
 	for due, warned := range map[string]bool{"1304.46": true, "99.00": false} {
 		data := einvoice.Reconcile([]doc.Field{{Name: "gross_total", Type: doc.Money, Value: "1304.46"}, {Name: "due_total", Type: doc.Money, Value: due}}, pages)
-		warnings := contradictions(invoice, data, pages)
+		warnings := crossCheckEInvoice(invoice, data, pages)
 		if strings.Contains(strings.Join(warnings, " "), "99,00") != warned || slices.Contains(data[0].FailedChecks, found.FoundOnPage) != warned {
 			t.Errorf("%s is due: %q, %v", due, warnings, data[0].FailedChecks)
 		}

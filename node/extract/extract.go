@@ -144,7 +144,7 @@ func (q Question) Asked() ([]doc.Type, error) {
 	if q.Type == "" {
 		return q.Types, nil
 	}
-	if t, ok := typeNamed(q.Types, q.Type); ok {
+	if t, ok := findType(q.Types, q.Type); ok {
 		return []doc.Type{t}, nil
 	}
 	return nil, doc.Unreadable(doc.DetailUnknownType, "there is no document type "+q.Type+"; choose another and retry", nil)

@@ -97,7 +97,7 @@ func TestAcceptAndRoute_NothingUncertainPasses(t *testing.T) {
 		{"exact, but a check contradicts", []doc.Field{{Name: "a", Source: doc.FromXML, Confidence: 1, FailedChecks: []string{"iban"}}}, doc.RouteReview},
 		{"another field uncertain", []doc.Field{{Name: "a", Source: doc.FromXML, Confidence: 1}, {Name: "b", Source: doc.FromText, Confidence: 1}}, doc.RouteReview},
 	} {
-		accept(typ, c.fs, lesson.Knowledge{})
+		markAccepted(typ, c.fs, lesson.Knowledge{})
 		if got := route(typ, c.fs); got != c.want {
 			t.Errorf("%s: route %s, want %s", c.name, got, c.want)
 		}

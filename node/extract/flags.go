@@ -27,7 +27,7 @@ func requestsAdvance(flags []doc.ReviewReason) bool {
 // because an invoice follows, but it has to be paid: the amount and the account are extracted as on an invoice.
 // Other notices get no account: the one on a statement or a proof of payment is not to be paid.
 func withPaymentDetails(t doc.Type, fs []doc.Field, advance bool, q Question, pages []doc.Page) []doc.Field {
-	invoice, ok := typeNamed(q.Types, typeInvoice)
+	invoice, ok := findType(q.Types, typeInvoice)
 	if !ok || !kind.Files(t) {
 		return fs
 	}
@@ -35,12 +35,12 @@ func withPaymentDetails(t doc.Type, fs []doc.Field, advance bool, q Question, pa
 		return slices.DeleteFunc(fs, func(f doc.Field) bool { return f.Name == "iban" })
 	}
 	read, _ := fields.PickAt(doc.Reading{Pages: pages}, invoice, q.knowledge().Of(typeInvoice), q.Site)
-	amount, due := copyOf(read, "gross_total"), copyOf(read, "due_total")
+	amount, due := fieldOrZero(read, "gross_total"), fieldOrZero(read, "due_total")
 	if amount.Value == "" || due.Value != "" && value.Hundredths(due.Value) <= value.Hundredths(amount.Value) {
 		amount = due
 	}
 	amount.Name = "open_amount"
-	for _, f := range []doc.Field{amount, copyOf(read, "iban")} {
+	for _, f := range []doc.Field{amount, fieldOrZero(read, "iban")} {
 		if _, ok := t.Field(f.Name); ok && f.Value != "" {
 			fs = append(slices.DeleteFunc(fs, func(o doc.Field) bool { return o.Name == f.Name }), f)
 		}

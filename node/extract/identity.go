@@ -14,14 +14,14 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// A machine-readable zone has no century, its names have no check digit, and letters pass for fillers in it. What is printed
-// beside it for people says the same in full.
+// A machine-readable zone (MRZ) omits the century, has no check digit for names, and its letters can be mistaken
+// for fillers. The printed text next to it has the same data in full.
 
-// oldest is how many years a holder has at most when the paper expires.
-const oldest = 110
+// maxHolderAge is the maximum age of a holder, in years, when the document expires.
+const maxHolderAge = 110
 
-// besideZone completes what a zone says by the rest of the page, and holds both against each other.
-func besideZone(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field, warnings []string) {
+// completeMRZ completes the fields of a machine-readable zone from the printed text, and cross-checks the two.
+func completeMRZ(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field, warnings []string) {
 	fs = slices.Clone(zone)
 	reading := doc.Reading{Pages: pages}
 	var rows []string
@@ -30,48 +30,49 @@ func besideZone(t doc.Type, zone []doc.Field, pages []doc.Page) (fs []doc.Field,
 			for _, c := range rw.Cells {
 				rows = append(rows, rw.TextOf(c))
 			}
-			fs = numbered(fs, rw, reading)
+			fs = addLicenceField(fs, rw, reading)
 		}
 	}
 	for i := range fs {
 		switch f := &fs[i]; f.Name {
 		case "birth_date":
-			century(f, copyOf(fs, "expiry_date").Value, rows)
+			resolveBirthCentury(f, fieldOrZero(fs, "expiry_date").Value, rows)
 		case "surname", "given_names":
-			lastName(f, rows)
+			resolveAmbiguousName(f, rows)
 		}
 	}
-	if others := contradicted(fs, fields.Pick(reading, t)); len(others) > 0 {
+	if others := mismatchedMRZFields(fs, fields.Pick(reading, t)); len(others) > 0 {
 		for _, i := range others {
-			fs[i].FailedChecks = with(fs[i].FailedChecks, page.FoundOnPage)
+			fs[i].FailedChecks = withCheck(fs[i].FailedChecks, page.FoundOnPage)
 		}
 		warnings = append(warnings, "The machine-readable zone names another person than the page beside it.")
 	}
 	if mrz.Holders(zones(pages)) > 1 {
 		for i := range fs {
-			fs[i].FailedChecks = with(fs[i].FailedChecks, "one-person")
+			fs[i].FailedChecks = withCheck(fs[i].FailedChecks, "one-person")
 		}
 		warnings = append(warnings, "There are papers of several people on the pages, and only one of them was read: scan each by itself.")
 	}
 	return fs, warnings
 }
 
-// licenceField begins a line of a European driving licence, whose fields are numbered the same in all countries.
+// licenceField matches a numbered line of a European driving licence. The numbering is the same in all countries.
 var licenceField = pattern.New(`^\W{0,2}([123])\s?[.,]\s?(\S.*)$`)
 
-// numbered adds what a driving licence says on a line and its zone does not: names in full, and the day of birth.
-func numbered(fs []doc.Field, rw *layout.Row, in doc.Reading) []doc.Field {
+// addLicenceField adds a value from a numbered line of a French driving licence that the MRZ lacks: the full names
+// or the date of birth.
+func addLicenceField(fs []doc.Field, rw *layout.Row, in doc.Reading) []doc.Field {
 	m := licenceField.FindStringSubmatch(rw.Text)
-	if m == nil || copyOf(fs, "mrz_format").Value != "FRA-DL" {
+	if m == nil || fieldOrZero(fs, "mrz_format").Value != "FRA-DL" {
 		return fs
 	}
 	box := rw.Box
 	f := doc.Field{Raw: m[2], Value: value.Tidy(m[2]), Type: doc.Name, Page: in.Pages[rw.Page].Number, Box: &box, Source: layout.SourceOf(in.Pages[rw.Page]),
-		Method: "label", Confidence: inDoubt, Checks: []string{page.FoundOnPage}}
+		Method: "label", Confidence: unverifiedConfidence, Checks: []string{page.FoundOnPage}}
 	f.Name = map[string]string{"1": "surname", "2": "given_names", "3": "birth_date"}[m[1]]
-	if short := named(fs, f.Name); short != nil {
+	if short := findField(fs, f.Name); short != nil {
 		if f.Name == "surname" && len(f.Value) > len(short.Value) && strings.HasPrefix(value.Squash(f.Value), value.Squash(short.Value)) {
-			short.Value = strings.ToUpper(f.Value) // the zone has room for eight letters
+			short.Value = strings.ToUpper(f.Value) // the MRZ has room for only eight letters
 		}
 		return fs
 	}
@@ -85,25 +86,26 @@ func numbered(fs []doc.Field, rw *layout.Row, in doc.Reading) []doc.Field {
 	return append(fs, f)
 }
 
-// century takes the year of birth in full from the page. Of who may be a child or a hundred years old only that tells.
-func century(f *doc.Field, expiry string, rows []string) {
+// resolveBirthCentury corrects the century of a date of birth from the printed dates. If the date is not printed
+// and the holder could be either a child or a centenarian, it lowers the confidence.
+func resolveBirthCentury(f *doc.Field, expiry string, rows []string) {
 	const day = len("2006-01-02")
 	if len(f.Value) != day || len(expiry) < 4 {
 		return
 	}
 	year := value.Int(f.Value[:4])
 	before := strconv.Itoa(year-100) + f.Value[4:]
-	switch said := datesOf(rows); {
+	switch said := datesInRows(rows); {
 	case said[f.Value]:
 	case said[before]:
 		f.Value = before
-	case value.Int(expiry[:4])-(year-100) <= oldest:
-		f.Confidence = min(f.Confidence, inDoubt)
+	case value.Int(expiry[:4])-(year-100) <= maxHolderAge:
+		f.Confidence = min(f.Confidence, unverifiedConfidence)
 	}
 }
 
-// datesOf gives all dates on rows, read with the day and with the month first.
-func datesOf(rows []string) map[string]bool {
+// datesInRows returns the set of all dates in rows, parsed both day-first and month-first.
+func datesInRows(rows []string) map[string]bool {
 	out := map[string]bool{}
 	for _, row := range rows {
 		for _, monthFirst := range []bool{false, true} {
@@ -115,8 +117,9 @@ func datesOf(rows []string) map[string]bool {
 	return out
 }
 
-// lastName adds the initial to a name that the zone leaves in doubt, where the page has it.
-func lastName(f *doc.Field, rows []string) {
+// resolveAmbiguousName replaces an ambiguous MRZ name by its alternative with a trailing initial if the printed
+// text has that. If neither form is printed, it lowers the confidence.
+func resolveAmbiguousName(f *doc.Field, rows []string) {
 	if len(f.Alternatives) == 0 {
 		return
 	}
@@ -130,17 +133,17 @@ func lastName(f *doc.Field, rows []string) {
 		seen = seen || strings.HasSuffix(row, short)
 	}
 	if !seen {
-		f.Confidence = min(f.Confidence, inDoubt)
+		f.Confidence = min(f.Confidence, unverifiedConfidence)
 	}
 }
 
-// contradicted gives the fields of a zone that are another person's than the page names at its captions: the surname, and with it
-// the number or the day of birth.
-func contradicted(zone, seen []doc.Field) []int {
+// mismatchedMRZFields returns the indexes of the MRZ fields that differ from the labelled values on the page. It
+// returns nil unless the surname differs together with the number or the date of birth.
+func mismatchedMRZFields(zone, seen []doc.Field) []int {
 	var out []int
 	for _, name := range []string{"surname", "number", "birth_date"} {
-		i, shown := slices.IndexFunc(zone, func(f doc.Field) bool { return f.Name == name && f.Value != "" }), copyOf(seen, name)
-		if i >= 0 && shown.Confidence >= clearly && isOther(zone[i], shown) {
+		i, shown := slices.IndexFunc(zone, func(f doc.Field) bool { return f.Name == name && f.Value != "" }), fieldOrZero(seen, name)
+		if i >= 0 && shown.Confidence >= minConflictConfidence && differsBeyondOCRError(zone[i], shown) {
 			out = append(out, i)
 		} else if name == "surname" {
 			return nil
@@ -152,8 +155,9 @@ func contradicted(zone, seen []doc.Field) []int {
 	return out
 }
 
-// isOther says whether two values differ by more than misreading explains. Years of birth may differ by their century.
-func isOther(f, shown doc.Field) bool {
+// differsBeyondOCRError reports whether two values differ by more than OCR errors explain. Dates of birth may
+// differ in their century.
+func differsBeyondOCRError(f, shown doc.Field) bool {
 	a, b := value.Squash(f.Value), value.Squash(shown.Value)
 	longer := max(len(a), len(b))
 	return 2*value.Distance(a, b, longer) > longer && !strings.Contains(a, b) && !strings.Contains(b, a) || f.Name == "birth_date" && f.Value[4:] != shown.Value[4:]

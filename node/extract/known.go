@@ -11,11 +11,12 @@ import (
 	"github.com/recto-edge/recto/node/extract/site"
 )
 
-// sellerTaxNo is the field of the shipped invoice for the seller's number at a tax office.
+// sellerTaxNo is the field of the built-in invoice type that holds the seller's tax number.
 const sellerTaxNo = "seller_tax_no"
 
-// senderOf says who sent a document by its fields, where an exact source gave them and nothing was read off the pages.
-func senderOf(s *site.Site, t doc.Type, fs []doc.Field) party.Sender {
+// senderFromFields identifies a document's sender from its fields, for when an exact source supplied them and the
+// pages were not analysed.
+func senderFromFields(s *site.Site, t doc.Type, fs []doc.Field) party.Sender {
 	if s == nil {
 		return party.Sender{}
 	}
@@ -26,7 +27,7 @@ func senderOf(s *site.Site, t doc.Type, fs []doc.Field) party.Sender {
 		spec, _ := t.Field(f.Name)
 		k := kinds[spec.Hint]
 		switch {
-		case f.Type == doc.IBAN && f.Value != copyOf(fs, debitedField).Value:
+		case f.Type == doc.IBAN && f.Value != fieldOrZero(fs, debitedField).Value:
 			k = site.ByAccount
 		case f.Name == sellerTaxNo:
 			k = site.ByNumber
@@ -48,8 +49,9 @@ func senderOf(s *site.Site, t doc.Type, fs []doc.Field) party.Sender {
 	return party.Sender{Sender: s.Sender(marks), For: buyerOurs}
 }
 
-// AtSite holds the finished result of a document against what the site knows: whom it is from and for, and whether the account
-// is one that the sender had before. It does so whatever source the account came from.
+// AtSite checks a finished result against the master data. It sets the supplier and the receiving company, and
+// routes the document to review if it is your organisation's own, has a new bank account or is from a blocked
+// supplier. The account is checked whatever its source.
 func AtSite(t doc.Type, out *doc.Result, at *site.Site, s party.Sender) {
 	if s.For != nil {
 		out.Company = s.For.Name
@@ -66,14 +68,14 @@ func AtSite(t doc.Type, out *doc.Result, at *site.Site, s party.Sender) {
 	name := s.Supplier.Name
 	for _, f := range out.Fields {
 		if spec, _ := t.Field(f.Name); f.Type == doc.Name && (spec.Hint == "seller name" || spec.Hint == "top") {
-			name = f.Value // as the document's facts have it
+			name = f.Value // match the name in the document's facts
 		}
 	}
 	out.Supplier = &doc.Supplier{Number: s.Number, Name: name}
 	if CheckAccounts(out, at, s.Supplier) {
-		out.Warnings = append(out.Warnings, changedAccount(s.Supplier))
+		out.Warnings = append(out.Warnings, changedAccountWarning(s.Supplier))
 	} else if paysOtherAccount(out, s.Supplier) {
-		out.Route, out.Warnings = doc.RouteReview, append(out.Warnings, changedAccount(s.Supplier))
+		out.Route, out.Warnings = doc.RouteReview, append(out.Warnings, changedAccountWarning(s.Supplier))
 	}
 	if s.IsBlocked() && t.Name == typeInvoice {
 		out.Route = doc.RouteReview
@@ -81,43 +83,43 @@ func AtSite(t doc.Type, out *doc.Result, at *site.Site, s party.Sender) {
 	}
 }
 
-// CheckAccounts notes on the accounts of a result whether its sender had them before: one that is new fails, and is not accepted,
-// nor is one of the site's own. It says whether one fails. Whoever changes a result that was read calls it again, with what the site
-// knows of the sender; nil for nothing.
+// CheckAccounts checks the result's bank accounts against the supplier s, which may be nil, and reports whether
+// any fails. An account that is new for the supplier or belongs to your organisation fails and is not accepted.
+// Call it again after modifying a result.
 func CheckAccounts(out *doc.Result, at *site.Site, s *site.Supplier) (changed bool) {
 	for i := range out.Fields {
 		f := &out.Fields[i]
-		if f.Type != doc.IBAN || f.Value == "" || f.Value == copyOf(out.Fields, debitedField).Value {
+		if f.Type != doc.IBAN || f.Value == "" || f.Value == fieldOrZero(out.Fields, debitedField).Value {
 			continue
 		}
 		trusted, other := s.Pays(f.Value)
 		other = other || at.Ours(site.Mark{Kind: site.ByAccount, Value: f.Value}) != nil
-		f.FailedChecks = without(f.FailedChecks, site.AccountChanged)
+		f.FailedChecks = withoutChecks(f.FailedChecks, site.AccountChanged)
 		switch {
 		case other:
 			f.FailedChecks, f.Accepted, changed = append(f.FailedChecks, site.AccountChanged), false, true
-			f.Checks = without(f.Checks, page.Proven)
+			f.Checks = withoutChecks(f.Checks, page.Proven)
 		case trusted && len(f.FailedChecks) == 0:
-			f.Checks = with(f.Checks, page.Proven)
+			f.Checks = withCheck(f.Checks, page.Proven)
 		}
 	}
 	return changed
 }
 
-// Completed holds a result that a language model completed against what the site knows, as AtSite did when it was read: an account
-// that a model gives is as new as one that was read, whatever name the model gives the sender.
+// Completed repeats the bank account check of AtSite after an LLM has completed a result. An account from the LLM
+// is checked like an extracted one, whatever sender name the LLM returned.
 func Completed(out *doc.Result, at *site.Site) {
 	f := out.Facts()
 	var s *site.Supplier
 	if out.Supplier != nil {
 		s = at.Supplier(out.Supplier.Number, out.Supplier.Name)
-		out.Supplier = &doc.Supplier{Number: out.Supplier.Number, Name: f.Vendor} // who is proven stays, as the facts have it now
+		out.Supplier = &doc.Supplier{Number: out.Supplier.Number, Name: f.Vendor} // keep the confirmed supplier, with the current name
 	}
 	if s == nil {
 		s = at.Sender([]site.Mark{{Kind: site.ByVAT, Value: f.TaxID, Captioned: true}, {Kind: site.ByName, Value: f.Vendor}}).Supplier
 	}
 	if s == nil && out.Supplier != nil {
-		return // removed since the document was read: what was found then stands
+		return // the supplier has been removed: keep the earlier findings
 	}
 	out.Fields = slices.Clone(out.Fields)
 	if !CheckAccounts(out, at, s) {
@@ -125,12 +127,13 @@ func Completed(out *doc.Result, at *site.Site) {
 	}
 	out.Route = doc.RouteReview
 	if s != nil {
-		out.Warnings = with(out.Warnings, changedAccount(s))
+		out.Warnings = withCheck(out.Warnings, changedAccountWarning(s))
 	}
 }
 
-// changedAccount says what to do before anything is paid to an account that is new.
-func changedAccount(s *site.Supplier) string {
+// changedAccountWarning returns the warning that tells the reviewer to verify a new bank account with the supplier
+// before paying.
+func changedAccountWarning(s *site.Supplier) string {
 	if len(s.Phones) == 0 {
 		return fmt.Sprintf("the account is not one that %s had before: ask them before you pay, by a way that you know from elsewhere", s.Name)
 	}

@@ -62,7 +62,7 @@ func (r *Reader) readPage(ctx context.Context, in Input, page *decode.Page, file
 		return out, err
 	}
 	if useText {
-		if useText, err = r.besideText(ctx, in, img, page, &out, sw); err != nil {
+		if useText, err = r.verifyTextLayer(ctx, in, img, page, &out, sw); err != nil {
 			return out, err
 		}
 	}
@@ -182,9 +182,9 @@ func (r *Reader) recognise(ctx context.Context, img image.Image, out *doc.Page, 
 	out.Blank = out.Blank || len(words) == 0
 	upright := ocr.Upright(img, rotation)
 	if out.Ticks = nil; !out.Blank {
-		out.Ticks = ticks.Apart(ticks.Find(upright, ticks.High(words)), words, false)
+		out.Ticks = ticks.DropLetters(ticks.Find(upright, ticks.WordHeight(words)), words, false)
 	}
-	out.Warnings = append(out.Warnings, legible.Wrong(upright, words)...)
+	out.Warnings = append(out.Warnings, legible.Defects(upright, words)...)
 	if err := r.readStamps(ctx, scannedStamps(upright, words), out); err != nil {
 		return err
 	}
@@ -202,7 +202,7 @@ const (
 // no words a reader could guess from, and each wrong character costs a field.
 func (r *Reader) lookCloser(ctx context.Context, upright image.Image, out *doc.Page) (err error) {
 	if band, ok := mrz.Band(*out); ok && band.W() <= smallZone {
-		if out.Zone, err = r.piece(ctx, upright, around(band, 0, 0), closer); err != nil {
+		if out.Zone, err = r.ocrRegion(ctx, upright, around(band, 0, 0), closer); err != nil {
 			return fmt.Errorf("look closer at the zone of page %d: %w", out.Number, err)
 		}
 	}

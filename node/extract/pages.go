@@ -210,7 +210,7 @@ func (p *pageReader) fail(n int, err error) doc.Page {
 	defer p.mu.Unlock()
 	p.failed++
 	p.first = cmp.Or(p.first, err)
-	return doc.Page{Number: n, Words: []doc.Word{}, Warnings: []string{pageUnreadable + message(err)}}
+	return doc.Page{Number: n, Words: []doc.Word{}, Warnings: []string{pageUnreadable + errorMessage(err)}}
 }
 
 func (p *pageReader) keep(n int, page doc.Page) {

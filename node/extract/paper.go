@@ -10,26 +10,27 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// paperField is the field of a notice that says what it is.
-const paperField = "paper"
+// noticeKindField is the field of a notice that holds its kind, such as reminder.
+const noticeKindField = "paper"
 
-// headed is how sure the heading of a paper is.
-const headed = 0.97
+// headingConfidence is the confidence of a classification by the document's heading.
+const headingConfidence = 0.97
 
-// noticed makes a document that looks like an invoice what its heading says, where that is none: a reminder, a
-// statement, a delivery note.
-func noticed(v kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
+// reclassifyAsNotice changes the type of an invoice or generic document to notice if its heading shows it to be a
+// reminder, statement, delivery note or the like.
+func reclassifyAsNotice(v kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
 	if v.Type != typeInvoice && v.Type != typeGeneric || !slices.ContainsFunc(types, kind.Files) {
 		return v
 	}
 	if _, ok := kind.PaperOf(pages); ok {
-		return kind.Verdict{Type: kind.Notice, Confidence: headed, Closest: kind.Notice, Closeness: headed}
+		return kind.Verdict{Type: kind.Notice, Confidence: headingConfidence, Closest: kind.Notice, Closeness: headingConfidence}
 	}
 	return v
 }
 
-// withPaper puts what a notice calls itself among its fields.
-func withPaper(t doc.Type, fs []doc.Field, pages []doc.Page, advance bool) []doc.Field {
+// withNoticeKind returns the fields of a notice with its kind, taken from the heading, in front. Fields of other
+// types are returned unchanged.
+func withNoticeKind(t doc.Type, fs []doc.Field, pages []doc.Page, advance bool) []doc.Field {
 	if !kind.Files(t) {
 		return fs
 	}
@@ -37,19 +38,19 @@ func withPaper(t doc.Type, fs []doc.Field, pages []doc.Page, advance bool) []doc
 	if !ok {
 		return fs
 	}
-	if advance && p.Name == kind.Reminder { // "Výzva k úhradě" heads both
+	if advance && p.Name == kind.Reminder { // "Výzva k úhradě" is the heading of both
 		p.Name = kind.Proforma
 	}
-	f := doc.Field{Name: paperField, Value: p.Name, Raw: p.Raw, Type: doc.Text, Confidence: headed, Accepted: true, Page: p.Page, Box: &p.Box, Source: doc.FromText, Method: "heading"}
-	return append([]doc.Field{f}, slices.DeleteFunc(fs, func(x doc.Field) bool { return x.Name == paperField })...)
+	f := doc.Field{Name: noticeKindField, Value: p.Name, Raw: p.Raw, Type: doc.Text, Confidence: headingConfidence, Accepted: true, Page: p.Page, Box: &p.Box, Source: doc.FromText, Method: "heading"}
+	return append([]doc.Field{f}, slices.DeleteFunc(fs, func(x doc.Field) bool { return x.Name == noticeKindField })...)
 }
 
-// notToPost says why a paper that was read as an invoice may be none, or may have come before.
-func notToPost(q Question, t doc.Type, fs []doc.Field, pages []doc.Page) (why []string) {
+// bookingWarnings returns warnings that a document extracted as an invoice may not be one, or may be a copy.
+func bookingWarnings(q Question, t doc.Type, fs []doc.Field, pages []doc.Page) (why []string) {
 	if t.Name != typeInvoice {
 		return nil
 	}
-	if q.Type == typeInvoice { // else it would be a notice
+	if q.Type == typeInvoice { // otherwise it would have been classified as a notice
 		if p, ok := kind.PaperOf(pages); ok {
 			why = append(why, "this paper calls itself a "+p.Name+": reject it if it is not an invoice")
 		}
@@ -60,44 +61,46 @@ func notToPost(q Question, t doc.Type, fs []doc.Field, pages []doc.Page) (why []
 	if slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Source == doc.FromXML }) {
 		return why
 	}
-	heading, other := kind.OtherHeading(pages, t, subjectFrom(fs), subjectTo(fs))
-	if kind.Disclaims(pages) || other && !namesParty(fs, heading) {
+	heading, other := kind.OtherHeading(pages, t, subjectAreaTop(fs), subjectAreaBottom(fs))
+	if kind.Disclaims(pages) || other && !mentionsParty(fs, heading) {
 		return append(why, "this paper may not be an invoice: check its heading and notes, and reject it if it is not one")
 	}
 	return why
 }
 
-// nameLetters is how many letters a word has that tells a name.
-const nameLetters = 4
+// minNameLetters is the minimum number of letters in a word that identifies a name.
+const minNameLetters = 4
 
-// namesParty says whether a text has a word of the seller's or the buyer's name in it, as a logo has.
-func namesParty(fs []doc.Field, text string) bool {
+// mentionsParty reports whether text contains a word from the seller's or buyer's name, as a logo does.
+func mentionsParty(fs []doc.Field, text string) bool {
 	return slices.ContainsFunc(strings.Fields(text), func(word string) bool {
-		return value.HasLetters(word, nameLetters) && slices.ContainsFunc(fs, func(f doc.Field) bool {
+		return value.HasLetters(word, minNameLetters) && slices.ContainsFunc(fs, func(f doc.Field) bool {
 			return f.Type == doc.Name && strings.Contains(value.Squash(f.Value), value.Squash(word))
 		})
 	})
 }
 
-// subjectFrom gives the height on the first page under which the subject of a letter stands: under the names of who writes and who reads it.
-func subjectFrom(fs []doc.Field) (y int) {
+// subjectAreaTop returns the y coordinate on the first page below which a subject line is expected: under the
+// names of sender and recipient.
+func subjectAreaTop(fs []doc.Field) (y int) {
 	for _, f := range fs {
-		if f.Type == doc.Name && f.Page == 1 && f.Box != nil && f.Box[3] < subjectTo(fs) {
+		if f.Type == doc.Name && f.Page == 1 && f.Box != nil && f.Box[3] < subjectAreaBottom(fs) {
 			y = max(y, f.Box[3])
 		}
 	}
 	return y
 }
 
-// subjectTo gives the height over which it stands: that of the first amount.
-func subjectTo(fs []doc.Field) int {
+// subjectAreaBottom returns the y coordinate on the first page above which a subject line is expected: that of the
+// first amount.
+func subjectAreaBottom(fs []doc.Field) int {
 	y := math.MaxInt
 	for _, f := range fs {
 		if f.Type == doc.Money && f.Page == 1 && f.Box != nil {
 			y = min(y, f.Box[1])
 		}
 		for _, row := range f.Rows {
-			y = min(y, subjectTo(row))
+			y = min(y, subjectAreaBottom(row))
 		}
 	}
 	return y

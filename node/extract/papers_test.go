@@ -144,7 +144,7 @@ func (p paper) test(t *testing.T) {
 	}
 	fs, sender := fields.PickAt(p.reading, p.typ, lesson.Knowledge{}, at)
 	for _, f := range fs {
-		papertest.OnPage(t, p.reading, f)
+		papertest.AssertOnPage(t, p.reading, f)
 		if _, ok := p.typ.Field(f.Name); !ok && (p.right[f.Name] == nil || f.Confidence > 0.5 || f.Box == nil) {
 			t.Errorf("%+v: a pair of key and value must be listed as right, have a place, and not be sure", f)
 		}

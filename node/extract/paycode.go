@@ -10,55 +10,58 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// A code for payment says where money goes, not whose invoice it stands on: shops have their money collected by others,
-// and slips for a donation lie beside what is to be paid.
+// isFromPaymentCode reports whether a field comes from an EPC or Swiss payment QR code. Such a code identifies the
+// payee, who need not be the issuer of the invoice: shops use payment providers, and donation slips are enclosed
+// with bills.
+func isFromPaymentCode(f doc.Field) bool { return f.Method == "epc-qr" || f.Method == "swiss-qr-bill" }
 
-// isPayment says whether a field is of a code for payment.
-func isPayment(f doc.Field) bool { return f.Method == "epc-qr" || f.Method == "swiss-qr-bill" }
-
-// ofDocument gives what codes say that the document itself does not say better: all of a code that is tied to it by the
-// amount, the number or the name, and of others what the page leaves open, for a person to look at.
-func ofDocument(codes, seen []doc.Field) []doc.Field {
+// usableCodeFields filters the fields from barcodes against the fields seen on the page. A payment code linked to
+// the document by amount, number or name is used. An unrelated one only supplies values that the page lacks, with
+// a confidence that leads to review.
+func usableCodeFields(codes, seen []doc.Field) []doc.Field {
 	var out []doc.Field
 	for _, f := range codes {
-		shown, stranger, payee := named(seen, f.Name), isStranger(f, codes, seen), isPayment(f) && f.Name == "seller_name"
+		shown, stranger, payee := findField(seen, f.Name), isFromUnrelatedCode(f, codes, seen), isFromPaymentCode(f) && f.Name == "seller_name"
 		switch {
 		case shown != nil && (stranger || payee && (!sameName(f.Value, shown.Value) || shown.Method == fields.BySupplier)):
 			continue
 		case stranger, payee && shown == nil:
-			f.Confidence = min(f.Confidence, inDoubt)
+			f.Confidence = min(f.Confidence, unverifiedConfidence)
 		}
 		out = append(out, f)
 	}
 	return out
 }
 
-// doubtStrangers takes back that a page proves the name and the account of who is paid by a code that has nothing to do with the document.
-func doubtStrangers(codes, seen []doc.Field) {
+// unconfirmUnrelatedPayee removes the page confirmation from a seller name or IBAN in seen that belongs to a
+// payment code unrelated to the document.
+func unconfirmUnrelatedPayee(codes, seen []doc.Field) {
 	for _, f := range codes {
-		if f.Name != "seller_name" && f.Name != "iban" || !isStranger(f, codes, seen) {
+		if f.Name != "seller_name" && f.Name != "iban" || !isFromUnrelatedCode(f, codes, seen) {
 			continue
 		}
 		for i := range seen {
 			if s := &seen[i]; s.Name == f.Name && sameName(s.Value, f.Value) {
-				s.Checks = append(without(s.Checks, page.Proven, page.FoundOnPage), "derived")
+				s.Checks = append(withoutChecks(s.Checks, page.Proven, page.FoundOnPage), "derived")
 			}
 		}
 	}
 }
 
-// A Swiss slip takes the lower part of its page. Its code is 46 mm wide and begins 17 mm under the upper edge of the slip.
-const slipCode, overCode = 46, 17
+// A Swiss QR-bill slip fills the bottom of its page. Its code is 46 mm wide and starts 17 mm below the slip's top
+// edge.
+const slipCodeMM, slipAboveCodeMM = 46, 17
 
-// withoutSlip gives a document without the slip that asks for a donation, or for another bill: it names who is paid more often than
-// the letter above names its sender.
-func withoutSlip(reading doc.Reading, codes, seen []doc.Field) (doc.Reading, bool) {
+// withoutUnrelatedSlip returns the reading without the words of a Swiss payment slip for a donation or another
+// bill, and reports whether a page was cropped. Such a slip names its payee more often than the letter above it
+// names its sender.
+func withoutUnrelatedSlip(reading doc.Reading, codes, seen []doc.Field) (doc.Reading, bool) {
 	out, left := doc.Reading{Pages: slices.Clone(reading.Pages)}, false
 	for _, f := range codes {
-		if f.Method != "swiss-qr-bill" || f.Name != "seller_name" || f.Box == nil || !isStranger(f, codes, seen) {
+		if f.Method != "swiss-qr-bill" || f.Name != "seller_name" || f.Box == nil || !isFromUnrelatedCode(f, codes, seen) {
 			continue
 		}
-		top := f.Box[1] - f.Box.H()*overCode/slipCode
+		top := f.Box[1] - f.Box.H()*slipAboveCodeMM/slipCodeMM
 		for i := range out.Pages {
 			if p := &out.Pages[i]; p.Number == f.Page {
 				above := slices.DeleteFunc(slices.Clone(p.Words), func(w doc.Word) bool { return w.Box[1] >= top })
@@ -70,20 +73,21 @@ func withoutSlip(reading doc.Reading, codes, seen []doc.Field) (doc.Reading, boo
 	return out, left
 }
 
-// isStranger says whether f is of a code for payment that nothing ties to the document.
-func isStranger(f doc.Field, codes, seen []doc.Field) bool {
+// isFromUnrelatedCode reports whether f comes from a payment code that nothing links to the document.
+func isFromUnrelatedCode(f doc.Field, codes, seen []doc.Field) bool {
 	other := func(o doc.Field) bool { return o.Method != f.Method || o.Page != f.Page || *o.Box != *f.Box }
-	return isPayment(f) && !isTied(slices.DeleteFunc(slices.Clone(codes), other), seen)
+	return isFromPaymentCode(f) && !codeMatchesDocument(slices.DeleteFunc(slices.Clone(codes), other), seen)
 }
 
-// isTied says whether a code asks for what the page does, names its number, or pays who sends it.
-func isTied(code, seen []doc.Field) bool {
+// codeMatchesDocument reports whether a payment code has one of the document's amounts, its invoice number, or its
+// sender as payee.
+func codeMatchesDocument(code, seen []doc.Field) bool {
 	return slices.ContainsFunc(seen, func(s doc.Field) bool {
 		return slices.ContainsFunc(code, func(f doc.Field) bool {
 			switch {
 			case f.Type == doc.Money:
 				return s.Type == doc.Money && s.Value == f.Value
-			case f.Name == "seller_name" && s.Name == f.Name: // slips for donations and open sums ask for nothing
+			case f.Name == "seller_name" && s.Name == f.Name: // donation slips and open-amount slips have no amount
 				return sameName(f.Value, s.Value) && slices.ContainsFunc(code, func(f doc.Field) bool { return f.Type == doc.Money })
 			case f.Name == "payment_reference" || f.Name == "payment_message":
 				number := value.Compact(s.Value)
@@ -94,7 +98,8 @@ func isTied(code, seen []doc.Field) bool {
 	})
 }
 
-// sameName says whether two names are one, of which either may be given in short.
+// sameName reports whether two names match after normalisation, allowing either to be a shortened form of the
+// other.
 func sameName(a, b string) bool {
 	a, b = value.Squash(a), value.Squash(b)
 	return a != "" && b != "" && (strings.Contains(a, b) || strings.Contains(b, a))

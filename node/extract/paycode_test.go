@@ -27,10 +27,10 @@ func TestOfDocument(t *testing.T) {
 		"a donation beside the invoice": {code("Berghilfe", "EUR20", "Spende"), 0, "", "20.00"},
 	} {
 		got := map[string]doc.Field{}
-		for _, f := range ofDocument(c.code, page) {
+		for _, f := range usableCodeFields(c.code, page) {
 			got[f.Name] = f
 		}
-		if f := got["iban"]; f.Value != "DE89370400440532013000" || f.Confidence < c.iban || c.iban == 0 && f.Confidence > inDoubt {
+		if f := got["iban"]; f.Value != "DE89370400440532013000" || f.Confidence < c.iban || c.iban == 0 && f.Confidence > unverifiedConfidence {
 			t.Errorf("%s: account %+v", name, f)
 		}
 		if got["seller_name"].Value != c.seller || got["due_total"].Value != c.paid || c.paid != "" && got["currency"].Value != "EUR" {
@@ -45,11 +45,11 @@ func TestWithoutSlip(t *testing.T) {
 	box := doc.Box{300, 1000, 530, 1230}
 	slip := []doc.Field{{Name: "seller_name", Type: doc.Name, Value: "Berghilfe", Method: "swiss-qr-bill", Page: 1, Box: &box}}
 	page := doc.Reading{Pages: []doc.Page{{Number: 1, Words: []doc.Word{{Text: "Rechnung", Box: doc.Box{40, 40, 140, 60}}, {Text: "Zahlteil", Box: doc.Box{300, 930, 400, 950}}, {Text: "Berghilfe", Box: doc.Box{700, 1000, 800, 1020}}}}}}
-	if got, left := withoutSlip(page, slip, []doc.Field{{Name: "seller_name", Type: doc.Name, Value: "Elektro AG"}}); !left || len(got.Pages[0].Words) != 1 || len(page.Pages[0].Words) != 3 {
+	if got, left := withoutUnrelatedSlip(page, slip, []doc.Field{{Name: "seller_name", Type: doc.Name, Value: "Elektro AG"}}); !left || len(got.Pages[0].Words) != 1 || len(page.Pages[0].Words) != 3 {
 		t.Errorf("left out is %v: %+v", left, got)
 	}
 	paid := append(slices.Clone(slip), doc.Field{Name: "due_total", Type: doc.Money, Value: "12.00", Method: "swiss-qr-bill", Page: 1, Box: &box})
-	if _, left := withoutSlip(page, paid, []doc.Field{{Name: "gross_total", Type: doc.Money, Value: "12.00"}}); left {
+	if _, left := withoutUnrelatedSlip(page, paid, []doc.Field{{Name: "gross_total", Type: doc.Money, Value: "12.00"}}); left {
 		t.Error("the slip of the invoice itself is left out")
 	}
 }
@@ -74,7 +74,7 @@ func TestBesideZone(t *testing.T) {
 		for y, text := range c.page {
 			p.Words = append(p.Words, doc.Word{Text: text, Line: y, Confidence: 1, Box: doc.Box{20, 20 + 40*y, 20 + 10*len(text), 40 + 40*y}})
 		}
-		fs, _ := besideZone(doc.Type{Name: "identity"}, zone, []doc.Page{p})
+		fs, _ := completeMRZ(doc.Type{Name: "identity"}, zone, []doc.Page{p})
 		if fs[0].Value != c.birth || fs[2].Value != c.given || (fs[0].Confidence > 0.9) != c.sure || (fs[2].Confidence > 0.9) != c.sure {
 			t.Errorf("%s: born %s (%.2f), %s (%.2f)", name, fs[0].Value, fs[0].Confidence, fs[2].Value, fs[2].Confidence)
 		}

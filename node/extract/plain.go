@@ -16,22 +16,22 @@ import (
 
 const typeReceipt = "receipt"
 
-// Bounds of what is tried as another type: a form or a book is none.
+// Limits of the fallback classification. Longer documents, such as forms or books, are not considered.
 const (
-	plainPages   = 2
-	plainWords   = 700
-	receiptWords = 160
-	byCaptions   = 0.5 // the confidence in a type that only captions speak for; inDoubt where its numbers do
+	maxFallbackPages    = 2
+	maxFallbackWords    = 700
+	maxReceiptWords     = 160
+	labelOnlyConfidence = 0.5 // for a type supported only by labels
 )
 
-// plainly gives the type of a document of few words that is of no known type by them, and whose numbers are
-// those of one: a total that was paid, on a day, or a numbered invoice whose taxes add up.
-func plainly(v kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
+// classifyByFields classifies a short document of the generic type as a receipt or an invoice if its values fit: a
+// paid total with a date, or a numbered invoice whose taxes add up. Otherwise it returns v.
+func classifyByFields(v kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
 	words := 0
 	for _, p := range pages {
 		words += len(p.Words)
 	}
-	if v.Type != typeGeneric || len(pages) > plainPages || words == 0 || words > plainWords {
+	if v.Type != typeGeneric || len(pages) > maxFallbackPages || words == 0 || words > maxFallbackWords {
 		return v
 	}
 	reading, _ := layout.Straight(doc.Reading{Pages: pages})
@@ -43,55 +43,58 @@ func plainly(v kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
 		return v
 	}
 	headed := said(func(s string) bool { return locale.Has("invoices", s) })
-	invoice, receipt := fieldsAs(reading, types, typeInvoice, headed), fieldsAs(reading, types, typeReceipt, words <= receiptWords)
+	invoice, receipt := lazyFieldsAs(reading, types, typeInvoice, headed), lazyFieldsAs(reading, types, typeReceipt, words <= maxReceiptWords)
 	timed := func() bool { return said(value.TimeOfDay.MatchString) }
 	captioned := func(total, other doc.Field) bool {
 		return (total.Method == "label" || total.Method == "sum") && other.Method == "label"
 	}
 	switch {
 	case invoice("invoice_number").Value != "" && invoice("invoice_date").Value != "" && slices.Contains(invoice("gross_total").Checks, "sum"):
-		v.Type, v.Confidence = typeInvoice, inDoubt
+		v.Type, v.Confidence = typeInvoice, unverifiedConfidence
 	case receipt("date").Value != "" && receipt("total").Value != "" &&
-		(receipt("payment_method").Value != "" || receipt("paid").Value != "" || said(taxes.Served) || standsTwice(receipt("total").Raw, rows)),
-		proven(receipt("total")) && (proven(receipt("date")) && !headed || receipt("date").Value != "" && timed()):
-		v.Type, v.Confidence = typeReceipt, inDoubt
+		(receipt("payment_method").Value != "" || receipt("paid").Value != "" || said(taxes.Served) || appearsOnTwoRows(receipt("total").Raw, rows)),
+		isPageConfirmed(receipt("total")) && (isPageConfirmed(receipt("date")) && !headed || receipt("date").Value != "" && timed()):
+		v.Type, v.Confidence = typeReceipt, unverifiedConfidence
 	case captioned(invoice("gross_total"), invoice("invoice_date")), captioned(invoice("gross_total"), invoice("invoice_number")):
-		v.Type, v.Confidence = typeInvoice, byCaptions
+		v.Type, v.Confidence = typeInvoice, labelOnlyConfidence
 	case captioned(receipt("total"), receipt("date")):
-		v.Type, v.Confidence = typeReceipt, byCaptions
+		v.Type, v.Confidence = typeReceipt, labelOnlyConfidence
 	}
 	return v
 }
 
-// fieldsAs gives the fields of a document as one of the types by their names, empty ones where it cannot be of that type.
-// They are read when the first is asked for: that is most of the work.
-func fieldsAs(reading doc.Reading, types []doc.Type, name string, may bool) func(field string) doc.Field {
+// lazyFieldsAs returns a function that looks up a field of the document as extracted with the named type. The
+// fields are empty if may is false or the type does not exist. Extraction is expensive, so it runs only on the
+// first lookup.
+func lazyFieldsAs(reading doc.Reading, types []doc.Type, name string, may bool) func(field string) doc.Field {
 	read := sync.OnceValue(func() []doc.Field {
-		if t, ok := typeNamed(types, name); ok && may {
+		if t, ok := findType(types, name); ok && may {
 			return fields.Pick(reading, t)
 		}
 		return nil
 	})
-	return func(field string) doc.Field { return copyOf(read(), field) }
+	return func(field string) doc.Field { return fieldOrZero(read(), field) }
 }
 
-// standsTwice says whether the digits of a total stand on two rows: once more as what was paid.
-func standsTwice(raw string, rows []*layout.Row) bool {
+// appearsOnTwoRows reports whether a total appears on more than one row, as when a receipt repeats it as the
+// amount paid.
+func appearsOnTwoRows(raw string, rows []*layout.Row) bool {
 	raw = strings.TrimFunc(raw, func(r rune) bool { return !value.IsDigit(r) })
 	return len(raw) > 1 && len(slices.DeleteFunc(slices.Clone(rows), func(r *layout.Row) bool { return !strings.Contains(r.Text, raw) })) > 1
 }
 
-// provesKind says whether a document of which all needed values are proven is of the type that it was read as: a receipt says how it
-// was paid, or at what time, and an invoice has its number. What heads another paper speaks against both.
-func provesKind(t doc.Type, fs []doc.Field, pages doc.Reading) bool {
-	day := copyOf(fs, "date")
+// fieldsConfirmType reports whether page-confirmed values show that a document is of type t. An invoice needs its
+// total and number; a receipt needs its total, its date and a payment or time of day. The heading of another kind
+// of document rules out both.
+func fieldsConfirmType(t doc.Type, fs []doc.Field, pages doc.Reading) bool {
+	day := fieldOrZero(fs, "date")
 	timed := func(r *layout.Row) bool {
 		return day.Raw != "" && strings.Contains(r.Text, day.Raw) && value.TimeOfDay.MatchString(r.Text)
 	}
 	switch {
-	case t.Name == typeInvoice && proven(copyOf(fs, "gross_total")) && proven(copyOf(fs, "invoice_number")):
-	case t.Name == typeReceipt && proven(copyOf(fs, "total")) && proven(day) &&
-		(copyOf(fs, "payment_method").Value != "" || copyOf(fs, "paid").Value != "" || slices.ContainsFunc(layout.Of(pages).Rows, timed)):
+	case t.Name == typeInvoice && isPageConfirmed(fieldOrZero(fs, "gross_total")) && isPageConfirmed(fieldOrZero(fs, "invoice_number")):
+	case t.Name == typeReceipt && isPageConfirmed(fieldOrZero(fs, "total")) && isPageConfirmed(day) &&
+		(fieldOrZero(fs, "payment_method").Value != "" || fieldOrZero(fs, "paid").Value != "" || slices.ContainsFunc(layout.Of(pages).Rows, timed)):
 	default:
 		return false
 	}

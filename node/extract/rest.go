@@ -17,20 +17,20 @@ import (
 )
 
 const (
-	specimens   = 3   // doubtful words that are looked at before a text is given up
-	leastAround = 40  // pixels of paper that a word needs around it to be found
-	sureEnough  = 0.6 // a word beside the text counts from this confidence on
+	maxSpotChecks      = 3   // suspicious words compared per page
+	minWordMargin      = 40  // pixels that OCR needs around a word
+	minExtraConfidence = 0.6 // for a word outside the text layer
 )
 
-// besideText looks at the picture of a page whose text is good: for what is written
-// beside the text, and whether the text is true where that is in doubt. When it is not,
-// believe is false, and the picture is all there is to read.
-func (r *Reader) besideText(ctx context.Context, in Input, img image.Image, page *decode.Page, out *doc.Page, sw *stopwatch) (believe bool, err error) {
+// verifyTextLayer uses OCR on a page that has a usable text layer, to verify suspicious words and to add text that
+// the layer lacks. If the layer contradicts the image, believe is false and the caller must read the page from the
+// image alone.
+func (r *Reader) verifyTextLayer(ctx context.Context, in Input, img image.Image, page *decode.Page, out *doc.Page, sw *stopwatch) (believe bool, err error) {
 	if (len(page.Rest) == 0 || in.exact) && len(page.Doubts) == 0 {
 		return true, nil
 	}
 	defer sw.stage("ocr")()
-	wrong, err := r.contradicted(ctx, img, page)
+	wrong, err := r.imageContradictsText(ctx, img, page)
 	if err != nil {
 		return true, fmt.Errorf("compare the text of page %d: %w", page.Number, err)
 	}
@@ -41,22 +41,22 @@ func (r *Reader) besideText(ctx context.Context, in Input, img image.Image, page
 	if in.exact {
 		return true, nil
 	}
-	if err := r.readRest(ctx, img, page, out); err != nil {
+	if err := r.addUncoveredText(ctx, img, page, out); err != nil {
 		return true, fmt.Errorf("read beside the text of page %d: %w", page.Number, err)
 	}
 	return true, nil
 }
 
-// contradicted says whether the picture shows other digits than the text of the page,
-// where that was in doubt. A word that cannot be read proves nothing.
-func (r *Reader) contradicted(ctx context.Context, img image.Image, page *decode.Page) (bool, error) {
-	for _, b := range page.Doubts[:min(len(page.Doubts), specimens)] {
-		margin := max(2*b.H(), leastAround) // so little that the lines beside it cost nothing
-		words, err := r.piece(ctx, img, around(b, 2*margin, margin), 1)
+// imageContradictsText reports whether OCR finds other digits than the text layer has at the page's suspicious
+// words. A word that OCR cannot read is ignored.
+func (r *Reader) imageContradictsText(ctx context.Context, img image.Image, page *decode.Page) (bool, error) {
+	for _, b := range page.Doubts[:min(len(page.Doubts), maxSpotChecks)] {
+		margin := max(2*b.H(), minWordMargin) // small, so that neighbouring lines cost little
+		words, err := r.ocrRegion(ctx, img, around(b, 2*margin, margin), 1)
 		if err != nil {
 			return false, err
 		}
-		said, shown := said(page.Words, b), said(words, b)
+		said, shown := digitsAt(page.Words, b), digitsAt(words, b)
 		if shown != "" && said != shown && strings.ContainsFunc(shown, unicode.IsDigit) {
 			return true, nil
 		}
@@ -64,8 +64,8 @@ func (r *Reader) contradicted(ctx context.Context, img image.Image, page *decode
 	return false, nil
 }
 
-// said gives the digits and the signs between them of the words that touch a place.
-func said(words []doc.Word, at doc.Box) string {
+// digitsAt returns the digits and decimal separators of the words that touch a box.
+func digitsAt(words []doc.Word, at doc.Box) string {
 	reach := at.H() / 2
 	var b strings.Builder
 	for _, w := range words {
@@ -81,8 +81,9 @@ func said(words []doc.Word, at doc.Box) string {
 	return strings.Trim(b.String(), ".,")
 }
 
-// piece reads a part of an upright picture, enlarged so many times. Its words have their places on the whole.
-func (r *Reader) piece(ctx context.Context, img image.Image, at image.Rectangle, times int) ([]doc.Word, error) {
+// ocrRegion runs OCR on a region of an upright image, enlarged by the factor times. The words' boxes are in the
+// coordinates of the whole image.
+func (r *Reader) ocrRegion(ctx context.Context, img image.Image, at image.Rectangle, times int) ([]doc.Word, error) {
 	from := at.Add(img.Bounds().Min).Intersect(img.Bounds())
 	if from.Dx() < 8 || from.Dy() < 8 {
 		return nil, nil
@@ -94,7 +95,7 @@ func (r *Reader) piece(ctx context.Context, img image.Image, at image.Rectangle,
 		draw.CatmullRom.Scale(part, part.Rect, img, from, draw.Src, nil)
 	}
 	words, turned, err := r.cfg.OCR.Read(ctx, part)
-	if err != nil || turned != 0 { // so little text does not tell which side is up
+	if err != nil || turned != 0 { // orientation detection is unreliable on so little text
 		return nil, err
 	}
 	for i := range words {
@@ -103,35 +104,37 @@ func (r *Reader) piece(ctx context.Context, img image.Image, at image.Rectangle,
 	return words, nil
 }
 
-// readRest adds what is written on the page beside its text.
-func (r *Reader) readRest(ctx context.Context, img image.Image, page *decode.Page, out *doc.Page) error {
+// addUncoveredText runs OCR on the regions that the text layer does not cover and merges the words found into out.
+func (r *Reader) addUncoveredText(ctx context.Context, img image.Image, page *decode.Page, out *doc.Page) error {
 	var found []doc.Word
 	for _, b := range page.Rest {
-		words, err := r.piece(ctx, img, around(b, 8, 8), 1)
+		words, err := r.ocrRegion(ctx, img, around(b, 8, 8), 1)
 		if err != nil {
 			return err
 		}
 		for _, w := range words {
-			if w.Confidence >= sureEnough && !slices.ContainsFunc(page.Words, func(t doc.Word) bool { return covers(t.Box, w.Box) }) {
+			if w.Confidence >= minExtraConfidence && !slices.ContainsFunc(page.Words, func(t doc.Word) bool { return boxesOverlap(t.Box, w.Box) }) {
 				found = append(found, w)
 			}
 		}
 	}
 	if len(found) > 0 {
-		out.Words = inLines(page.Words, found)
+		out.Words = mergeIntoLines(page.Words, found)
 	}
 	return nil
 }
 
-// covers says whether a word of the text stands where another one was read.
-func covers(text, read doc.Box) bool {
+// boxesOverlap reports whether the box of a text layer word and that of an OCR word overlap by more than a third
+// of the smaller one.
+func boxesOverlap(text, read doc.Box) bool {
 	w := min(text[2], read[2]) - max(text[0], read[0])
 	h := min(text[3], read[3]) - max(text[1], read[1])
 	return w > 0 && h > 0 && 3*w*h > min(text.W()*text.H(), read.W()*read.H())
 }
 
-// inLines puts words that were found beside others into their lines.
-func inLines(words, found []doc.Word) []doc.Word {
+// mergeIntoLines inserts the words in found into the nearest lines of words, or into new lines, and returns all
+// words in reading order with renumbered lines.
+func mergeIntoLines(words, found []doc.Word) []doc.Word {
 	type row struct{ middle, high float64 }
 	type inRow struct {
 		w    doc.Word
@@ -153,11 +156,11 @@ func inLines(words, found []doc.Word) []doc.Word {
 		own := row{float64(w.Box[1]+w.Box[3]) / 2, float64(w.Box.H())}
 		near := own
 		for _, r := range rows {
-			if away := math.Abs(r.middle - own.middle); away < sameRow*min(max(r.high, own.high), 2*own.high) && (near == own || away < math.Abs(near.middle-own.middle)) {
+			if away := math.Abs(r.middle - own.middle); away < sameRowTolerance*min(max(r.high, own.high), 2*own.high) && (near == own || away < math.Abs(near.middle-own.middle)) {
 				near = r
 			}
 		}
-		if near == own { // a line of its own, which further words may join
+		if near == own { // a new line, which further words may join
 			rows[-len(rows)-1] = own
 		}
 		all = append(all, inRow{w, near})
@@ -177,5 +180,6 @@ func inLines(words, found []doc.Word) []doc.Word {
 	return out
 }
 
-// sameRow is the share of a height by which the middles of words on one row differ at most: from a half on, they are nearer to the next.
-const sameRow = 0.4
+// sameRowTolerance is the maximum vertical distance between the centres of words on one row, as a fraction of
+// their height. From a half on, a word is closer to the next row.
+const sameRowTolerance = 0.4

@@ -6,12 +6,13 @@ import (
 	"github.com/recto-edge/recto/node/extract/layout"
 )
 
-// formSure is how sure the type is of a document that has the form of one which somebody confirmed.
-const formSure = 0.95
+// layoutMatchConfidence is the confidence in the type of a document whose layout matches that of a reviewed
+// document.
+const layoutMatchConfidence = 0.95
 
-// asForm gives the type of a document that is in doubt, where it has the form of documents that people confirmed as one type
-// of their own. Of invoices it says nothing: a reminder has much of the form of the invoice that it is about.
-func asForm(q Question, v kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
+// classifyByLayout assigns a document of uncertain type to the custom type whose reviewed documents have the most
+// similar layout. It never chooses invoice, because a reminder closely resembles the invoice that it refers to.
+func classifyByLayout(q Question, v kind.Verdict, types []doc.Type, pages []doc.Page) kind.Verdict {
 	if v.Type != typeGeneric && v.Confidence >= kind.Sure {
 		return v
 	}
@@ -33,5 +34,5 @@ func asForm(q Question, v kind.Verdict, types []doc.Type, pages []doc.Page) kind
 	if name == "" || best == next {
 		return v
 	}
-	return kind.Verdict{Type: name, Confidence: formSure, Closest: name, Closeness: formSure}
+	return kind.Verdict{Type: name, Confidence: layoutMatchConfidence, Closest: name, Closeness: layoutMatchConfidence}
 }

@@ -15,11 +15,11 @@ import (
 	"github.com/recto-edge/recto/node/extract/structured/einvoice"
 )
 
-// maxXML bounds a plain XML file, in bytes.
+// maxXML is the size limit of a standalone XML file, in bytes.
 const maxXML = 64 << 20
 
-// Words is what was read of one file, before anybody asked what it means. It is data:
-// asking about it changes nothing, opens no file and needs no engine.
+// Words is the raw content of one file before fields are extracted. It is plain data: using it has no side
+// effects, opens no file and needs no OCR engine.
 type Words struct {
 	Reading doc.Reading
 	Parts   []Part // for an archive, e-mail or batch: the files in it
@@ -27,15 +27,15 @@ type Words struct {
 	invoice  []doc.Field // from an e-invoice that the file is or holds
 	pages    int
 	unpacked bool // an archive or e-mail: there is nothing but Parts
-	// incomplete: something was left out of Parts that may be a document.
+	// incomplete reports that something that may be a document was omitted from Parts.
 	incomplete bool
-	plan       split.Plan // how the pages fall into documents
+	plan       split.Plan // how the pages are split into documents
 	warnings   []string
 	spent      map[string]time.Duration
 }
 
-// Words reads what stands on the pages of a file, and what exact sources in it say.
-// Errors are *doc.Error with a Detail, or the cause of ctx when it ends first.
+// Words reads the text on a file's pages and the data from exact sources in the file, such as an e-invoice. Errors
+// are *doc.Error with a Detail, or the cause of ctx if it ends first.
 func (r *Reader) Words(ctx context.Context, in Input) (Words, error) {
 	sw := newStopwatch()
 	stop := sw.stage("open")
@@ -48,19 +48,20 @@ func (r *Reader) Words(ctx context.Context, in Input) (Words, error) {
 	if f.NumPages == 0 && len(f.Parts) > 0 {
 		w.Parts, w.unpacked = f.Parts, true // they read from in.R, which outlives f
 	} else {
-		err = r.words(ctx, in, f, sw, &w)
+		err = r.readContent(ctx, in, f, sw, &w)
 	}
 	w.spent = sw.times()
 	return w, errors.Join(err, f.Close())
 }
 
-func (r *Reader) words(ctx context.Context, in Input, f *decode.File, sw *stopwatch, w *Words) error {
+// readContent fills w with an opened file's e-invoice data, its page text and, for a batch, its parts.
+func (r *Reader) readContent(ctx context.Context, in Input, f *decode.File, sw *stopwatch, w *Words) error {
 	var invoices []einvoice.File
 	if !in.PictureOnly || f.Kind == decode.KindXML {
 		stop := sw.stage("structured")
 		var notes []string
 		var err error
-		invoices, notes, err = invoicesXML(in, f)
+		invoices, notes, err = parseEInvoices(in, f)
 		stop()
 		if err != nil {
 			return err
@@ -79,31 +80,33 @@ func (r *Reader) words(ctx context.Context, in Input, f *decode.File, sw *stopwa
 	}
 	w.plan = batchOf(in, f, w.Reading.Pages, w.invoice)
 	switch {
-	case w.batch():
+	case w.isBatch():
 		w.Parts = r.partsOf(in, f, w.Reading, w.plan)
-	case len(w.invoice) == 0 && !in.Whole && !in.PictureOnly: // what an e-invoice encloses belongs to it
+	case len(w.invoice) == 0 && !in.Whole && !in.PictureOnly: // the attachments of an e-invoice belong to it
 		w.Parts, w.unpacked = f.Parts, len(f.Parts) > 0 && decode.Cover(w.Reading.Pages)
 	}
 	return nil
 }
 
-// Alone says whether the file holds nothing but its pages and raised no doubt, so that they are all there is to know of it.
+// Alone reports whether the file consists only of pages, without parts, e-invoice data or warnings, so that the
+// pages describe it completely.
 func (w Words) Alone() bool { return len(w.Parts)+len(w.invoice)+len(w.warnings) == 0 && !w.unpacked }
 
-// PagesAlone gives the words of such a file, which is one document, by its pages.
+// PagesAlone returns the Words of a single-document file that consists only of the given pages.
 func PagesAlone(pages doc.Reading) Words { return Words{Reading: pages, pages: len(pages.Pages)} }
 
-// batch says whether the file holds several documents, which are in Parts.
-func (w Words) batch() bool { return len(w.plan.Documents) > 0 && !w.plan.Whole() }
+// isBatch reports whether the file holds several documents, which are in Parts.
+func (w Words) isBatch() bool { return len(w.plan.Documents) > 0 && !w.plan.Whole() }
 
-// used names the models that had a part in a reading.
-func (r *Reader) used(reading doc.Reading) []string {
+// modelsUsed returns the names of the models that contributed to a reading.
+func (r *Reader) modelsUsed(reading doc.Reading) []string {
 	if slices.ContainsFunc(reading.Pages, func(p doc.Page) bool { return p.Source == doc.FromOCR }) {
 		return r.Models()
 	}
 	return []string{Revision}
 }
 
+// orEmpty returns s, or an empty non-nil slice if s is nil.
 func orEmpty[T any](s []T) []T {
 	if s == nil {
 		return []T{}
@@ -111,10 +114,10 @@ func orEmpty[T any](s []T) []T {
 	return s
 }
 
-// invoicesXML reads the e-invoices that the file is or holds. A PDF whose
-// attachment looks like one and cannot be read is read by its picture, with a
-// warning; an XML file that is no invoice cannot be read at all.
-func invoicesXML(in Input, f *decode.File) (out []einvoice.File, warnings []string, err error) {
+// parseEInvoices parses the file itself or its XML attachments as e-invoices. An attachment that looks like an
+// e-invoice but cannot be parsed yields a warning, and the pages are used instead. A standalone XML file that is
+// not an invoice is an error.
+func parseEInvoices(in Input, f *decode.File) (out []einvoice.File, warnings []string, err error) {
 	if f.Kind == decode.KindXML {
 		raw, err := io.ReadAll(io.NewSectionReader(in.R, 0, min(in.Size, maxXML+1)))
 		if err != nil {
@@ -135,12 +138,13 @@ func invoicesXML(in Input, f *decode.File) (out []einvoice.File, warnings []stri
 		}
 	}
 	if len(out) > 0 {
-		warnings = nil // there is another
+		warnings = nil // another attachment was usable
 	}
 	return out, warnings, nil
 }
 
-func message(err error) string {
+// errorMessage returns the user-facing message of a doc.Error, or the text of any other error.
+func errorMessage(err error) string {
 	if e, ok := errors.AsType[*doc.Error](err); ok {
 		return e.Message
 	}

@@ -1,8 +1,9 @@
-// Package farm lends documents to workers: machines that only read pages. They have no part in the cluster, hold
-// neither log nor originals, and come and go as they like.
+// Package farm leases documents to remote workers, which only run OCR and text extraction. Workers are not members
+// of the cluster, store neither the log nor originals, and may join and leave at any time.
 //
-// It guarantees that a document is with one worker at a time, that one whose worker died or left is soon read by
-// somebody else, that what comes too late changes nothing, and that nobody gets a file without the key of a worker.
+// The package guarantees that a document is leased to one worker at a time, that a document whose worker died or
+// left is soon processed elsewhere, that late results are ignored, and that files are served only to holders of a
+// worker key.
 package farm
 
 import (
@@ -21,79 +22,81 @@ import (
 )
 
 const (
-	askTime   = 20 * time.Second // that a worker waits for a document before it asks anew
-	beginTime = 5 * time.Second  // for a worker to fetch the file that it was given
-	silence   = 10 * time.Second // after which a worker that reads is given up
-	gapTime   = 3 * time.Second  // between two questions of a worker that is there
+	pollTimeout      = 20 * time.Second // how long a worker's poll waits for a document
+	startTimeout     = 5 * time.Second  // for a worker to fetch the file it was assigned
+	heartbeatTimeout = 10 * time.Second // without a heartbeat, after which a worker is considered lost
+	maxPollGap       = 3 * time.Second  // maximum gap between two polls of a live worker
 )
 
-// Pool is the workers that ask this member for documents. Its methods may be called from any goroutine.
+// Pool tracks the remote workers that poll this node and leases documents to them. It is safe for concurrent use.
 type Pool struct {
 	cfg Config
 
-	mu     sync.Mutex
-	news   chan struct{} // closed and made anew when a worker asks, or a document found one
-	asking []*asker      // the one that has waited longest is first
-	coming int           // documents on their way to a worker
-	loans  map[string]*loan
-	seen   map[string]seen // by name
+	mu       sync.Mutex
+	wake     chan struct{} // closed and replaced when a worker polls or a reservation ends
+	idle     []*idleWorker // longest waiting first
+	reserved int           // slots reserved for documents about to be leased
+	leases   map[string]*lease
+	seen     map[string]workerStatus // by worker name
 }
 
-// asker is a worker that waits for a document.
-type asker struct {
+// idleWorker is a pending poll by a worker that is waiting for a document.
+type idleWorker struct {
 	name string
-	got  chan *loan // has room for one
+	got  chan *lease // buffered, capacity 1
 }
 
-// seen is when a worker was here last, and what it can do.
-type seen struct {
+// workerStatus is a worker's description and the time it was last seen.
+type workerStatus struct {
 	doc.WorkerMachine
 	at time.Time
 }
 
-// loan is a document in the hands of a worker.
-type loan struct {
-	id, worker string
-	ask        worker.PagesRequest
-	answer     chan answer // has room for one: the first counts
-	heard      time.Time   // guarded by the pool
-	began      bool        // the worker was heard; guarded by the pool
+// lease is the assignment of one document to a worker.
+type lease struct {
+	id, worker  string
+	request     worker.PagesRequest
+	answer      chan leaseResult // capacity 1; only the first result counts
+	lastContact time.Time        // last contact; guarded by Pool.mu
+	began       bool             // the worker has made contact; guarded by Pool.mu
 }
 
-type answer struct {
+// leaseResult is the outcome of a lease: the pages read, or an error.
+type leaseResult struct {
 	read doc.Reading
 	err  error
 }
 
 var (
-	errNobody = doc.Errorf(doc.Unavailable, "no worker has begun to read the document")
-	errLost   = errors.New("the worker that read the document does not answer any more")
+	errNoWorker   = doc.Errorf(doc.Unavailable, "no worker has begun to read the document")
+	errWorkerLost = errors.New("the worker that read the document does not answer any more")
 )
 
-// New makes a pool that nobody asks yet: see Serve.
+// New returns an empty Pool. Workers can connect once Serve has been called.
 func New(c Config) *Pool {
-	return &Pool{cfg: c, news: make(chan struct{}), loans: map[string]*loan{}, seen: map[string]seen{}}
+	return &Pool{cfg: c, wake: make(chan struct{}), leases: map[string]*lease{}, seen: map[string]workerStatus{}}
 }
 
-// changed wakes whoever waits for workers; the caller holds the lock.
-func (p *Pool) changed() {
-	close(p.news)
-	p.news = make(chan struct{})
+// wakeWaiters wakes all goroutines that wait for a worker. The caller must hold p.mu.
+func (p *Pool) wakeWaiters() {
+	close(p.wake)
+	p.wake = make(chan struct{})
 }
 
-// Slot waits until a worker has nothing to read, or ctx ends.
+// Slot blocks until a worker is idle or ctx ends, and reserves that worker. The returned function releases the
+// reservation.
 func (p *Pool) Slot(ctx context.Context) (free func()) {
 	for {
 		p.mu.Lock()
-		news := p.news
-		if len(p.asking) > p.coming {
-			p.coming++
+		news := p.wake
+		if len(p.idle) > p.reserved {
+			p.reserved++
 			p.mu.Unlock()
 			return func() {
 				p.mu.Lock()
 				defer p.mu.Unlock()
-				p.coming--
-				p.changed()
+				p.reserved--
+				p.wakeWaiters()
 			}
 		}
 		p.mu.Unlock()
@@ -105,14 +108,15 @@ func (p *Pool) Slot(ctx context.Context) (free func()) {
 	}
 }
 
-// Read implements worker.Away.
+// Read implements worker.Away. It leases the document to an idle worker, calls begun, and waits for the result. It
+// fails if no worker starts or the worker stops responding.
 func (p *Pool) Read(ctx context.Context, ask worker.PagesRequest, begun func()) (doc.Reading, error) {
-	l, err := p.lend(ctx, ask)
+	l, err := p.assignLease(ctx, ask)
 	if err != nil {
 		return doc.Reading{}, err
 	}
 	begun()
-	defer p.end(l)
+	defer p.removeLease(l)
 	look := time.NewTicker(time.Second)
 	defer look.Stop()
 	for {
@@ -122,25 +126,26 @@ func (p *Pool) Read(ctx context.Context, ask worker.PagesRequest, begun func()) 
 		case <-ctx.Done():
 			return doc.Reading{}, context.Cause(ctx)
 		case <-look.C:
-			if err := p.silent(l); err != nil {
+			if err := p.checkLiveness(l); err != nil {
 				return doc.Reading{}, err
 			}
 		}
 	}
 }
 
-// lend gives a document to the worker that has waited longest.
-func (p *Pool) lend(ctx context.Context, ask worker.PagesRequest) (*loan, error) {
-	late := time.NewTimer(gapTime)
+// assignLease leases a document to the worker that has waited longest. It returns errNoWorker if no worker polls
+// within maxPollGap.
+func (p *Pool) assignLease(ctx context.Context, ask worker.PagesRequest) (*lease, error) {
+	late := time.NewTimer(maxPollGap)
 	defer late.Stop()
 	for {
 		p.mu.Lock()
-		news := p.news
-		if len(p.asking) > 0 {
-			to := p.asking[0]
-			p.asking = p.asking[1:]
-			l := &loan{id: strings.ToLower(rand.Text()), worker: to.name, ask: ask, answer: make(chan answer, 1), heard: time.Now()}
-			p.loans[l.id] = l
+		news := p.wake
+		if len(p.idle) > 0 {
+			to := p.idle[0]
+			p.idle = p.idle[1:]
+			l := &lease{id: strings.ToLower(rand.Text()), worker: to.name, request: ask, answer: make(chan leaseResult, 1), lastContact: time.Now()}
+			p.leases[l.id] = l
 			to.got <- l
 			p.mu.Unlock()
 			return l, nil
@@ -149,41 +154,44 @@ func (p *Pool) lend(ctx context.Context, ask worker.PagesRequest) (*loan, error)
 		select {
 		case <-news:
 		case <-late.C:
-			return nil, errNobody
+			return nil, errNoWorker
 		case <-ctx.Done():
 			return nil, context.Cause(ctx)
 		}
 	}
 }
 
-func (p *Pool) end(l *loan) {
+// removeLease ends a lease, so that later requests for it fail.
+func (p *Pool) removeLease(l *lease) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	delete(p.loans, l.id)
+	delete(p.leases, l.id)
 }
 
-// silent says whether a worker is to be given up.
-func (p *Pool) silent(l *loan) error {
+// checkLiveness returns an error if the worker did not start on the lease in time or has stopped sending
+// heartbeats.
+func (p *Pool) checkLiveness(l *lease) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	switch quiet := time.Since(l.heard); {
-	case !l.began && quiet > beginTime:
-		return errNobody
-	case l.began && quiet > silence:
-		return fmt.Errorf("%w: %s", errLost, l.worker)
+	switch quiet := time.Since(l.lastContact); {
+	case !l.began && quiet > startTimeout:
+		return errNoWorker
+	case l.began && quiet > heartbeatTimeout:
+		return fmt.Errorf("%w: %s", errWorkerLost, l.worker)
 	}
 	return nil
 }
 
-// next gives a worker the next document; nil when none came for a while.
-func (p *Pool) next(ctx context.Context, who doc.WorkerMachine) *loan {
-	a := &asker{name: who.Name, got: make(chan *loan, 1)}
+// awaitLease registers the worker as idle and blocks until it is assigned a document. It returns nil if
+// pollTimeout passes or ctx ends first.
+func (p *Pool) awaitLease(ctx context.Context, who doc.WorkerMachine) *lease {
+	a := &idleWorker{name: who.Name, got: make(chan *lease, 1)}
 	p.mu.Lock()
-	p.see(who)
-	p.asking = append(p.asking, a)
-	p.changed()
+	p.markSeen(who)
+	p.idle = append(p.idle, a)
+	p.wakeWaiters()
 	p.mu.Unlock()
-	wait := time.NewTimer(askTime)
+	wait := time.NewTimer(pollTimeout)
 	defer wait.Stop()
 	select {
 	case l := <-a.got:
@@ -193,65 +201,66 @@ func (p *Pool) next(ctx context.Context, who doc.WorkerMachine) *loan {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.see(who)
-	p.asking = slices.DeleteFunc(p.asking, func(x *asker) bool { return x == a })
+	p.markSeen(who)
+	p.idle = slices.DeleteFunc(p.idle, func(x *idleWorker) bool { return x == a })
 	select {
-	case l := <-a.got: // in this very moment
+	case l := <-a.got: // assigned just as the wait ended
 		if ctx.Err() == nil {
 			return l
 		}
-		l.answer <- answer{err: errNobody} // it is gone
+		l.answer <- leaseResult{err: errNoWorker} // the worker has disconnected
 	default:
 	}
 	return nil
 }
 
-// see notes that a worker is here, and forgets those that are gone; the caller holds the lock.
-func (p *Pool) see(who doc.WorkerMachine) {
+// markSeen records contact with a worker and removes workers not seen recently. The caller must hold p.mu.
+func (p *Pool) markSeen(who doc.WorkerMachine) {
 	now := time.Now()
 	for name, s := range p.seen {
-		if now.Sub(s.at) > askTime+gapTime {
+		if now.Sub(s.at) > pollTimeout+maxPollGap {
 			delete(p.seen, name)
 		}
 	}
-	p.seen[who.Name] = seen{who, now}
+	p.seen[who.Name] = workerStatus{who, now}
 }
 
-// touch gives the loan that a worker speaks of, and notes that the worker lives.
-func (p *Pool) touch(id string) (*loan, error) {
+// renewLease records a sign of life for the lease id and returns the lease. It returns a NotFound error if the
+// lease has ended.
+func (p *Pool) renewLease(id string) (*lease, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	l, ok := p.loans[id]
+	l, ok := p.leases[id]
 	if !ok {
 		return nil, doc.Errorf(doc.NotFound, "this document was given to somebody else")
 	}
-	l.heard, l.began = time.Now(), true
+	l.lastContact, l.began = time.Now(), true
 	return l, nil
 }
 
-// settle takes what came of a loan. Only the first answer counts.
-func (l *loan) settle(a answer) {
+// deliverResult passes the result of the lease to the waiting Read. Only the first result counts.
+func (l *lease) deliverResult(a leaseResult) {
 	select {
 	case l.answer <- a:
 	default:
 	}
 }
 
-// Machines gives the workers that are here.
+// Machines returns the currently connected workers, sorted by name.
 func (p *Pool) Machines() []doc.WorkerMachine {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	busy, here := map[string]int{}, map[string]bool{}
-	for _, l := range p.loans {
+	for _, l := range p.leases {
 		busy[l.worker]++
 		here[l.worker] = true
 	}
-	for _, a := range p.asking {
+	for _, a := range p.idle {
 		here[a.name] = true
 	}
 	out := []doc.WorkerMachine{}
 	for name, s := range p.seen {
-		if here[name] || time.Since(s.at) < gapTime {
+		if here[name] || time.Since(s.at) < maxPollGap {
 			s.Busy = busy[name]
 			out = append(out, s.WorkerMachine)
 		}

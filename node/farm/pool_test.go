@@ -17,23 +17,23 @@ func TestPool_GivesUpWorkers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := New(Config{})
 		for _, began := range []bool{false, true} {
-			got := make(chan *loan, 1)
-			go func() { got <- p.next(t.Context(), doc.WorkerMachine{Name: "w", Slots: 1}) }()
+			got := make(chan *lease, 1)
+			go func() { got <- p.awaitLease(t.Context(), doc.WorkerMachine{Name: "w", Slots: 1}) }()
 			free := p.Slot(t.Context())
 			_, err := p.Read(t.Context(), worker.PagesRequest{SHA256: "a"}, func() {
 				free()
 				if l := <-got; began {
-					if _, err := p.touch(l.id); err != nil {
+					if _, err := p.renewLease(l.id); err != nil {
 						t.Error(err)
 					}
 					got <- l
 				}
 			})
-			if again := doc.CodeOf(err) == doc.Unavailable; again == began || errors.Is(err, errLost) != began {
+			if again := doc.CodeOf(err) == doc.Unavailable; again == began || errors.Is(err, errWorkerLost) != began {
 				t.Errorf("began %v: %v", began, err)
 			}
 			if began {
-				if _, err := p.touch((<-got).id); doc.CodeOf(err) != doc.NotFound {
+				if _, err := p.renewLease((<-got).id); doc.CodeOf(err) != doc.NotFound {
 					t.Errorf("a worker that was given up may go on: %v", err)
 				}
 			}
@@ -47,7 +47,7 @@ func TestPool_TakesNoMoreThanThereAreWorkers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := New(Config{})
 		ctx, leave := context.WithCancel(t.Context())
-		go p.next(ctx, doc.WorkerMachine{Name: "w", Slots: 1})
+		go p.awaitLease(ctx, doc.WorkerMachine{Name: "w", Slots: 1})
 		p.Slot(t.Context())
 		more := make(chan bool)
 		waiting, stop := context.WithCancel(t.Context())

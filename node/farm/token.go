@@ -10,11 +10,12 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// tokenForm begins the token of workers: "rcw1.<SHA-256 of the cluster's authority>.<API key>". By the first a worker
-// knows that it talks to the cluster, and by the second the cluster that this is a worker.
-const tokenForm = "rcw1"
+// tokenPrefix starts a worker token: "rcw1.<SHA-256 of the cluster's authority>.<API key>". The hash authenticates
+// the cluster to the worker, and the key authenticates the worker to the cluster.
+const tokenPrefix = "rcw1"
 
-// Invite makes the command that any number of workers begin with, until their key is deleted.
+// Invite creates a worker API key called name and returns the token and command for starting workers. Any number
+// of workers can use the token until the key is deleted.
 func (p *Pool) Invite(ctx context.Context, name, by string) (doc.JoinToken, error) {
 	pin, err := p.cfg.Control.Authority()
 	if err != nil {
@@ -25,7 +26,7 @@ func (p *Pool) Invite(ctx context.Context, name, by string) (doc.JoinToken, erro
 	if err != nil {
 		return doc.JoinToken{}, err
 	}
-	t := doc.JoinToken{Token: strings.Join([]string{tokenForm, pin, secret}, ".")}
+	t := doc.JoinToken{Token: strings.Join([]string{tokenPrefix, pin, secret}, ".")}
 	t.Command = "recto worker --join " + peer + " --token " + t.Token
 	if host, _, err := net.SplitHostPort(peer); err == nil && net.ParseIP(host).IsLoopback() {
 		t.Note = "Only this machine can reach the address " + peer + ". For workers on other machines, start Recto with --listen :8420."
@@ -33,9 +34,10 @@ func (p *Pool) Invite(ctx context.Context, name, by string) (doc.JoinToken, erro
 	return t, nil
 }
 
+// splitToken parses a worker token into the hash of the cluster's authority and the API key.
 func splitToken(text string) (pin, key string, err error) {
 	parts := strings.Split(strings.TrimSpace(text), ".")
-	if len(parts) != 3 || parts[0] != tokenForm || len(parts[1]) != 64 || parts[2] == "" {
+	if len(parts) != 3 || parts[0] != tokenPrefix || len(parts[1]) != 64 || parts[2] == "" {
 		return "", "", doc.Errorf(doc.Invalid, "this is not the token of a worker: create one with recto token create --worker NAME")
 	}
 	return parts[1], parts[2], nil

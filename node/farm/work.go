@@ -25,31 +25,32 @@ import (
 )
 
 const (
-	beatPeriod = silence / 4
-	mostPause  = 10 * time.Second // before members are asked again that could not be reached
+	heartbeatPeriod = heartbeatTimeout / 4
+	maxBackoff      = 10 * time.Second // longest wait before retrying unreachable nodes
 )
 
-// Worker says for which cluster a worker reads, and how.
+// Worker is the configuration of a remote worker. Run starts the worker.
 type Worker struct {
-	Join    string // host:port of the port for members, of one or more of them with commas between
+	Join    string // comma-separated host:port of one or more nodes' peer ports
 	Token   string
-	Name    string                // as people see it; empty: the host's
-	Slots   int                   // documents that are read at the same time
-	Drain   time.Duration         // for documents to end when the worker is told to stop
-	Dir     string                // for compiled engines, and for files while they are read
+	Name    string                // display name; defaults to the host name
+	Slots   int                   // number of documents read concurrently
+	Drain   time.Duration         // time allowed to finish documents on shutdown
+	Dir     string                // for compiled engines and temporary files
 	Version string                // of the program
-	Before  func(context.Context) // called before each document is read: fault runs wait in it; may be nil
+	Before  func(context.Context) // optional hook before each document is read, for fault injection
 	Logger  *slog.Logger
 }
 
-// Run reads documents until ctx ends. Then it ends those that it has begun, or gives them back.
+// Run reads documents for the cluster until ctx ends, reconnecting as needed. It then finishes the documents in
+// progress within w.Drain, or gives them back.
 func (w Worker) Run(ctx context.Context) error {
 	pin, key, err := splitToken(w.Token)
 	if err != nil {
 		return err
 	}
 	if w.Name == "" {
-		w.Name, _ = os.Hostname() // a name is for people
+		w.Name, _ = os.Hostname() // only a display name, so errors are ignored
 	}
 	w.Name = cmp.Or(w.Name, "worker")
 	if err := os.MkdirAll(w.Dir, 0o700); err != nil {
@@ -58,16 +59,16 @@ func (w Worker) Run(ctx context.Context) error {
 	heap := background.New()
 	defer heap.Stop()
 	if os.Getenv("GOMEMLIMIT") == "" {
-		heap.Every(memory.Period, new(memory.Watch).Look)
+		heap.Every(memory.Period, new(memory.Limiter).Look)
 	}
-	c := newCaller(w.Join, pin, key, w.Slots)
+	c := newNodeClient(w.Join, pin, key, w.Slots)
 	defer c.http.CloseIdleConnections()
-	for pause := time.Second; ctx.Err() == nil; pause = min(2*pause, mostPause) {
-		setup, at, err := c.greet(ctx)
+	for pause := time.Second; ctx.Err() == nil; pause = min(2*pause, maxBackoff) {
+		setup, at, err := c.fetchSetup(ctx)
 		if err == nil {
 			w.Logger.Info("reading documents for a cluster", "member", at, "members", len(setup.Members), "slots", w.Slots)
 			pause = time.Second
-			err = w.session(ctx, c, setup)
+			err = w.runSession(ctx, c, setup)
 		}
 		switch code := doc.CodeOf(err); {
 		case ctx.Err() != nil:
@@ -82,16 +83,18 @@ func (w Worker) Run(ctx context.Context) error {
 	return nil
 }
 
-// session is what a worker does until it is told to read in another way.
+// session is the state of a worker while one Setup is in effect.
 type session struct {
 	Worker
-	c      *caller
+	c      *nodeClient
 	reader *reader.Reader
 	setup  Setup
-	busy   atomic.Int32 // slots
+	busy   atomic.Int32 // slots in use
 }
 
-func (w Worker) session(ctx context.Context, c *caller, setup Setup) error {
+// runSession opens a reader for setup and processes documents in w.Slots goroutines until ctx ends, the cluster's
+// Setup changes or a node rejects the key.
+func (w Worker) runSession(ctx context.Context, c *nodeClient, setup Setup) error {
 	r, err := reader.Open(reader.Config{EngineDir: filepath.Join(w.Dir, "engines"), Limits: setup.Limits, Languages: setup.Languages, Parallel: w.Slots + 1, Logger: w.Logger})
 	if err != nil {
 		return err
@@ -109,7 +112,7 @@ func (w Worker) session(ctx context.Context, c *caller, setup Setup) error {
 	for i := range w.Slots {
 		slots.Go(func() {
 			for at := i; asking.Err() == nil; {
-				if err := s.one(asking, reading, &at); err != nil && asking.Err() == nil {
+				if err := s.pollAndProcess(asking, reading, &at); err != nil && asking.Err() == nil {
 					stop(err)
 				}
 			}
@@ -122,12 +125,13 @@ func (w Worker) session(ctx context.Context, c *caller, setup Setup) error {
 	return r.Close()
 }
 
-// one asks for a document and reads it. An error means that others would fail, too.
-func (s *session) one(asking, reading context.Context, at *int) error {
-	member := s.c.member(*at)
-	var job offer
-	q := request{Setup: s.setup.key(), WorkerMachine: doc.WorkerMachine{Name: s.Name, Version: s.Version, Slots: s.Slots}}
-	ask, cancel := context.WithTimeout(asking, askTime+silence)
+// pollAndProcess polls node *at for one document and processes it, advancing *at if that node has none. It returns
+// only errors that would affect all slots.
+func (s *session) pollAndProcess(asking, reading context.Context, at *int) error {
+	member := s.c.nodeURL(*at)
+	var job jobOffer
+	q := pollRequest{Setup: s.setup.fingerprint(), WorkerMachine: doc.WorkerMachine{Name: s.Name, Version: s.Version, Slots: s.Slots}}
+	ask, cancel := context.WithTimeout(asking, pollTimeout+heartbeatTimeout)
 	defer cancel()
 	err := s.c.post(ask, member+pathWorker, q, &job)
 	switch code := doc.CodeOf(err); {
@@ -139,38 +143,39 @@ func (s *session) one(asking, reading context.Context, at *int) error {
 		s.Logger.Debug("a member gives no documents: asking another one", "member", member, "error", err)
 		*at++
 		background.Pause(asking, time.Second)
-	case job.Job == "": // there was none
+	case job.Job == "": // no document was available
 		*at++
 	default:
-		s.read(reading, member+pathJob+"/"+job.Job, job)
+		s.processJob(reading, member+pathJob+"/"+job.Job, job)
 	}
 	return nil
 }
 
-// read reads a document for whoever lent it.
-func (s *session) read(ctx context.Context, at string, job offer) {
+// processJob reads a leased document, sending heartbeats meanwhile, and posts the result to the job URL at. If ctx
+// ends first, it gives the document back.
+func (s *session) processJob(ctx context.Context, at string, job jobOffer) {
 	s.busy.Add(1)
 	defer s.busy.Add(-1)
 	began := time.Now()
 	work, cancel := context.WithTimeout(ctx, s.setup.Limits.FileTimeout)
 	defer cancel()
 	beat, heard := background.New(), time.Now()
-	beat.Every(beatPeriod, func(ctx context.Context) {
-		ctx, stop := context.WithTimeout(ctx, beatPeriod)
+	beat.Every(heartbeatPeriod, func(ctx context.Context) {
+		ctx, stop := context.WithTimeout(ctx, heartbeatPeriod)
 		defer stop()
 		err := s.c.send(ctx, http.MethodPut, at)
 		if err == nil {
 			heard = time.Now()
 		}
-		if doc.CodeOf(err) == doc.NotFound || time.Since(heard) > silence {
-			cancel() // it is somebody else's by now
+		if doc.CodeOf(err) == doc.NotFound || time.Since(heard) > heartbeatTimeout {
+			cancel() // the lease has ended
 		}
 	})
 	defer beat.Stop()
-	pages, err := s.pages(work, at, job)
-	reply, stop := context.WithTimeout(context.WithoutCancel(ctx), silence)
+	pages, err := s.downloadAndRead(work, at, job)
+	reply, stop := context.WithTimeout(context.WithoutCancel(ctx), heartbeatTimeout)
 	defer stop()
-	if ctx.Err() != nil { // told to stop
+	if ctx.Err() != nil { // shutting down
 		err = errors.Join(err, s.c.send(reply, http.MethodDelete, at))
 		s.Logger.Info("a document was given back unread", "error", err)
 		return
@@ -185,9 +190,9 @@ func (s *session) read(ctx context.Context, at string, job offer) {
 	s.Logger.Debug("read a document", "pages", len(pages.Pages), "took", time.Since(began))
 }
 
-// pages fetches a file and reads it. The file is on this machine only meanwhile.
-func (s *session) pages(ctx context.Context, at string, job offer) (doc.Reading, error) {
-	body, err := s.c.open(ctx, at)
+// downloadAndRead downloads a job's file to a temporary file, verifies its digest and returns its pages.
+func (s *session) downloadAndRead(ctx context.Context, at string, job jobOffer) (doc.Reading, error) {
+	body, err := s.c.download(ctx, at)
 	if err != nil {
 		return doc.Reading{}, err
 	}
@@ -207,12 +212,12 @@ func (s *session) pages(ctx context.Context, at string, job offer) (doc.Reading,
 	if s.Before != nil {
 		s.Before(ctx)
 	}
-	words, err := s.reader.Words(ctx, extract.Input{Name: job.Name, R: f, Size: size, Whole: job.Whole, Spare: s.spare})
+	words, err := s.reader.Words(ctx, extract.Input{Name: job.Name, R: f, Size: size, Whole: job.Whole, Spare: s.acquireSpareSlot})
 	return words.Reading, err
 }
 
-// spare takes a slot that no document needs, if there is one.
-func (s *session) spare() (done func(), ok bool) {
+// acquireSpareSlot takes a slot that no document is using, if there is one. done releases the slot.
+func (s *session) acquireSpareSlot() (done func(), ok bool) {
 	if int(s.busy.Add(1)) > s.Slots {
 		s.busy.Add(-1)
 		return nil, false

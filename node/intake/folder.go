@@ -56,7 +56,7 @@ type Folder struct {
 	cfg  FolderConfig
 	door Submitter
 
-	trouble trouble
+	trouble folderProblems
 
 	mu    sync.Mutex
 	files map[string]*arriving // by path relative to Dir
@@ -131,7 +131,7 @@ func (f *Folder) Run(ctx context.Context) {
 		defer w.Close()
 		events, errs = w.Events, w.Errors
 	}
-	changes := f.outcomes(ctx)
+	changes := f.subscribeOutcomes(ctx)
 	for ctx.Err() == nil {
 		timer := time.NewTimer(f.Scan(ctx))
 		for waiting := true; waiting; {
@@ -146,7 +146,7 @@ func (f *Folder) Run(ctx context.Context) {
 				f.cfg.Logger.Warn("events of a folder were lost", "folder", f.cfg.Dir, "error", err)
 				waiting = false
 			case e, ok := <-changes:
-				if f.hear(ctx, e); !ok {
+				if f.handleOutcome(ctx, e); !ok {
 					changes = nil
 				}
 			}
@@ -200,18 +200,18 @@ func (f *Folder) Arriving() []Waiting {
 func (f *Folder) Scan(ctx context.Context) time.Duration {
 	next := f.cfg.Poll
 	f.trouble.folders = nil
-	defer f.report()
+	defer f.reportProblems()
 	names, err := f.list()
 	if err != nil {
-		f.trouble.folders = []string{"the folder: " + troubleOf(err)}
+		f.trouble.folders = []string{"the folder: " + describeFileError(err)}
 		f.cfg.Logger.Warn("watched folder cannot be read, will be tried again", "folder", f.cfg.Dir, "error", err)
 		return next
 	}
 	if err := syscall.Access(f.cfg.Dir, mayWrite); err != nil { // said before a file comes, which would stay
-		f.trouble.folders = append(f.trouble.folders, "the folder: "+troubleOf(err))
+		f.trouble.folders = append(f.trouble.folders, "the folder: "+describeFileError(err))
 	}
 	f.forgetAllBut(names)
-	f.forgetTaken()
+	f.expireRecentImports()
 	var looks sync.WaitGroup
 	var mu sync.Mutex // of next
 	free := make(chan struct{}, takenAtOnce)
@@ -249,7 +249,7 @@ func (f *Folder) list() ([]string, error) {
 			inner, err := os.ReadDir(filepath.Join(f.cfg.Dir, e.Name()))
 			if err != nil {
 				f.cfg.Logger.Warn("subfolder cannot be read", "folder", f.cfg.Dir, "subfolder", e.Name(), "error", err)
-				f.trouble.folders = append(f.trouble.folders, e.Name()+"/: "+troubleOf(err))
+				f.trouble.folders = append(f.trouble.folders, e.Name()+"/: "+describeFileError(err))
 				continue
 			}
 			for _, i := range inner {
@@ -258,7 +258,7 @@ func (f *Folder) list() ([]string, error) {
 				}
 			}
 		case e.IsDir() && e.Name() != doneDir && e.Name() != failedDir:
-			f.unread(e.Name())
+			f.noteIgnoredSubfolder(e.Name())
 		}
 	}
 	return names, nil
@@ -294,25 +294,25 @@ func (f *Folder) look(ctx context.Context, name string) time.Duration {
 	}
 	now := f.cfg.Now()
 	a := f.track(name, stamp{info.Size(), info.ModTime()}, now)
-	quiet := f.quiet()
+	quiet := f.quietPeriod()
 	if wait := a.changed.Add(quiet).Sub(now); wait > 0 {
 		return f.note(a, "it was written to a moment ago", wait)
 	}
 	if wait := a.retry.Sub(now); wait > 0 {
 		return wait
 	}
-	if f.goesOn(name, a.stamp) {
-		quiet = f.quiet()
+	if f.detectRewrittenFile(name, a.stamp) {
+		quiet = f.quietPeriod()
 		a.retry = now.Add(quiet)
 		return f.note(a, "it is written page by page", quiet)
 	}
-	piece := f.piece(name, a.stamp)
+	piece := f.readContentSample(name, a.stamp)
 	err = f.take(ctx, name, a.stamp)
 	var not notYet
 	switch {
 	case err == nil || errors.Is(err, fs.ErrNotExist):
 		if err == nil {
-			f.remember(name, a.stamp, piece)
+			f.rememberImport(name, a.stamp, piece)
 		}
 		f.drop(name)
 		return 0
@@ -336,7 +336,7 @@ func (f *Folder) look(ctx context.Context, name string) time.Duration {
 	a.retry = now.Add(a.wait)
 	f.cfg.Logger.Warn("file cannot be taken yet, will be tried again", "folder", f.cfg.Dir, "in", a.wait, "error", err)
 	f.mu.Lock()
-	a.trouble = troubleOf(err)
+	a.trouble = describeFileError(err)
 	f.mu.Unlock()
 	return f.note(a, err.Error(), a.wait)
 }

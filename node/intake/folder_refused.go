@@ -14,18 +14,19 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Outcomes tells a channel what became of its documents.
+// Outcomes gives an intake channel access to the processing state of documents.
 type Outcomes interface {
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
-	// Subscribe gives the changes of all documents, for an empty id, until ctx ends.
+	// Subscribe returns the changes of the document id, or of all documents if id is empty, until ctx ends.
 	Subscribe(ctx context.Context, id doc.ID) (<-chan doc.Event, error)
 }
 
-// hopeless says whether a document in this state was not read and waits for a person.
-func hopeless(s doc.State) bool { return s == doc.StateFailed || s == doc.StateHeld }
+// isFailedOrHeld reports whether a document in state s was not processed and needs a user's attention.
+func isFailedOrHeld(s doc.State) bool { return s == doc.StateFailed || s == doc.StateHeld }
 
-// outcomes subscribes to what becomes of documents; nil where nobody tells.
-func (f *Folder) outcomes(ctx context.Context) <-chan doc.Event {
+// subscribeOutcomes subscribes to the changes of all documents. It returns nil if Outcomes is not configured or
+// the subscription fails.
+func (f *Folder) subscribeOutcomes(ctx context.Context) <-chan doc.Event {
 	if f.cfg.Outcomes == nil {
 		return nil
 	}
@@ -36,28 +37,29 @@ func (f *Folder) outcomes(ctx context.Context) <-chan doc.Event {
 	return changes
 }
 
-// hear acts on a change of a document that came from here and cannot be read.
-func (f *Folder) hear(ctx context.Context, e doc.Event) {
-	if e.Stage == "" && hopeless(e.State) {
-		f.refuse(ctx, e.ID, true)
+// handleOutcome moves a document's files to failed/ if e reports that the document, which came from this folder,
+// could not be read.
+func (f *Folder) handleOutcome(ctx context.Context, e doc.Event) {
+	if e.Stage == "" && isFailedOrHeld(e.State) {
+		f.moveToFailed(ctx, e.ID, true)
 	}
 }
 
-// refuse moves the files of a document that cannot be read from done/ to failed/, with
-// the reason. Files are known by their content, so nothing has to be remembered over
-// a restart. With ours, only of a document that came from this folder.
-func (f *Folder) refuse(ctx context.Context, id doc.ID, ours bool) {
+// moveToFailed moves the files of an unreadable document from done/ to failed/ and writes the reason next to them.
+// Files are matched by content, so no state needs to survive a restart. If ours is set, it acts only on a document
+// that came from this folder.
+func (f *Folder) moveToFailed(ctx context.Context, id doc.ID, ours bool) {
 	r, err := f.cfg.Outcomes.Get(ctx, id)
-	if err != nil || !hopeless(r.State) || r.Reason == nil || r.Reason.Answering() || ours && r.Sender != f.sender() {
+	if err != nil || !isFailedOrHeld(r.State) || r.Reason == nil || r.Reason.Answering() || ours && r.Sender != f.senderID() {
 		return
 	}
 	entries, err := os.ReadDir(filepath.Join(f.cfg.Dir, doneDir))
 	if err != nil {
-		return // nothing was kept here
+		return // there is no done folder
 	}
 	for _, e := range entries {
 		name := filepath.Join(doneDir, e.Name())
-		if info, err := e.Info(); err != nil || info.Size() != r.Size || !f.holds(name, r.SHA256) {
+		if info, err := e.Info(); err != nil || info.Size() != r.Size || !f.fileHasDigest(name, r.SHA256) {
 			continue
 		}
 		moved, err := f.move(name, failedDir)
@@ -65,12 +67,12 @@ func (f *Folder) refuse(ctx context.Context, id doc.ID, ours bool) {
 			f.cfg.Logger.Warn("file that cannot be read stays in done", "folder", f.cfg.Dir, "id", id, "error", err)
 			continue
 		}
-		f.explain(moved, fmt.Sprintf("%s could not be read:\n%s\n\nRecto keeps it as document %s.\n", e.Name(), r.Reason.Message, id))
+		f.writeReasonFile(moved, fmt.Sprintf("%s could not be read:\n%s\n\nRecto keeps it as document %s.\n", e.Name(), r.Reason.Message, id))
 	}
 }
 
-// holds says whether the file has the SHA-256 sum.
-func (f *Folder) holds(name, sum string) bool {
+// fileHasDigest reports whether the file name has the hexadecimal SHA-256 digest sum.
+func (f *Folder) fileHasDigest(name, sum string) bool {
 	file, err := os.Open(filepath.Join(f.cfg.Dir, name))
 	if err != nil {
 		return false
@@ -81,11 +83,12 @@ func (f *Folder) holds(name, sum string) bool {
 	return err == nil && hex.EncodeToString(h.Sum(nil)) == sum
 }
 
-// explain writes why a file failed beside it.
-func (f *Folder) explain(file, text string) {
+// writeReasonFile writes text, the reason for a failure, to a .reason.txt file next to file.
+func (f *Folder) writeReasonFile(file, text string) {
 	if err := durable.WriteFile(file+".reason.txt", strings.NewReader(text)); err != nil {
 		f.cfg.Logger.Warn("reason cannot be written", "folder", f.cfg.Dir, "error", err)
 	}
 }
 
-func (f *Folder) sender() string { return "folder:" + f.cfg.Dir }
+// senderID returns the sender recorded for documents from this folder.
+func (f *Folder) senderID() string { return "folder:" + f.cfg.Dir }

@@ -42,7 +42,7 @@ func (f *Folder) take(ctx context.Context, name string, seen stamp) error {
 	}
 	r := &steadyReader{f: file, seen: seen}
 	receipt, err := f.door.Submit(ctx, r, doc.Delivery{
-		Name: filepath.Base(name), Channel: "folder", Sender: f.sender(), Type: kind, Priority: f.cfg.Priority,
+		Name: filepath.Base(name), Channel: "folder", Sender: f.senderID(), Type: kind, Priority: f.cfg.Priority,
 	})
 	if err != nil {
 		return err
@@ -52,8 +52,8 @@ func (f *Folder) take(ctx context.Context, name string, seen stamp) error {
 		// It is a document already. Taken again it is a duplicate, and harmless.
 		return fmt.Errorf("accepted as %s, but it cannot be moved to %s: %w", receipt.ID, doneDir, err)
 	}
-	if f.cfg.Outcomes != nil && hopeless(receipt.State) { // it was here before
-		f.refuse(ctx, receipt.ID, false)
+	if f.cfg.Outcomes != nil && isFailedOrHeld(receipt.State) { // it was here before
+		f.moveToFailed(ctx, receipt.ID, false)
 	}
 	return nil
 }
@@ -147,7 +147,7 @@ func (f *Folder) fail(name string, seen stamp, cause error) error {
 		return fmt.Errorf("%w; and it cannot be moved to %s: %w", cause, failedDir, err)
 	}
 	f.cfg.Logger.Warn("file failed", "folder", f.cfg.Dir, "error", cause)
-	f.explain(moved, fmt.Sprintf("%s was not accepted at %s:\n%s\n", filepath.Base(name), f.cfg.Now().UTC().Format("2006-01-02 15:04:05 MST"), reason(cause)))
+	f.writeReasonFile(moved, fmt.Sprintf("%s was not accepted at %s:\n%s\n", filepath.Base(name), f.cfg.Now().UTC().Format("2006-01-02 15:04:05 MST"), reason(cause)))
 	return nil
 }
 

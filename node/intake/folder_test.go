@@ -288,8 +288,8 @@ func TestFolderFailsWhatCannotBeRead(t *testing.T) {
 
 	record("m", "folder:"+b.dir, "a letter", "Recto reads no Word files")
 	record("u", "user:anna", "a digit!", "hers, not ours")
-	b.hear(t.Context(), doc.Event{ID: "m", State: doc.StateFailed})
-	b.hear(t.Context(), doc.Event{ID: "u", State: doc.StateFailed})
+	b.handleOutcome(t.Context(), doc.Event{ID: "m", State: doc.StateFailed})
+	b.handleOutcome(t.Context(), doc.Event{ID: "u", State: doc.StateFailed})
 	b.want("unreadable", b.door.got, "done/good.txt", "failed/memo.docx", "failed/memo.docx.reason.txt")
 	if text, err := os.ReadFile(filepath.Join(b.dir, "failed/memo.docx.reason.txt")); err != nil || !strings.Contains(string(text), "no Word files") {
 		t.Errorf("reason: %q, %v", text, err)

@@ -16,35 +16,37 @@ import (
 )
 
 const (
-	shownTroubles = 3               // named at once; the others are counted
-	pageByPage    = 2 * time.Minute // a file that comes again within this time goes on
-	longestQuiet  = time.Minute
-	outdatedShown = time.Hour
-	pieceSize     = 512 // bytes by which a file is known again
-	mostCompared  = 256 << 20
-	mayWrite      = 2 // of access(2)
+	maxListedProblems = 3               // problems listed in a report; the rest are counted
+	rewriteWindow     = 2 * time.Minute // a file that reappears within this time may have more pages
+	maxQuietPeriod    = time.Minute
+	outdatedShown     = time.Hour
+	contentSampleSize = 512 // bytes sampled to recognise a file again
+	maxComparedBytes  = 256 << 20
+	mayWrite          = 2 // W_OK of access(2)
 )
 
-// trouble is what keeps files of the folder from being read, for whoever looks after it.
-type trouble struct {
-	told    string // what was reported last
-	folders []string
+// folderProblems tracks the problems that prevent a folder's files from being imported, for reporting to the
+// administrator.
+type folderProblems struct {
+	lastReport string // the last report
+	folders    []string
 
-	mu sync.Mutex // of what follows, and of cfg.Quiet
-	// taken are files that were accepted a moment ago, by name.
-	taken    map[string]lastTaken
-	outdated string // a document that was taken before its last page was there
+	mu sync.Mutex // guards the following fields and cfg.Quiet
+	// taken holds the recently imported files, by name.
+	taken    map[string]recentImport
+	outdated string // notice about a file imported before its last page was written
 	since    time.Time
 }
 
-type lastTaken struct {
+// recentImport describes a recently imported file, so that a longer version of it can be recognised.
+type recentImport struct {
 	stamp
 	at    time.Time
-	piece []byte // of its content
+	piece []byte // a sample of its content
 }
 
-// report tells what is wrong in the folder now, once each time that changes.
-func (f *Folder) report() {
+// reportProblems passes the folder's current problems to cfg.Report if they have changed since the last report.
+func (f *Folder) reportProblems() {
 	if f.cfg.Report == nil {
 		return
 	}
@@ -60,17 +62,17 @@ func (f *Folder) report() {
 	if f.trouble.outdated != "" && f.cfg.Now().Sub(f.trouble.since) < outdatedShown {
 		all = append(all, f.trouble.outdated)
 	}
-	if more := len(all) - shownTroubles; more > 0 {
-		all = append(all[:shownTroubles], fmt.Sprintf("and %d more", more))
+	if more := len(all) - maxListedProblems; more > 0 {
+		all = append(all[:maxListedProblems], fmt.Sprintf("and %d more", more))
 	}
-	if text := strings.Join(all, "; "); text != f.trouble.told {
-		f.trouble.told = text
+	if text := strings.Join(all, "; "); text != f.trouble.lastReport {
+		f.trouble.lastReport = text
 		f.cfg.Report(text)
 	}
 }
 
-// troubleOf says in a person's words why something in the folder cannot be read.
-func troubleOf(err error) string {
+// describeFileError returns a message for the administrator that explains why a file or folder cannot be read.
+func describeFileError(err error) string {
 	if errors.Is(err, syscall.EROFS) {
 		return "it is read-only for Recto, which moves files to done/ and failed/: where Recto is a service of systemd, name the folder under ReadWritePaths= of the unit"
 	}
@@ -80,11 +82,12 @@ func troubleOf(err error) string {
 	return err.Error()
 }
 
-// unread names a subfolder whose files nobody reads, unless it has none.
-func (f *Folder) unread(name string) {
+// noteIgnoredSubfolder records a problem for a subfolder that is not imported, unless it is empty apart from
+// temporary files.
+func (f *Folder) noteIgnoredSubfolder(name string) {
 	entries, err := os.ReadDir(filepath.Join(f.cfg.Dir, name))
 	if err != nil {
-		f.trouble.folders = append(f.trouble.folders, name+"/: "+troubleOf(err))
+		f.trouble.folders = append(f.trouble.folders, name+"/: "+describeFileError(err))
 		return
 	}
 	if slices.ContainsFunc(entries, func(e os.DirEntry) bool { return !Temporary(e.Name()) }) {
@@ -92,54 +95,55 @@ func (f *Folder) unread(name string) {
 	}
 }
 
-// piece reads some of a file by which it is known again; nil when it cannot be read.
-func (f *Folder) piece(name string, s stamp) []byte {
+// readContentSample returns a sample of a file's bytes by which the file can be recognised again, or nil if it
+// cannot be read.
+func (f *Folder) readContentSample(name string, s stamp) []byte {
 	file, err := os.OpenFile(filepath.Join(f.cfg.Dir, name), os.O_RDONLY|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0)
 	if err != nil {
 		return nil
 	}
 	defer file.Close()
-	piece := make([]byte, min(pieceSize, s.size-s.size/4))
+	piece := make([]byte, min(contentSampleSize, s.size-s.size/4))
 	if n, _ := file.ReadAt(piece, s.size/4); n < len(piece) {
 		return nil
 	}
 	return piece
 }
 
-// remember notes a file that was taken, to know it when it comes again with more pages.
-func (f *Folder) remember(name string, s stamp, piece []byte) {
+// rememberImport records an imported file, so that it is recognised if it reappears with more pages.
+func (f *Folder) rememberImport(name string, s stamp, piece []byte) {
 	f.trouble.mu.Lock()
 	defer f.trouble.mu.Unlock()
 	if f.trouble.taken == nil {
-		f.trouble.taken = map[string]lastTaken{}
+		f.trouble.taken = map[string]recentImport{}
 	}
 	if len(piece) > 0 {
-		f.trouble.taken[name] = lastTaken{s, f.cfg.Now(), piece}
+		f.trouble.taken[name] = recentImport{s, f.cfg.Now(), piece}
 	}
 }
 
-// forgetTaken forgets files that were taken too long ago to come again with more pages.
-func (f *Folder) forgetTaken() {
+// expireRecentImports forgets files imported more than rewriteWindow ago.
+func (f *Folder) expireRecentImports() {
 	f.trouble.mu.Lock()
 	defer f.trouble.mu.Unlock()
 	now := f.cfg.Now()
-	maps.DeleteFunc(f.trouble.taken, func(_ string, t lastTaken) bool { return now.Sub(t.at) > pageByPage })
+	maps.DeleteFunc(f.trouble.taken, func(_ string, t recentImport) bool { return now.Sub(t.at) > rewriteWindow })
 }
 
-// quiet is for how long a file must not have changed.
-func (f *Folder) quiet() time.Duration {
+// quietPeriod returns how long a file must remain unchanged before it is imported.
+func (f *Folder) quietPeriod() time.Duration {
 	f.trouble.mu.Lock()
 	defer f.trouble.mu.Unlock()
 	return f.cfg.Quiet
 }
 
-// goesOn says whether a file is one that was just taken, with more in it: some scanners
-// write a file anew for each page. From then on the folder waits longer.
-func (f *Folder) goesOn(name string, s stamp) bool {
+// detectRewrittenFile reports whether a file is a longer version of one just imported, as some scanners rewrite
+// the file for each page. If so, it lengthens the folder's quiet period and records a notice.
+func (f *Folder) detectRewrittenFile(name string, s stamp) bool {
 	f.trouble.mu.Lock()
 	defer f.trouble.mu.Unlock()
 	t, ok := f.trouble.taken[name]
-	if !ok || s.size <= t.size || s.size > mostCompared || f.cfg.Now().Sub(t.at) > pageByPage {
+	if !ok || s.size <= t.size || s.size > maxComparedBytes || f.cfg.Now().Sub(t.at) > rewriteWindow {
 		return false
 	}
 	b, err := os.ReadFile(filepath.Join(f.cfg.Dir, name))
@@ -147,7 +151,7 @@ func (f *Folder) goesOn(name string, s stamp) bool {
 		return false
 	}
 	delete(f.trouble.taken, name)
-	f.cfg.Quiet = min(max(f.cfg.Quiet, 2*s.mtime.Sub(t.mtime)), longestQuiet)
+	f.cfg.Quiet = min(max(f.cfg.Quiet, 2*s.mtime.Sub(t.mtime)), maxQuietPeriod)
 	f.trouble.since = f.cfg.Now()
 	f.trouble.outdated = fmt.Sprintf("%s was taken before its last page was written, and came again: its first document is outdated. Files are now taken when they have not changed for %s", name, f.cfg.Quiet)
 	f.cfg.Logger.Warn("a file came again with more pages; the folder waits longer from now on", "folder", f.cfg.Dir, "quiet", f.cfg.Quiet)

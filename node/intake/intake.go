@@ -69,7 +69,7 @@ type Intake struct {
 	counts  counts
 	sweep   sweeper
 	heard   heard
-	telling telling
+	telling pendingAppends
 	last    atomic.Int64 // time of the newest intake record, in nanoseconds
 }
 
@@ -87,7 +87,7 @@ func New(cfg Config) *Intake {
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
-	return &Intake{cfg: cfg, telling: telling{queue: make(chan doc.Arrival, tellLater)}}
+	return &Intake{cfg: cfg, telling: pendingAppends{queue: make(chan doc.Arrival, appendQueueSize)}}
 }
 
 // Counts is what went through the door since New.
@@ -154,7 +154,7 @@ func (in *Intake) submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.
 		return doc.Receipt{}, err
 	}
 	// From here on the document is accepted, whatever happens.
-	receipt.State, receipt.Duplicate = in.tell(ctx, a)
+	receipt.State, receipt.Duplicate = in.appendArrival(ctx, a)
 	return receipt, nil
 }
 
@@ -192,7 +192,7 @@ func (in *Intake) ingest(ctx context.Context, r io.Reader) (sum [sha256.Size]byt
 func (in *Intake) full(cause error) error {
 	return &doc.Error{Code: doc.Full, Err: cause,
 		Message: fmt.Sprintf("not enough room on the disk (%d MiB and places for %d files are kept free): nothing was kept; make room and repeat",
-			in.cfg.MinFree>>20, in.cfg.MinFree/durable.FileRoom)}
+			in.cfg.MinFree>>20, in.cfg.MinFree/durable.BytesPerInode)}
 }
 
 // stamp gives the time, never the same twice: it tells deliveries apart.

@@ -430,13 +430,13 @@ func TestCleanName(t *testing.T) {
 func TestTheLogHearsOfAllThatWait(t *testing.T) {
 	t.Parallel()
 	d := newDoor(t)
-	const many = 3 * tellBatch
+	const many = 3 * appendBatchSize
 	for i := range many {
 		d.telling.queue <- doc.Arrival{ID: doc.IDFromDigest(sha256.Sum256([]byte(fmt.Sprint(i))))}
 	}
 	ctx, stop := context.WithCancel(t.Context())
 	var told sync.WaitGroup
-	told.Go(func() { d.KeepTelling(ctx) })
+	told.Go(func() { d.RunAppender(ctx) })
 	defer told.Wait()
 	defer stop()
 	for end := time.Now().Add(10 * time.Second); d.log.count() < many; time.Sleep(time.Millisecond) {
@@ -452,7 +452,7 @@ func TestTheLogHearsOfAFlood(t *testing.T) {
 	d := newDoor(t)
 	ctx, stop := context.WithCancel(t.Context())
 	var told sync.WaitGroup
-	told.Go(func() { d.KeepTelling(ctx) })
+	told.Go(func() { d.RunAppender(ctx) })
 	const many = 300
 	var sent sync.WaitGroup
 	var duplicates atomic.Int32
@@ -491,8 +491,8 @@ func TestTheLogHearsOfAFlood(t *testing.T) {
 func TestADeliveryThatOvertakesIsADuplicate(t *testing.T) {
 	t.Parallel()
 	d := newDoor(t)
-	d.telling.works.Store(true)
-	d.telling.waiting.Store(tellNow) // the first finds others waiting, and is queued
+	d.telling.running.Store(true)
+	d.telling.waiting.Store(maxSyncAppends) // the first finds others waiting, and is queued
 	for _, want := range []bool{false, true} {
 		r, err := d.Submit(t.Context(), strings.NewReader("a document"), from("x"))
 		if err != nil || r.Duplicate != want {

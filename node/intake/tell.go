@@ -9,32 +9,32 @@ import (
 )
 
 const (
-	tellNow   = 2    // deliveries that wait for the log at a time
-	tellLater = 1024 // that are on their way to it and do not wait
-	tellBatch = 256  // of these that go together
+	maxSyncAppends  = 2    // uploads that may wait for their log append at once
+	appendQueueSize = 1024 // capacity of the queue of asynchronous appends
+	appendBatchSize = 256  // queued appends per batch
 )
 
-// telling is what the log is about to hear of. Whoever sends one document after the other
-// waits until it has, and finds the document in the list. Of many that come at once only
-// the first wait: the others are durable, and go to the log together, which takes it few
-// syncs.
-type telling struct {
+// pendingAppends tracks the documents that are about to be appended to the log. A client that uploads sequentially
+// waits for each append and then finds the document in the list. Of many concurrent uploads only the first wait;
+// the others are already durable and are appended in batches, which needs few syncs.
+type pendingAppends struct {
 	waiting atomic.Int32
-	works   atomic.Bool // somebody tells the log of what waits
+	running atomic.Bool // RunAppender is draining the queue
 	queue   chan doc.Arrival
-	ids     sync.Map // of documents on their way, each with an *atomic.Bool: a sender has heard that it is new
+	ids     sync.Map // documents in flight, each with an *atomic.Bool: already reported as new to a sender
 }
 
-// tell brings a to the log, if that answers soon. A sender who goes away does
-// not interrupt it. A document that stays received is the sweeper's.
-func (in *Intake) tell(ctx context.Context, a doc.Arrival) (state doc.State, duplicate bool) {
+// appendArrival appends a to the log, or queues it under load, and returns the document's state and whether it is
+// a duplicate. Cancelling ctx does not interrupt the append. If the append fails or times out, the document stays
+// in the received state for the sweeper.
+func (in *Intake) appendArrival(ctx context.Context, a doc.Arrival) (state doc.State, duplicate bool) {
 	t := &in.telling
 	entry, duplicate := t.ids.LoadOrStore(a.ID, new(atomic.Bool))
-	told, _ := entry.(*atomic.Bool) // a second delivery may reach the log before the first, which waits in the queue
-	now := t.waiting.Add(1) <= tellNow
+	told, _ := entry.(*atomic.Bool) // a second upload may reach the log before the queued first one
+	now := t.waiting.Add(1) <= maxSyncAppends
 	defer t.waiting.Add(-1)
-	if !now && t.works.Load() {
-		if first, known := in.cfg.Log.Known(a.ID); known { // by now: who brought it is done with it
+	if !now && t.running.Load() {
+		if first, known := in.cfg.Log.Known(a.ID); known { // an earlier upload has already been appended
 			if !duplicate {
 				t.ids.Delete(a.ID)
 			}
@@ -47,7 +47,7 @@ func (in *Intake) tell(ctx context.Context, a doc.Arrival) (state doc.State, dup
 		case t.queue <- a:
 			in.counts.late.Add(1)
 			return doc.StateReceived, told.Swap(true)
-		default: // the log is slower than what comes: wait for it
+		default: // the queue is full, so append synchronously
 		}
 	}
 	if !duplicate {
@@ -66,46 +66,47 @@ func (in *Intake) tell(ctx context.Context, a doc.Arrival) (state doc.State, dup
 		return doc.StateQueued, true
 	}
 	in.counts.late.Add(1)
-	in.leave(a, err)
+	in.deferToSweeper(a, err)
 	return doc.StateReceived, told.Swap(true)
 }
 
-// leave leaves a document to the sweeper.
-func (in *Intake) leave(a doc.Arrival, err error) {
+// deferToSweeper schedules a sweep for a document whose append failed, and logs the error.
+func (in *Intake) deferToSweeper(a doc.Arrival, err error) {
 	in.sweep.pending.Store(true)
 	in.cfg.Logger.Warn("document is accepted, the log will hear of it later", "id", a.ID, "error", err)
 }
 
-// KeepTelling tells the log of deliveries that do not wait for it, until ctx ends. What is
-// left then is found by the sweep of the next start.
-func (in *Intake) KeepTelling(ctx context.Context) {
+// RunAppender appends queued arrivals to the log in batches until ctx ends. The sweep at the next start picks up
+// any that remain.
+func (in *Intake) RunAppender(ctx context.Context) {
 	t := &in.telling
-	t.works.Store(true)
-	defer t.works.Store(false)
+	t.running.Store(true)
+	defer t.running.Store(false)
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case a := <-t.queue:
-			in.tellTogether(ctx, a)
+			in.appendBatch(ctx, a)
 		}
 	}
 }
 
-// tellTogether tells the log of a and of all that waits behind it.
-func (in *Intake) tellTogether(ctx context.Context, a doc.Arrival) {
+// appendBatch concurrently appends a and the arrivals queued after it, up to appendBatchSize, and waits for all of
+// them.
+func (in *Intake) appendBatch(ctx context.Context, a doc.Arrival) {
 	ctx, cancel := context.WithTimeout(ctx, sweepPatience)
 	defer cancel()
 	var all sync.WaitGroup
 	for n := 1; ; n++ {
-		one := a // a is the next one before the log has heard of this
+		one := a // copy, because a is reassigned before the append finishes
 		all.Go(func() {
 			defer in.telling.ids.Delete(one.ID)
 			if _, err := in.cfg.Log.Append(ctx, doc.First(one)); err != nil && doc.CodeOf(err) != doc.Conflict {
-				in.leave(one, err)
+				in.deferToSweeper(one, err)
 			}
 		})
-		if n == tellBatch {
+		if n == appendBatchSize {
 			break
 		}
 		select {

@@ -10,35 +10,38 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// self names what is erased by itself, as records name who did something.
-const self = "keeping"
+// automaticActor is the actor named in records and audit events for automatic erasure.
+const automaticActor = "keeping"
 
-// notice is how long what goes by itself can be seen before.
-const notice = 30 * 24 * time.Hour
+// noticePeriod is how long an automatic erasure is announced before it happens.
+const noticePeriod = 30 * 24 * time.Hour
 
-// over is the day before which documents arrived whose time is over.
-func over(r doc.KeepRule, now time.Time) time.Time {
+// expiryCutoff returns the date before which documents must have arrived for their retention period under r to
+// have expired at now.
+func expiryCutoff(r doc.KeepRule, now time.Time) time.Time {
 	return time.Date(now.UTC().Year()-r.Years, 1, 1, 0, 0, 0, 0, time.UTC)
 }
 
-// Outlook says for each rule what is due, and what comes due next.
-func (k *Keeper) Outlook(ctx context.Context) ([]doc.KeepOutlook, error) {
-	return k.outlook(ctx, time.Now())
+// Outlook returns, for each retention rule, how many documents have expired, how many expire at the end of this
+// year, and when the next automatic erasure is due.
+func (k *Manager) Outlook(ctx context.Context) ([]doc.KeepOutlook, error) {
+	return k.outlookAt(ctx, time.Now())
 }
 
-func (k *Keeper) outlook(ctx context.Context, now time.Time) ([]doc.KeepOutlook, error) {
-	s, _, err := k.rules()
+// outlookAt is Outlook at the time now.
+func (k *Manager) outlookAt(ctx context.Context, now time.Time) ([]doc.KeepOutlook, error) {
+	s, _, err := k.loadRules()
 	if err != nil {
 		return nil, err
 	}
 	out := []doc.KeepOutlook{}
 	for _, r := range s.Rules {
-		o := doc.KeepOutlook{KeepRule: r, OverTo: over(r, now)}
+		o := doc.KeepOutlook{KeepRule: r, OverTo: expiryCutoff(r, now)}
 		if r.Years > 0 {
-			if o.Over, err = k.count(ctx, s.Keeping, r.Type, time.Time{}, o.OverTo); err != nil {
+			if o.Over, err = k.countDocuments(ctx, s.Keeping, r.Type, time.Time{}, o.OverTo); err != nil {
 				return nil, err
 			}
-			if o.Next, err = k.count(ctx, s.Keeping, r.Type, o.OverTo, o.OverTo.AddDate(1, 0, 0)); err != nil {
+			if o.Next, err = k.countDocuments(ctx, s.Keeping, r.Type, o.OverTo, o.OverTo.AddDate(1, 0, 0)); err != nil {
 				return nil, err
 			}
 		}
@@ -50,49 +53,52 @@ func (k *Keeper) outlook(ctx context.Context, now time.Time) ([]doc.KeepOutlook,
 	return out, nil
 }
 
-// nextErasure says when a rule that was set at some time erases next: a month after that, and a month after each year's end.
+// nextErasure returns when a rule that has applied since the given time next erases documents: a notice period
+// after it was set, if documents are due, or else a notice period after the end of a year.
 func nextErasure(since time.Time, due bool, now time.Time) time.Time {
-	first, year := since.Add(notice), time.Date(now.UTC().Year(), 1, 1, 0, 0, 0, 0, time.UTC)
+	first, year := since.Add(noticePeriod), time.Date(now.UTC().Year(), 1, 1, 0, 0, 0, 0, time.UTC)
 	if due && first.After(now) {
 		return first
 	}
-	if !due || !year.Add(notice).After(now) {
+	if !due || !year.Add(noticePeriod).After(now) {
 		year = year.AddDate(1, 0, 0)
 	}
-	return year.Add(notice)
+	return year.Add(noticePeriod)
 }
 
-// count counts the documents of a rule that arrived in some time.
-func (k *Keeper) count(ctx context.Context, s doc.Keeping, typ string, since, until time.Time) (n int, err error) {
+// countDocuments returns the number of documents that arrived in [since, until) and fall under the rule for typ.
+// The default rule covers the types without a rule of their own.
+func (k *Manager) countDocuments(ctx context.Context, s doc.Keeping, typ string, since, until time.Time) (n int, err error) {
 	matched := func(typ string, state doc.State) int {
 		list, failed := k.cfg.Documents.List(ctx, doc.Query{Type: typ, State: state, Since: since, Until: until, Limit: 1})
 		err = cmp.Or(err, failed)
 		return list.Matched
 	}
-	if typ != all {
+	if typ != defaultRuleType {
 		n = matched(typ, "")
 		return n, err
 	}
-	n = matched("", "") - matched("", doc.StateErased) // these have no type any more
+	n = matched("", "") - matched("", doc.StateErased) // erased documents no longer have a type
 	for _, r := range s.Rules {
-		if r.Type != all {
+		if r.Type != defaultRuleType {
 			n -= matched(r.Type, "")
 		}
 	}
 	return max(n, 0), err
 }
 
-// sweep erases what a rule lets go by itself, on the member that works for all.
-func (k *Keeper) sweep(ctx context.Context, now time.Time) {
+// sweepExpired erases the expired documents of all rules with automatic erasure. It does nothing unless this node
+// runs the leader tasks.
+func (k *Manager) sweepExpired(ctx context.Context, now time.Time) {
 	duty, done, yes := k.cfg.OnDuty(ctx)
 	defer done()
 	if !yes {
 		return
 	}
-	s, _, err := k.rules()
+	s, _, err := k.loadRules()
 	for _, r := range s.Rules {
-		if err == nil && r.Erase && r.Years > 0 && !now.Before(s.Since[r.Type].Add(notice)) {
-			err = k.eraseOld(duty, s.Keeping, r, now)
+		if err == nil && r.Erase && r.Years > 0 && !now.Before(s.Since[r.Type].Add(noticePeriod)) {
+			err = k.eraseExpiredByRule(duty, s.Keeping, r, now)
 		}
 	}
 	if err != nil && ctx.Err() == nil {
@@ -100,11 +106,12 @@ func (k *Keeper) sweep(ctx context.Context, now time.Time) {
 	}
 }
 
-const atOnce = 200
+const listPageSize = 200
 
-func (k *Keeper) eraseOld(ctx context.Context, s doc.Keeping, r doc.KeepRule, now time.Time) error {
-	q := doc.Query{Until: over(r, now.Add(-notice)), Limit: atOnce}
-	if r.Type != all {
+// eraseExpiredByRule erases the documents under the rule r whose retention period ended at least noticePeriod ago.
+func (k *Manager) eraseExpiredByRule(ctx context.Context, s doc.Keeping, r doc.KeepRule, now time.Time) error {
+	q := doc.Query{Until: expiryCutoff(r, now.Add(-noticePeriod)), Limit: listPageSize}
+	if r.Type != defaultRuleType {
 		q.Type = r.Type
 	}
 	for {
@@ -113,10 +120,10 @@ func (k *Keeper) eraseOld(ctx context.Context, s doc.Keeping, r doc.KeepRule, no
 			return err
 		}
 		for _, d := range list.Documents {
-			if own, _ := ruleOf(s, d.Type); own != r || d.State == doc.StateErased {
+			if own, _ := ruleForType(s, d.Type); own != r || d.State == doc.StateErased {
 				continue
 			}
-			if err := k.erase(ctx, d.ID, now); err != nil {
+			if err := k.eraseAndAudit(ctx, d.ID, now); err != nil {
 				return err
 			}
 		}
@@ -126,31 +133,32 @@ func (k *Keeper) eraseOld(ctx context.Context, s doc.Keeping, r doc.KeepRule, no
 	}
 }
 
-func (k *Keeper) erase(ctx context.Context, id doc.ID, now time.Time) error {
+// eraseAndAudit erases one expired document, unless it is protected, and writes audit events before and after.
+func (k *Manager) eraseAndAudit(ctx context.Context, id doc.ID, now time.Time) error {
 	rec, err := k.cfg.Documents.Get(ctx, id)
 	if err != nil {
 		return err
 	}
-	if err := k.may(ctx, rec, self, now); err != nil {
-		if doc.CodeOf(err) == doc.Conflict { // on hold, or read as another type meanwhile
+	if err := k.authoriseErasureAt(ctx, rec, automaticActor, now); err != nil {
+		if doc.CodeOf(err) == doc.Conflict { // under legal hold, or its type has changed
 			return nil
 		}
 		return err
 	}
-	event := doc.Deed{At: now.UTC(), By: self, Name: self, Action: "document.erase", Document: id, Status: http.StatusProcessing}
+	event := doc.Deed{At: now.UTC(), By: automaticActor, Name: automaticActor, Action: "document.erase", Document: id, Status: http.StatusProcessing}
 	if err := k.cfg.Tell(ctx, event); err != nil { // nothing is erased without an audit event
 		return err
 	}
 	event.Status = http.StatusOK
-	if _, err = k.cfg.Documents.Erase(ctx, id, self); err != nil {
+	if _, err = k.cfg.Documents.Erase(ctx, id, automaticActor); err != nil {
 		event.Status = http.StatusInternalServerError
 	}
 	return errors.Join(err, k.cfg.Tell(ctx, event))
 }
 
-// Erased gives what stays of documents that were erased from one day up to another.
-func (k *Keeper) Erased(ctx context.Context, from, to time.Time, each func(doc.Erased) error) error {
-	q := doc.Query{State: doc.StateErased, Limit: atOnce}
+// Erased calls each with the tombstone of every document erased in [from, to). A zero to means no upper limit.
+func (k *Manager) Erased(ctx context.Context, from, to time.Time, each func(doc.Erased) error) error {
+	q := doc.Query{State: doc.StateErased, Limit: listPageSize}
 	for {
 		list, err := k.cfg.Documents.List(ctx, q)
 		if err != nil {

@@ -71,7 +71,7 @@ func (d documents) Erase(_ context.Context, id doc.ID, by string) (doc.Record, e
 	return r, nil
 }
 
-func site(t *testing.T) (*Keeper, documents, *[]doc.Deed) {
+func site(t *testing.T) (*Manager, documents, *[]doc.Deed) {
 	t.Helper()
 	papers := documents{}
 	for id, x := range map[doc.ID]struct {
@@ -101,7 +101,7 @@ func TestNobodyErasesBeforeItsTime(t *testing.T) {
 	t.Parallel()
 	k, papers, _ := site(t)
 	now := time.Date(2026, 12, 21, 0, 0, 0, 0, time.UTC)
-	if err := k.may(t.Context(), papers["new"], "user:anna", now); err != nil {
+	if err := k.authoriseErasureAt(t.Context(), papers["new"], "user:anna", now); err != nil {
 		t.Errorf("without a rule: %v", err)
 	}
 	if err := k.Set(t.Context(), doc.Keeping{Rules: []doc.KeepRule{{Type: "invoice", Years: 8}}}); err != nil {
@@ -111,12 +111,12 @@ func TestNobodyErasesBeforeItsTime(t *testing.T) {
 		t.Fatal(err)
 	}
 	for id, want := range map[doc.ID]string{"new": "2034-12-31", "due": "2026-12-31", "old": "", "passport": "", "held": "lawsuit 7/26"} {
-		err := k.may(t.Context(), papers[id], "user:anna", now)
+		err := k.authoriseErasureAt(t.Context(), papers[id], "user:anna", now)
 		if want == "" && err != nil || want != "" && (doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), want)) {
 			t.Errorf("%s: %v, want %q", id, err, want)
 		}
 	}
-	if err := k.Release(t.Context(), "held"); err != nil || k.may(t.Context(), papers["held"], "user:anna", now) != nil {
+	if err := k.Release(t.Context(), "held"); err != nil || k.authoriseErasureAt(t.Context(), papers["held"], "user:anna", now) != nil {
 		t.Errorf("released, it may go: %v", err)
 	}
 	for _, bad := range []doc.KeepRule{{Type: "", Years: 3}, {Type: "x", Years: -1}, {Type: "x", Years: 1000}, {Type: "x", Erase: true}} {
@@ -148,7 +148,7 @@ func TestTwoPeopleErase(t *testing.T) {
 func TestWhatIsOverGoesByItself(t *testing.T) {
 	t.Parallel()
 	k, papers, told := site(t)
-	if err := k.set(t.Context(), doc.Keeping{Two: true, Rules: []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}, {Type: "*", Years: 20, Erase: true}}}, day(2026, 11, 1)); err != nil {
+	if err := k.setRulesAt(t.Context(), doc.Keeping{Two: true, Rules: []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}, {Type: "*", Years: 20, Erase: true}}}, day(2026, 11, 1)); err != nil {
 		t.Fatal(err)
 	}
 	if err := k.Hold(t.Context(), "held", "lawsuit", "user:anna"); err != nil {
@@ -171,7 +171,7 @@ func TestWhatIsOverGoesByItself(t *testing.T) {
 		{time.Date(2027, 1, 15, 0, 0, 0, 0, time.UTC), "due held new passport"}, // people have a month to look
 		{time.Date(2027, 2, 1, 0, 0, 0, 0, time.UTC), "held new passport"},
 	} {
-		k.sweep(t.Context(), x.at)
+		k.sweepExpired(t.Context(), x.at)
 		if got := strings.Join(left(), " "); got != x.want {
 			t.Errorf("%v: left %s, want %s", x.at, got, x.want)
 		}
@@ -199,17 +199,17 @@ func TestAnotherTypeEndsNoTime(t *testing.T) {
 	was, letter := papers["new"], papers["new"]
 	letter.Type = "letter"
 	papers["new"], papers["new before"] = letter, was
-	for _, by := range []string{"user:anna", "user:carl", self} {
-		if err := k.may(t.Context(), letter, by, now); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "done as invoice, and so must be kept until 2034-12-31") {
+	for _, by := range []string{"user:anna", "user:carl", automaticActor} {
+		if err := k.authoriseErasureAt(t.Context(), letter, by, now); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "done as invoice, and so must be kept until 2034-12-31") {
 			t.Errorf("what was done as an invoice, %s: %v", by, err)
 		}
 	}
-	if err := k.may(t.Context(), letter, "user:anna", day(2035, 1, 1)); err != nil {
+	if err := k.authoriseErasureAt(t.Context(), letter, "user:anna", day(2035, 1, 1)); err != nil {
 		t.Errorf("after its time: %v", err)
 	}
 	was.State = doc.StateReview
 	papers["new before"] = was
-	if first, second := k.may(t.Context(), letter, "user:anna", now), k.may(t.Context(), letter, "user:carl", now); first == nil || second != nil {
+	if first, second := k.authoriseErasureAt(t.Context(), letter, "user:anna", now), k.authoriseErasureAt(t.Context(), letter, "user:carl", now); first == nil || second != nil {
 		t.Errorf("what was only taken for an invoice goes when two say so: %v, %v", first, second)
 	}
 }
@@ -233,16 +233,16 @@ func TestWhatIsLongOverIsShownFirst(t *testing.T) {
 			rules []doc.KeepRule
 			at    time.Time
 		}{{x.before, day(2020, 1, 1)}, {x.now, day(2026, 6, 1)}, {x.now, day(2026, 6, 20)}} { // the same again moves nothing
-			if err := k.set(t.Context(), doc.Keeping{Rules: s.rules}, s.at); err != nil {
+			if err := k.setRulesAt(t.Context(), doc.Keeping{Rules: s.rules}, s.at); err != nil {
 				t.Fatal(err)
 			}
 		}
-		k.sweep(t.Context(), day(2026, 6, 30))
-		o, err := k.outlook(t.Context(), day(2026, 6, 30))
+		k.sweepExpired(t.Context(), day(2026, 6, 30))
+		o, err := k.outlookAt(t.Context(), day(2026, 6, 30))
 		if err != nil || len(*told) > 0 || o[0].Over != x.over || o[0].Next != x.next || !o[0].ErasedAt.Equal(day(2026, 7, 1)) {
 			t.Errorf("%s: %d erased, %+v, %v", name, len(*told), o, err)
 		}
-		if k.sweep(t.Context(), day(2026, 7, 1)); len(*told) != x.over {
+		if k.sweepExpired(t.Context(), day(2026, 7, 1)); len(*told) != x.over {
 			t.Errorf("%s: %d erased after a month, want %d", name, len(*told), x.over)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 // backup. Each type gets the longer period, and two-person erasure applies if
 // either side requires it. Only the node's rules can enable automatic erasure.
 func MergeRules(present, backup []byte) ([]byte, error) {
-	var ours, theirs stored
+	var ours, theirs storedRules
 	if err := errors.Join(json.Unmarshal(present, &ours), json.Unmarshal(backup, &theirs)); err != nil {
 		return nil, fmt.Errorf("read retention rules: %w", err)
 	}
@@ -27,8 +27,8 @@ func MergeRules(present, backup []byte) ([]byte, error) {
 	merged := ours
 	merged.Rules, merged.Two, merged.Since = []doc.KeepRule{}, ours.Two || theirs.Two, map[string]time.Time{}
 	for _, typ := range slices.Sorted(maps.Keys(types)) {
-		our, _ := ruleOf(ours.Keeping, typ)
-		their, _ := ruleOf(theirs.Keeping, typ)
+		our, _ := ruleForType(ours.Keeping, typ)
+		their, _ := ruleForType(theirs.Keeping, typ)
 		merged.Rules = append(merged.Rules, doc.KeepRule{Type: typ, Years: max(our.Years, their.Years), Erase: our.Erase})
 		if our.Erase {
 			merged.Since[typ] = ours.Since[our.Type]

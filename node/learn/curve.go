@@ -11,16 +11,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/page"
 )
 
-// curveSteps are the targets that a site chooses from.
+// curveSteps are the precision targets that an organisation can choose from.
 var curveSteps = []float64{0.9, 0.93, 0.95, 0.96, 0.97, 0.98, 0.985, 0.99, 0.993, 0.995, 0.997, 0.999}
 
-// curveDocuments is how many of the latest documents say what a target means.
+// curveDocuments is the number of recent documents on which a precision target is simulated.
 const curveDocuments = 500
 
-// Curve says for several targets of a type how many of its latest documents would have
-// needed nobody, and how many accepted values were wrong where the truth is known.
+// Curve simulates several precision targets for a document type. For each target it reports how many recent
+// documents would have been processed without review, and how many accepted values were wrong where the truth is
+// known.
 func (m Models) Curve(ctx context.Context, typeName string, index Index) (doc.TargetCurve, error) {
-	t, err := m.typeOf(ctx, typeName)
+	t, err := m.lookUpType(ctx, typeName)
 	if err != nil {
 		return doc.TargetCurve{}, err
 	}
@@ -28,10 +29,12 @@ func (m Models) Curve(ctx context.Context, typeName string, index Index) (doc.Ta
 	if err != nil {
 		return doc.TargetCurve{}, err
 	}
-	return m.Learner.curve(t, latestOf(list, index)), nil
+	return m.Learner.computeCurve(t, recordsWithResults(list, index)), nil
 }
 
-func latestOf(list doc.List, index Index) []doc.Record {
+// recordsWithResults returns the records of the listed documents that have a result and contain no other
+// documents.
+func recordsWithResults(list doc.List, index Index) []doc.Record {
 	var latest []doc.Record
 	for _, s := range list.Documents {
 		if r, ok := index.Get(s.ID); ok && r.Result != nil && len(r.Children) == 0 {
@@ -41,10 +44,10 @@ func latestOf(list doc.List, index Index) []doc.Record {
 	return latest
 }
 
-// Through says how many of the latest documents of a type would have needed nobody at its target, as it is
-// and as draft has it: with other fields that must be there or must be sure.
+// Through returns how many recent documents of a type would have been processed without review at its precision
+// target, both with the current definition and with draft, which may require different fields.
 func (m Models) Through(ctx context.Context, draft doc.Type, index Index) (doc.TypeThrough, error) {
-	t, err := m.typeOf(ctx, draft.Name)
+	t, err := m.lookUpType(ctx, draft.Name)
 	if err != nil {
 		return doc.TypeThrough{}, err
 	}
@@ -52,18 +55,21 @@ func (m Models) Through(ctx context.Context, draft doc.Type, index Index) (doc.T
 	if err != nil {
 		return doc.TypeThrough{}, err
 	}
-	latest := latestOf(list, index)
+	latest := recordsWithResults(list, index)
 	return doc.TypeThrough{
-		Documents: len(latest), Before: throughAtTarget(m.Learner.curve(t, latest)), Now: throughAtTarget(m.Learner.curve(draft, latest)),
+		Documents: len(latest), Before: straightThroughAtTarget(m.Learner.computeCurve(t, latest)), Now: straightThroughAtTarget(m.Learner.computeCurve(draft, latest)),
 	}, nil
 }
 
-func throughAtTarget(c doc.TargetCurve) int {
+// straightThroughAtTarget returns the number of straight-through documents at the curve's current precision
+// target.
+func straightThroughAtTarget(c doc.TargetCurve) int {
 	i := slices.IndexFunc(c.Steps, func(s doc.TargetStep) bool { return s.Precision == c.Precision })
 	return c.Steps[i].Through // the target is among the steps
 }
 
-func (l *Learner) curve(t doc.Type, latest []doc.Record) doc.TargetCurve {
+// computeCurve simulates each of curveSteps, and the current precision target, on the documents latest of type t.
+func (l *Learner) computeCurve(t doc.Type, latest []doc.Record) doc.TargetCurve {
 	l.mu.Lock()
 	s := l.stateOf(t.Name)
 	live, verdicts := s.live, maps.Clone(s.verdicts)
@@ -74,7 +80,7 @@ func (l *Learner) curve(t doc.Type, latest []doc.Record) doc.TargetCurve {
 	out := doc.TargetCurve{Type: t.Name, Precision: targets.Default.Precision, Documents: len(latest)}
 	read := make([][]doc.Field, len(latest))
 	for i, r := range latest {
-		read[i] = asRead(r, k)
+		read[i] = fieldsBeforeReview(r, k)
 		for _, f := range read[i] {
 			if t.Needs(f.Name) {
 				out.Values++
@@ -99,7 +105,7 @@ func (l *Learner) curve(t doc.Type, latest []doc.Record) doc.TargetCurve {
 			}
 		}
 		for _, fields := range read {
-			looks, open := wouldLook(t, fields, k)
+			looks, open := simulateReview(t, fields, k)
 			step.Looks += looks
 			if !open {
 				step.Through++
@@ -110,9 +116,9 @@ func (l *Learner) curve(t doc.Type, latest []doc.Record) doc.TargetCurve {
 	return out
 }
 
-// asRead gives the fields of a document as they were picked before a person looked, all
-// as if the live model had picked them: what an earlier one read is as sure as it was.
-func asRead(r doc.Record, k lesson.Knowledge) []doc.Field {
+// fieldsBeforeReview returns a document's fields as they were extracted before review, attributed to the live
+// model. Values extracted by an earlier model keep their confidence.
+func fieldsBeforeReview(r doc.Record, k lesson.Knowledge) []doc.Field {
 	picks := map[string]doc.Pick{}
 	if r.Review != nil {
 		for _, p := range r.Review.Read {
@@ -136,23 +142,23 @@ func asRead(r doc.Record, k lesson.Knowledge) []doc.Field {
 		if k.Model != nil && f.Model != "" {
 			f.Model = k.Model.Digest()
 		}
-		if f.Source == doc.FromPerson { // nothing was picked: somebody had to type it
+		if f.Source == doc.FromPerson { // nothing was extracted, so a user had to type it
 			f.Accepted = false
 		}
 	}
 	return out
 }
 
-// wouldLook counts the needed values that a person has to look at, and says whether the
-// document needs one.
-func wouldLook(t doc.Type, fields []doc.Field, k lesson.Knowledge) (looks int, open bool) {
+// simulateReview returns the number of required values that k would not accept, and whether the document would
+// need review.
+func simulateReview(t doc.Type, fields []doc.Field, k lesson.Knowledge) (looks int, open bool) {
 	fields = slices.Clone(fields)
 	for i := range fields {
 		switch f := &fields[i]; {
 		case f.Model != "" || k.Model == nil && (f.Source == doc.FromText || f.Source == doc.FromOCR):
 			f.Accepted = k.Accepts(*f) || extract.ConfirmedByPage(t, *f)
 		case f.Type == doc.Table && f.Source != doc.FromXML:
-			f.Accepted = false // its rows may add up to what is accepted now
+			f.Accepted = false // recomputed below from the values accepted now
 		}
 	}
 	t.AcceptTables(fields)

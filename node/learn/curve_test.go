@@ -44,7 +44,7 @@ func TestCurve_SaysWhatATargetCosts(t *testing.T) {
 	typed.Result = &doc.Result{Type: "receipt", Fields: []doc.Field{{Name: "company", Value: "x", Source: doc.FromPerson, Accepted: true}, {Name: "date", Value: "x", Source: doc.FromPerson, Accepted: true}, {Name: "total", Value: "x", Source: doc.FromPerson, Accepted: true}}}
 	latest = append(latest, typed)
 
-	c := l.curve(receipt, latest)
+	c := l.computeCurve(receipt, latest)
 	if c.Documents != 101 || c.Precision != 0.96 || accepted == 0 || accepted == 100 {
 		t.Fatalf("%+v, %d accepted: this proves nothing", c, accepted)
 	}

@@ -7,14 +7,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Index is the list of documents.
+// Index is the document index.
 type Index interface {
 	Get(id doc.ID) (doc.Record, bool)
 	List(q doc.Query) (doc.List, error)
 	Overview(now time.Time) (doc.Overview, error)
 }
 
-// Indexed gives documents from the list that each member keeps.
+// Indexed gives the Learner access to documents through this node's index.
 type Indexed struct {
 	Index Index
 	Words func(ctx context.Context, r doc.Record) (doc.Reading, error)
@@ -23,7 +23,7 @@ type Indexed struct {
 	}
 }
 
-// Reviewed calls fn with every document that a person has looked at, newest first.
+// Reviewed calls fn for every reviewed document, newest first.
 func (x Indexed) Reviewed(ctx context.Context, fn func(doc.Record) error) error {
 	q := doc.Query{Reviewed: true, Limit: 500}
 	for {
@@ -49,20 +49,20 @@ func (x Indexed) Reviewed(ctx context.Context, fn func(doc.Record) error) error 
 	}
 }
 
-// Reading gives the words of a document.
+// Reading returns the recognised words of a document.
 func (x Indexed) Reading(ctx context.Context, r doc.Record) (doc.Reading, error) {
 	return x.Words(ctx, r)
 }
 
-// Known gives the newest revision of a document.
+// Known returns the latest revision of a document, and whether the document is in the index.
 func (x Indexed) Known(id doc.ID) (doc.Record, bool) { return x.Index.Get(id) }
 
-// Type gives a document type.
+// Type returns the document type called name.
 func (x Indexed) Type(ctx context.Context, name string) (doc.Type, error) {
 	return x.Types.Get(ctx, name)
 }
 
-// Waiting counts documents that wait to be read or are being read.
+// Waiting returns the number of documents that are queued or being processed.
 func (x Indexed) Waiting() int {
 	o, err := x.Index.Overview(time.Now().UTC())
 	if err != nil {

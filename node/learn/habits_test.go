@@ -85,7 +85,7 @@ func TestLearner_TakesUpStatesWithEmptyParts(t *testing.T) {
 	if next, err := review.Correct(done, slipType, s.pages[rec.ID], doc.Correction{Fields: map[string]*string{"amount": pointer("12.50")}}, "anna", time.Now()); err != nil || next.Review.Labels["amount"] != "12.50" {
 		t.Errorf("%v: %+v", err, next.Review)
 	}
-	if m := l.models("slip"); len(m.Models) != 2 {
+	if m := l.listModels("slip"); len(m.Models) != 2 {
 		t.Errorf("%+v", m.Models)
 	}
 	if r := l.Targets(slipType); len(r.Promises) != 1 {

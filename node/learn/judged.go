@@ -9,18 +9,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/trust"
 )
 
-// Judged gives what a model answered on documents of a type before a person looked, with
-// whether it was right, and what is asked of accepted values. The model may be any that reviews
-// name, a language model too.
-func (l *Learner) Judged(typeName, model string) ([]trust.Sample, doc.Targets) {
+// ReviewSamples returns a model's predictions on the reviewed documents of a type, each with whether it was
+// correct, and the type's accuracy targets. The model may be any that the reviews name, including an LLM.
+func (l *Learner) ReviewSamples(typeName, model string) ([]trust.Sample, doc.Targets) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	strangers, known := siteSamples(model, l.stateOf(typeName).verdicts)
 	return slices.Concat(strangers, known), l.targetsOf(typeName)
 }
 
-// Said gives what people said of a field on documents of a type, and what had been read. What
-// models answered besides is left out.
+// Said returns, for each reviewed document of a type, the extracted and the confirmed value of a field. It omits
+// the additional predictions of other models.
 func (l *Learner) Said(typeName, field string) []doc.Said {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -28,7 +27,7 @@ func (l *Learner) Said(typeName, field string) []doc.Said {
 	var out []doc.Said
 	for _, id := range slices.Sorted(maps.Keys(s.verdicts)) {
 		i := slices.IndexFunc(s.verdicts[id], func(v verdict) bool { return v.sample.Field == field })
-		if i >= 0 { // the first one is what was read here
+		if i >= 0 { // the first verdict is for the local extraction
 			v := s.verdicts[id][i]
 			out = append(out, doc.Said{Vendor: v.sample.Group, Read: v.value, Right: v.label})
 		}
@@ -36,8 +35,8 @@ func (l *Learner) Said(typeName, field string) []doc.Said {
 	return out
 }
 
-// Confirmed counts the documents that people have confirmed of the vendor who made the one with
-// these words.
+// Confirmed returns the number of reviewed documents from the supplier that issued the document with the given
+// words.
 func (l *Learner) Confirmed(t doc.Type, words doc.Reading) int {
 	l.mu.Lock()
 	memory := l.stateOf(t.Name).known.Memory

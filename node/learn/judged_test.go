@@ -17,7 +17,7 @@ func TestJudged(t *testing.T) {
 			Read: []doc.Pick{{Field: "total", Value: value, Confidence: 0.8, Model: "m/prompt@1"}, {Field: "total", Value: "1.00", Confidence: 0.2, Model: "other"}},
 		}})
 	}
-	samples, _ := l.Judged("receipt", "m/prompt@1")
+	samples, _ := l.ReviewSamples("receipt", "m/prompt@1")
 	if said := l.Said("receipt", "total"); len(said) != 2 || said[1] != (doc.Said{Vendor: "shop", Read: "9.00", Right: "12.50"}) {
 		t.Errorf("said %+v", said)
 	}

@@ -364,7 +364,7 @@ func (l *Learner) Activate(ctx context.Context, typeName, model, by string) (doc
 	if err != nil {
 		return doc.ModelList{}, err
 	}
-	return l.models(typeName), nil
+	return l.listModels(typeName), nil
 }
 
 func (l *Learner) activate(ctx context.Context, typeName, hex, by, why string) error {

@@ -6,34 +6,34 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Models answers what people ask about the models and targets of document types.
+// Models implements the API for the models and accuracy targets of document types.
 type Models struct {
 	Learner *Learner
-	// AskTrainer asks the member that trains for all members. There is none to ask,
-	// and elsewhere is false, where that is this one or nobody leads.
-	AskTrainer func(ctx context.Context, q Question) (answer doc.ModelList, elsewhere bool, err error)
+	// AskTrainer forwards a request to the node that trains for the cluster. elsewhere is false, and nothing is
+	// sent, if that is this node or there is no leader.
+	AskTrainer func(ctx context.Context, q TrainerRequest) (answer doc.ModelList, elsewhere bool, err error)
 }
 
-// Question asks how the training of a type goes or, with Train, for one.
-type Question struct {
+// TrainerRequest requests the training status of a document type or, if Train is set, a training run.
+type TrainerRequest struct {
 	Type  string `json:"type"`
 	Train bool   `json:"train"`
 }
 
-// Models says everything about the models of a type.
+// Models returns the models and training status of a document type.
 func (m Models) Models(ctx context.Context, typeName string) (doc.ModelList, error) {
-	return m.ask(ctx, Question{Type: typeName})
+	return m.queryTrainer(ctx, TrainerRequest{Type: typeName})
 }
 
-// Train asks for a training in the background, as soon as there is time for it.
+// Train requests a background training run, which starts when there is spare capacity.
 func (m Models) Train(ctx context.Context, typeName, _ string) (doc.ModelList, error) {
-	return m.ask(ctx, Question{Type: typeName, Train: true})
+	return m.queryTrainer(ctx, TrainerRequest{Type: typeName, Train: true})
 }
 
-// ask asks the member that trains. Where it does not answer, what this member knows
-// of its models is still right.
-func (m Models) ask(ctx context.Context, q Question) (doc.ModelList, error) {
-	if _, err := m.typeOf(ctx, q.Type); err != nil {
+// queryTrainer sends q to the training node, or handles q locally if there is no other such node. A failed status
+// request falls back to this node's own list of models.
+func (m Models) queryTrainer(ctx context.Context, q TrainerRequest) (doc.ModelList, error) {
+	if _, err := m.lookUpType(ctx, q.Type); err != nil {
 		return doc.ModelList{}, err
 	}
 	answer, elsewhere, err := m.AskTrainer(ctx, q)
@@ -43,52 +43,52 @@ func (m Models) ask(ctx context.Context, q Question) (doc.ModelList, error) {
 	return answer, err
 }
 
-// Answer is what this member answers to a question, whoever trains.
-func (m Models) Answer(ctx context.Context, q Question) (doc.ModelList, error) {
-	t, err := m.typeOf(ctx, q.Type)
+// Answer handles q on this node, regardless of which node trains.
+func (m Models) Answer(ctx context.Context, q TrainerRequest) (doc.ModelList, error) {
+	t, err := m.lookUpType(ctx, q.Type)
 	if err != nil {
 		return doc.ModelList{}, err
 	}
 	if q.Train {
 		m.Learner.askForTraining(q.Type)
 	}
-	out := m.Learner.models(q.Type)
+	out := m.Learner.listModels(q.Type)
 	out.Labels = m.Learner.Knowledge()[q.Type].Labels(t)
 	return out, nil
 }
 
 // Activate makes a model the live one.
 func (m Models) Activate(ctx context.Context, typeName, model, by string) (doc.ModelList, error) {
-	if _, err := m.typeOf(ctx, typeName); err != nil {
+	if _, err := m.lookUpType(ctx, typeName); err != nil {
 		return doc.ModelList{}, err
 	}
 	return m.Learner.Activate(ctx, typeName, model, by)
 }
 
-// Targets says what is asked of accepted values, and what follows.
+// Targets returns the accuracy targets of a document type and their effects.
 func (m Models) Targets(ctx context.Context, typeName string) (doc.TargetReport, error) {
-	t, err := m.typeOf(ctx, typeName)
+	t, err := m.lookUpType(ctx, typeName)
 	if err != nil {
 		return doc.TargetReport{}, err
 	}
 	return m.Learner.Targets(t), nil
 }
 
-// PutTargets sets what is asked of accepted values.
+// PutTargets sets the accuracy targets of a document type and returns their effects.
 func (m Models) PutTargets(ctx context.Context, typeName string, targets doc.Targets, _ string) (doc.TargetReport, error) {
-	t, err := m.typeOf(ctx, typeName)
+	t, err := m.lookUpType(ctx, typeName)
 	if err != nil {
 		return doc.TargetReport{}, err
 	}
 	return m.Learner.PutTargets(ctx, t, targets)
 }
 
-func (m Models) typeOf(ctx context.Context, name string) (doc.Type, error) {
+func (m Models) lookUpType(ctx context.Context, name string) (doc.Type, error) {
 	return m.Learner.cfg.Documents.Type(ctx, name)
 }
 
-// models says everything that this member knows about the models of a type.
-func (l *Learner) models(typeName string) doc.ModelList {
+// listModels returns the trained and built-in models of a document type known to this node, with their states.
+func (l *Learner) listModels(typeName string) doc.ModelList {
 	l.mu.Lock()
 	s := l.stateOf(typeName)
 	out := doc.ModelList{Type: typeName, Live: digestOf(s.live), Models: []doc.ModelInfo{}, Reviewed: len(s.verdicts), Training: s.training, Warning: s.warning}

@@ -2,5 +2,5 @@
 
 package learn
 
-// atLowPriority runs fn; the rank of a single thread is not known here.
+// atLowPriority runs fn at normal priority, because per-thread priority is supported only on Linux.
 func atLowPriority(fn func()) { fn() }

@@ -15,30 +15,30 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// BatchGate is the only way to a provider for questions that leave together.
+// BatchGate is the egress gate for batch requests, and the only path by which they reach a provider.
 type BatchGate interface {
-	// Upload lets questions out in one file, notes of each what the ledger has of it or why it
-	// was kept, and gives what the provider calls the file; "" when none may leave.
+	// Upload sends the permitted requests as one file and records in each line its egress log entry or why it was
+	// blocked. It returns the provider's file ID, or "" if no request may be sent.
 	Upload(ctx context.Context, p doc.Provider, name string, lines []doc.BatchLine) (file string, err error)
-	// Look asks about a file or a batch; what it sends holds nothing of a document.
+	// Look makes a request about a file or batch. The request contains no document data.
 	Look(ctx context.Context, p doc.Provider, method, path string, body []byte, why string) ([]byte, error)
-	// Settle says what came of a line, and gives what it cost.
-	Settle(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.SendingOutcome) (doc.Cost, error)
+	// RecordOutcome records the outcome of one line and returns its cost.
+	RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.SendingOutcome) (doc.Cost, error)
 }
 
-// Batches puts many questions together, which providers answer within a day and for less. It
-// remembers nothing: whoever asks keeps what they are called.
+// Batches is a client for a provider's batch API, which responds within a day at a lower price. It is stateless:
+// the caller stores the batch IDs.
 type Batches struct{ gate BatchGate }
 
-// NewBatches makes Batches.
+// NewBatches returns a Batches that sends through gate.
 func NewBatches(gate BatchGate) Batches { return Batches{gate} }
 
-// Body gives the request that puts a question.
-func Body(p doc.Provider, q doc.ModelQuestion) ([]byte, error) {
-	return json.Marshal(request(p, q, false))
+// RequestBody returns the JSON chat completion request for q.
+func RequestBody(p doc.Provider, q doc.ModelQuestion) ([]byte, error) {
+	return json.Marshal(buildChatRequest(p, q, false))
 }
 
-// Batch is how far a provider is with one.
+// Batch is the status of a batch job as the provider reports it.
 type Batch struct {
 	ID     string            `json:"id"`
 	Status string            `json:"status"`
@@ -53,7 +53,7 @@ type Batch struct {
 	} `json:"errors"`
 }
 
-// Code is what the provider calls the reason for which it took none of the questions; "" when it says none.
+// Code returns the provider's error code for rejecting the whole batch, or "" if there is none.
 func (b Batch) Code() string {
 	for _, e := range b.Wrong.Data {
 		if e.Code != "" {
@@ -63,16 +63,16 @@ func (b Batch) Code() string {
 	return ""
 }
 
-// Ended says whether a provider does no more about a batch.
+// Ended reports whether the batch is in a final state.
 func (b Batch) Ended() bool {
 	return b.Status == "completed" || b.Status == "expired" || b.Status == "cancelled" || b.Status == "failed"
 }
 
-// markName is under which name a batch carries what its owner calls it.
+// markName is the metadata key under which a batch carries the caller's tag.
 const markName = "recto"
 
-// Begin has questions answered together, under a mark by which they are found again. Without an
-// ID none was let out.
+// Begin submits the requests as one batch job tagged with mark, by which Find can locate the job. It returns an
+// empty ID if nothing was sent.
 func (s Batches) Begin(ctx context.Context, p doc.Provider, mark string, lines []doc.BatchLine) (id string, err error) {
 	file, err := s.gate.Upload(ctx, p, mark+".jsonl", lines)
 	if err != nil || file == "" {
@@ -84,25 +84,26 @@ func (s Batches) Begin(ctx context.Context, p doc.Provider, mark string, lines [
 	if err != nil {
 		return "", err
 	}
-	b, err := s.batch(ctx, p, http.MethodPost, "/batches", body, "questions that left in a file are to be answered")
-	if doc.CodeOf(err) == doc.Invalid { // nobody will answer that file
-		err = errors.Join(err, s.Forget(ctx, p, Batch{Input: file}))
+	b, err := s.callBatchAPI(ctx, p, http.MethodPost, "/batches", body, "questions that left in a file are to be answered")
+	if doc.CodeOf(err) == doc.Invalid { // the uploaded file will never be processed
+		err = errors.Join(err, s.DeleteFiles(ctx, p, Batch{Input: file}))
 	}
 	return b.ID, err
 }
 
-// Of says how far a provider is.
+// Of returns the current status of the batch id.
 func (s Batches) Of(ctx context.Context, p doc.Provider, id string) (Batch, error) {
-	return s.batch(ctx, p, http.MethodGet, "/batches/"+url.PathEscape(id), nil, "are the answers there?")
+	return s.callBatchAPI(ctx, p, http.MethodGet, "/batches/"+url.PathEscape(id), nil, "are the answers there?")
 }
 
-// Cancel ends a batch; what was answered until then is there soon.
+// Cancel cancels a batch. The responses completed so far become available shortly afterwards.
 func (s Batches) Cancel(ctx context.Context, p doc.Provider, id string) error {
-	_, err := s.batch(ctx, p, http.MethodPost, "/batches/"+url.PathEscape(id)+"/cancel", []byte("{}"), "the answers would come too late")
+	_, err := s.callBatchAPI(ctx, p, http.MethodPost, "/batches/"+url.PathEscape(id)+"/cancel", []byte("{}"), "the answers would come too late")
 	return err
 }
 
-func (s Batches) batch(ctx context.Context, p doc.Provider, method, path string, body []byte, why string) (b Batch, err error) {
+// callBatchAPI makes a request to the batch API and decodes the Batch in the response.
+func (s Batches) callBatchAPI(ctx context.Context, p doc.Provider, method, path string, body []byte, why string) (b Batch, err error) {
 	raw, err := s.gate.Look(ctx, p, method, path, body, why)
 	if err == nil && (json.Unmarshal(raw, &b) != nil || b.ID == "") {
 		err = doc.Errorf(doc.Unavailable, "%s did not answer as one that takes batches", p.Name)
@@ -110,7 +111,7 @@ func (s Batches) batch(ctx context.Context, p doc.Provider, method, path string,
 	return b, err
 }
 
-// Find gives the batch that carries a mark; false when there is none.
+// Find returns the batch tagged with mark among the provider's latest 100 batches, or false if there is none.
 func (s Batches) Find(ctx context.Context, p doc.Provider, mark string) (Batch, bool, error) {
 	raw, err := s.gate.Look(ctx, p, http.MethodGet, "/batches?limit=100", nil, "did a batch begin before this member died?")
 	var list struct {
@@ -127,8 +128,8 @@ func (s Batches) Find(ctx context.Context, p doc.Provider, mark string) (Batch, 
 	return Batch{}, false, err
 }
 
-// Answers takes the answers of a batch that ended, by the index of their lines, and settles all
-// lines. One that the provider did not come to has none.
+// Answers downloads the responses of a finished batch, keyed by line index, and records the outcome of every line.
+// Lines that the provider did not process have no response.
 func (s Batches) Answers(ctx context.Context, p doc.Provider, b Batch, lines []doc.BatchLine) (map[int]doc.ModelAnswer, error) {
 	out := map[int]doc.ModelAnswer{}
 	outcomes := map[int]doc.SendingOutcome{}
@@ -141,7 +142,7 @@ func (s Batches) Answers(ctx context.Context, p doc.Provider, b Batch, lines []d
 			return nil, err
 		}
 		for line := range bytes.Lines(raw) {
-			i, a, o, ok := lineOf(p, line, lines)
+			i, a, o, ok := parseResponseLine(p, line, lines)
 			if ok {
 				outcomes[i] = o
 			}
@@ -155,7 +156,7 @@ func (s Batches) Answers(ctx context.Context, p doc.Provider, b Batch, lines []d
 		if !ok {
 			o.Error = "the provider did not come to it: " + b.Status
 		}
-		cost, err := s.gate.Settle(ctx, p, l, o)
+		cost, err := s.gate.RecordOutcome(ctx, p, l, o)
 		if err != nil {
 			return nil, err
 		}
@@ -167,8 +168,9 @@ func (s Batches) Answers(ctx context.Context, p doc.Provider, b Batch, lines []d
 	return out, nil
 }
 
-// lineOf reads the answer to one line.
-func lineOf(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int, a doc.ModelAnswer, o doc.SendingOutcome, ok bool) {
+// parseResponseLine parses one line of a batch's output or error file. It returns the index of the request in
+// lines, the response and the outcome; ok is false if the line is malformed.
+func parseResponseLine(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int, a doc.ModelAnswer, o doc.SendingOutcome, ok bool) {
 	var got struct {
 		ID       string `json:"custom_id"`
 		Response *struct {
@@ -195,7 +197,7 @@ func lineOf(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int, a doc.Mod
 	if o.Status != http.StatusOK || json.Unmarshal(got.Response.Body, &resp) != nil {
 		o.Error = fmt.Sprintf("the provider answered with status %d", o.Status)
 		if o.Status < http.StatusInternalServerError && o.Status != http.StatusTooManyRequests {
-			a.None = "the provider did not take the question (status " + strconv.Itoa(o.Status) + ")" // nor would it the next time
+			a.None = "the provider did not take the question (status " + strconv.Itoa(o.Status) + ")" // a retry would fail too
 		}
 		return i, a, o, true
 	}
@@ -204,7 +206,7 @@ func lineOf(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int, a doc.Mod
 	if err != nil {
 		return 0, a, o, false
 	}
-	text, why := textOf(p, resp, schema)
+	text, why := extractJSON(p, resp, schema)
 	if why != nil {
 		a.None, o.Error = why.err.Message, why.err.Message
 		return i, a, o, true
@@ -213,9 +215,9 @@ func lineOf(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int, a doc.Mod
 	return i, a, o, true
 }
 
-// Forget removes the files of a batch at the provider. Nothing depends on it: providers remove them
-// themselves some day.
-func (s Batches) Forget(ctx context.Context, p doc.Provider, b Batch) error {
+// DeleteFiles deletes the files of a batch at the provider. A failure is harmless, because providers eventually
+// delete the files themselves.
+func (s Batches) DeleteFiles(ctx context.Context, p doc.Provider, b Batch) error {
 	for _, file := range []string{b.Input, b.Output, b.Errors} {
 		if file == "" {
 			continue

@@ -1,10 +1,9 @@
-// Package llm asks language models: those of a provider, and those of servers on the LAN that
-// speak the same protocol. It owns how a request is made for a model by what that can do, what
-// each way of failing means, and when a provider is left alone.
+// Package llm is the client for language models, at a cloud provider or on a LAN server with the same protocol. It
+// builds requests to suit a model's capabilities, classifies failures, and backs off from failing providers.
 //
-// It guarantees at most two sends a question, that nothing is sent but through the gate, that an
-// answer is either whole or an error, and that no error repeats what a provider wrote, which may
-// be the question. What is asked, and what an answer is worth, is none of its business.
+// It guarantees that a request is sent at most twice and only through the egress gate, that a response is either
+// complete or an error, and that no error repeats the provider's text, which may contain the prompt. The content
+// of prompts and the evaluation of responses are up to the caller.
 package llm
 
 import (
@@ -20,109 +19,112 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Gate is the only way to a provider; see doc.Sending.
+// Gate is the egress gate, the only path by which requests reach a provider; see doc.Sending.
 type Gate interface {
 	Send(ctx context.Context, s doc.Sending, r *http.Request) (resp *http.Response, done func(doc.SendingOutcome) (doc.Cost, error), err error)
 }
 
-// Client asks models. Its methods may be called from any goroutine.
+// Client sends requests to language models. It is safe for concurrent use.
 type Client struct {
-	gate  Gate
-	notes Notes
-	log   *slog.Logger
+	gate    Gate
+	outages OutageStore
+	log     *slog.Logger
 
 	mu       sync.Mutex
-	breakers map[string]*breaker // by the name that Notes have for a model
+	breakers map[string]*breaker // by OutageKey
 }
 
-// New makes a Client. Without notes it remembers the trouble of models by itself.
-func New(gate Gate, notes Notes, log *slog.Logger) *Client {
+// New returns a Client that sends through gate. If notes is nil, the Client tracks outages in memory.
+func New(gate Gate, notes OutageStore, log *slog.Logger) *Client {
 	if notes == nil {
-		notes = &memory{by: map[string]Trouble{}}
+		notes = &memoryOutageStore{by: map[string]Outage{}}
 	}
-	return &Client{gate: gate, notes: notes, log: log, breakers: map[string]*breaker{}}
+	return &Client{gate: gate, outages: notes, log: log, breakers: map[string]*breaker{}}
 }
 
-// maxSends bounds how often a question is sent. Each may be billed.
+// maxSends is the maximum number of attempts per request. Each attempt may be billed.
 const maxSends = 2
 
-// Ask puts a question to a provider's model and gives its answer. Errors are *doc.Error with a
-// reason for people: Forbidden when the gate did not let it out, Unavailable when the provider
-// gave no answer, Invalid when the answer is none. Nobody need ask again: what may help was tried.
+// Ask sends q to the provider's model and returns the response. Errors are *doc.Error with a user-facing reason:
+// Forbidden if the gate blocked the request, Unavailable if the provider did not respond, Invalid if the response
+// is unusable. Ask retries where that may help, so callers need not.
 func (c *Client) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
-	t, noted := c.notes.Read(NoteName(p))
-	if err := c.breakerOf(p).enter(t, noted, time.Now()); err != nil {
+	t, noted := c.outages.Read(OutageKey(p))
+	if err := c.breakerOf(p).allowRequest(t, noted, time.Now()); err != nil {
 		return doc.ModelAnswer{}, err
 	}
-	answer, f := c.put(ctx, p, q)
+	answer, f := c.sendWithRetry(ctx, p, q)
 	if f != nil {
 		return doc.ModelAnswer{Cost: answer.Cost}, f.err
 	}
 	return answer, nil
 }
 
-// Test puts a question that belongs to no document, whatever is known against the model. An answer without
-// the form that was asked for is given as it came.
+// Test sends a test request that belongs to no document, bypassing the circuit breaker. A response that does not
+// match the schema is returned unchanged.
 func (c *Client) Test(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
-	answer, f := c.put(ctx, p, q)
-	if f != nil && !(f.formless && answer.Text != "") {
-		return doc.ModelAnswer{Cost: answer.Cost}, f.told()
+	answer, f := c.sendWithRetry(ctx, p, q)
+	if f != nil && !(f.schemaMismatch && answer.Text != "") {
+		return doc.ModelAnswer{Cost: answer.Cost}, f.testError()
 	}
 	return answer, nil
 }
 
-// put sends a question, once more where that may help.
-func (c *Client) put(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, *fault) {
+// sendWithRetry sends q, retries once if that may help, and updates the model's health. The returned cost covers
+// all attempts.
+func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, *fault) {
 	q.Sending.Provider, q.Sending.Model = p.Name, p.Model
 	var spent doc.Cost
 	for q.Sending.Attempt = 1; ; q.Sending.Attempt++ {
-		plain := c.breakerOf(p).takesNoEffort()
-		answer, f := c.send(ctx, p, q, plain)
+		plain := c.breakerOf(p).rejectsEffort()
+		answer, f := c.sendOnce(ctx, p, q, plain)
 		spent.TokensIn += answer.Cost.TokensIn
 		spent.TokensOut += answer.Cost.TokensOut
 		spent.Micros += answer.Cost.Micros
 		answer.Cost = spent
 		if f != nil && f.status == http.StatusBadRequest && p.LAN && !p.Abilities.Reasoning && !plain && q.Sending.Attempt < maxSends {
-			c.breakerOf(p).withoutEffort(true) // some servers know no effort, or not this one
+			c.breakerOf(p).setRejectsEffort(true) // some servers reject the reasoning effort parameter or its value
 			continue
 		}
 		if f != nil && f.status == http.StatusBadRequest && plain {
-			c.breakerOf(p).withoutEffort(false) // that was not the reason
+			c.breakerOf(p).setRejectsEffort(false) // the effort parameter was not the cause
 		}
-		c.learn(ctx, p, f)
+		c.updateHealth(ctx, p, f)
 		if f == nil {
 			return answer, nil
 		}
 		c.log.Warn("a model gave no answer", "provider", p.Name, "document", q.Sending.Document, "attempt", q.Sending.Attempt, "reason", f.err.Message)
-		if !f.again || q.Sending.Attempt == maxSends || !pause(ctx, f.after) {
+		if !f.retryable || q.Sending.Attempt == maxSends || !waitBeforeRetry(ctx, f.retryDelay) {
 			return answer, f
 		}
 	}
 }
 
+// breakerOf returns the circuit breaker of the provider's model, creating it if needed.
 func (c *Client) breakerOf(p doc.Provider) *breaker {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	b, ok := c.breakers[NoteName(p)]
+	b, ok := c.breakers[OutageKey(p)]
 	if !ok {
 		b = &breaker{}
-		c.breakers[NoteName(p)] = b
+		c.breakers[OutageKey(p)] = b
 	}
 	return b
 }
 
-// flight is one send: what the gate said of it, and what the client library does not tell.
-type flight struct {
+// gatedRequest is the HTTP client for one attempt. It sends through the gate and captures the status, headers and
+// gate error, which the client library does not expose.
+type gatedRequest struct {
 	gate    Gate
 	sending doc.Sending
 	done    func(doc.SendingOutcome) (doc.Cost, error)
 	status  int
 	header  http.Header
-	refused error // by the gate
+	refused error // the error returned by the gate
 }
 
 // Do implements openai.HTTPDoer.
-func (f *flight) Do(r *http.Request) (*http.Response, error) {
+func (f *gatedRequest) Do(r *http.Request) (*http.Response, error) {
 	resp, done, err := f.gate.Send(r.Context(), f.sending, r)
 	if err != nil {
 		f.refused = err
@@ -132,30 +134,30 @@ func (f *flight) Do(r *http.Request) (*http.Response, error) {
 	return resp, nil
 }
 
-// send puts a question once.
-func (c *Client) send(ctx context.Context, p doc.Provider, q doc.ModelQuestion, plain bool) (doc.ModelAnswer, *fault) {
+// sendOnce makes one attempt at q and reports its outcome to the gate.
+func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.ModelQuestion, plain bool) (doc.ModelAnswer, *fault) {
 	if deadline, ok := ctx.Deadline(); ok && !p.LAN && q.Sending.Attempt == 1 {
-		var cancel context.CancelFunc // a second send must have its time; a small machine needs all of it for the first
+		var cancel context.CancelFunc // leave time for a retry; a slow LAN server needs all of it for the first attempt
 		ctx, cancel = context.WithTimeout(ctx, time.Until(deadline)/2)
 		defer cancel()
 	}
-	f := &flight{gate: c.gate, sending: q.Sending}
+	f := &gatedRequest{gate: c.gate, sending: q.Sending}
 	cfg := openai.DefaultConfig("") // the gate adds the key
 	cfg.BaseURL, cfg.HTTPClient = p.URL, f
-	resp, err := openai.NewClientWithConfig(cfg).CreateChatCompletion(ctx, request(p, q, plain))
+	resp, err := openai.NewClientWithConfig(cfg).CreateChatCompletion(ctx, buildChatRequest(p, q, plain))
 	out := doc.ModelAnswer{Cost: doc.Cost{TokensIn: resp.Usage.PromptTokens, TokensOut: resp.Usage.CompletionTokens}}
 	if d := resp.Usage.PromptTokensDetails; d != nil {
 		out.Cost.Cached = d.CachedTokens
 	}
-	why := f.judge(ctx, p, err)
+	why := f.classifyError(ctx, p, err)
 	finish := ""
 	if why == nil {
 		if len(resp.Choices) > 0 {
 			finish = string(resp.Choices[0].FinishReason)
 		}
-		out.Text, why = textOf(p, resp, q.Schema)
-		if p.LAN && shortened(q, out.Cost.TokensIn) { // whatever it answered
-			why = tooLong(p)
+		out.Text, why = extractJSON(p, resp, q.Schema)
+		if p.LAN && wasPromptTruncated(q, out.Cost.TokensIn) { // regardless of the response
+			why = contextOverflowFault(p)
 		}
 	}
 	if f.done == nil {
@@ -173,9 +175,9 @@ func (c *Client) send(ctx context.Context, p doc.Provider, q doc.ModelQuestion, 
 	return out, why
 }
 
-// pause waits before a question is sent again, a little longer than asked so that not all come
-// back at once. False when there is no time for it.
-func pause(ctx context.Context, d time.Duration) bool {
+// waitBeforeRetry sleeps for d plus random jitter, so that retries do not coincide. It returns false if ctx ends
+// or its deadline leaves no time.
+func waitBeforeRetry(ctx context.Context, d time.Duration) bool {
 	d += time.Duration(rand.Int64N(int64(d)/4 + int64(100*time.Millisecond)))
 	if deadline, ok := ctx.Deadline(); ok && time.Until(deadline) <= d {
 		return false

@@ -77,7 +77,7 @@ func TestAsk_EachFault(t *testing.T) {
 		t.Run("after "+string(f), func(t *testing.T) {
 			t.Parallel()
 			s, g, client, p := setUp(t)
-			s.Then(f)
+			s.QueueFaults(f)
 			ctx, cancel := context.WithTimeout(t.Context(), 12*time.Second)
 			defer cancel()
 			got, err := client.Ask(ctx, p, question())
@@ -134,7 +134,7 @@ func TestAsk_ByAbility(t *testing.T) {
 func TestAsk_LeavesAloneWhoDoesNotAnswer(t *testing.T) {
 	t.Parallel()
 	s, g, client, p := setUp(t)
-	s.Then(standin.Broken, standin.Broken, standin.Broken, standin.Broken)
+	s.QueueFaults(standin.Broken, standin.Broken, standin.Broken, standin.Broken)
 	for range 5 {
 		if _, err := client.Ask(t.Context(), p, question()); doc.CodeOf(err) != doc.Unavailable {
 			t.Errorf("answered %v", err)
@@ -144,7 +144,7 @@ func TestAsk_LeavesAloneWhoDoesNotAnswer(t *testing.T) {
 	if len(g.sent) != 4 || !ok || trouble.Cause.Code != "model_failed" || time.Since(trouble.Since) > time.Minute {
 		t.Errorf("sent %d times, want 4; trouble: %+v", len(g.sent), trouble)
 	}
-	client.Forgive(t.Context(), p) // somebody has seen to it
+	client.ClearOutage(t.Context(), p) // somebody has seen to it
 	if _, err := client.Ask(t.Context(), p, question()); err != nil {
 		t.Errorf("it rests still: %v", err)
 	}
@@ -173,13 +173,13 @@ func TestAsk_SaysWhatIsWrong(t *testing.T) {
 		standin.Busy: "model_busy", standin.Broken: "model_failed", standin.Reset: "model_away", standin.NoQuota: "model_quota", standin.NoKey: "model_key", standin.HTML: "model_strange",
 	} {
 		s, _, client, p := setUp(t)
-		s.Then(f, f)
+		s.QueueFaults(f, f)
 		_, err := client.Ask(t.Context(), p, question())
 		trouble, ok := client.Trouble(p)
 		if err == nil || !ok || trouble.Cause.Code != want || trouble.Cause.Why == "" || trouble.Cause.Do == "" {
 			t.Errorf("%s: %v, %+v", f, err, trouble)
 		}
-		if s.Then(); f == standin.NoKey {
+		if s.QueueFaults(); f == standin.NoKey {
 			if _, err := client.Ask(t.Context(), p, question()); doc.DetailOf(err) != doc.DetailCloudAway {
 				t.Errorf("asked on without a key: %v", err)
 			}
@@ -187,7 +187,7 @@ func TestAsk_SaysWhatIsWrong(t *testing.T) {
 		if _, err := client.Test(t.Context(), p, question()); err != nil && f != standin.NoKey && f != standin.NoQuota && f != standin.HTML {
 			t.Errorf("%s: the test failed: %v", f, err)
 		}
-		s.Then(standin.None)
+		s.QueueFaults(standin.None)
 		if _, err := client.Test(t.Context(), p, question()); err != nil {
 			t.Errorf("%s: the test failed: %v", f, err)
 		}
@@ -203,7 +203,7 @@ func TestAsk_GivenUp(t *testing.T) {
 	for cause, known := range map[error]bool{errors.New("nobody waits any longer"): false, context.DeadlineExceeded: true} {
 		s, _, client, p := setUp(t)
 		p.LAN, p.Model, p.Abilities = true, "small-local", doc.Abilities{Schema: true}
-		s.Then(standin.Hang)
+		s.QueueFaults(standin.Hang)
 		ctx, cancel := context.WithTimeoutCause(t.Context(), 200*time.Millisecond, cause)
 		defer cancel()
 		_, err := client.Ask(ctx, p, question())

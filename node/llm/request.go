@@ -12,16 +12,18 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// steady is a temperature that changes nothing: the library does not send 0, and providers take
-// 1 then.
-const steady = 0.0001
+// nearZeroTemperature stands in for a temperature of 0, which the library omits, so that providers would default
+// to 1.
+const nearZeroTemperature = 0.0001
 
-// room is how many tokens a model may think by its effort, beside the answer.
-var room = map[string]int{"minimal": 1000, "low": 2000, "medium": 8000, "high": 25000, "xhigh": 32000, "max": 32000}
+// reasoningTokenBudget is the number of tokens allowed for reasoning, in addition to the response, by reasoning
+// effort.
+var reasoningTokenBudget = map[string]int{"minimal": 1000, "low": 2000, "medium": 8000, "high": 25000, "xhigh": 32000, "max": 32000}
 
-// request makes a request of what a model can do. Servers on the network have models think unless told not to,
-// which takes all the room for the answer; plain leaves that out for those that do not know it.
-func request(p doc.Provider, q doc.ModelQuestion, plain bool) openai.ChatCompletionRequest {
+// buildChatRequest builds the chat completion request for q according to the model's capabilities. It disables
+// reasoning on LAN servers, where reasoning is on by default and uses up the token limit; plain omits that
+// parameter for servers that reject it.
+func buildChatRequest(p doc.Provider, q doc.ModelQuestion, plain bool) openai.ChatCompletionRequest {
 	user := openai.ChatCompletionMessage{Role: openai.ChatMessageRoleUser, Content: q.User}
 	if len(q.Pictures) > 0 {
 		user.Content = ""
@@ -36,9 +38,9 @@ func request(p doc.Provider, q doc.ModelQuestion, plain bool) openai.ChatComplet
 	r := openai.ChatCompletionRequest{Model: p.Model, Messages: []openai.ChatCompletionMessage{{Role: openai.ChatMessageRoleSystem, Content: q.System}, user}}
 	if p.Abilities.Reasoning {
 		r.ReasoningEffort = cmp.Or(p.Abilities.Effort, openai.ReasoningEffortNone)
-		r.MaxCompletionTokens = q.Longest + room[r.ReasoningEffort]
+		r.MaxCompletionTokens = q.Longest + reasoningTokenBudget[r.ReasoningEffort]
 	} else {
-		r.MaxTokens, r.Temperature = q.Longest, steady //nolint:staticcheck // servers on the network know no other limit
+		r.MaxTokens, r.Temperature = q.Longest, nearZeroTemperature //nolint:staticcheck // servers on the network know no other limit
 		if p.LAN && !plain {
 			r.ReasoningEffort = openai.ReasoningEffortNone
 		}
@@ -54,19 +56,20 @@ func request(p doc.Provider, q doc.ModelQuestion, plain bool) openai.ChatComplet
 	return r
 }
 
-// leastLeft is how many tokens a cut leaves at least: half of the smallest context. Smaller counts may lack what a server knew
-// from the question before.
-const leastLeft = 1000
+// minTruncatedTokens is the fewest tokens that truncation leaves: half of the smallest context window. A lower
+// count may merely exclude a prefix that the server had cached.
+const minTruncatedTokens = 1000
 
-// shortened says whether a server showed its model less than it was asked, by the tokens that it counted: some drop the top
-// of what is longer than the context without a word, instructions first.
-func shortened(q doc.ModelQuestion, tokens int) bool {
-	return tokens >= leastLeft && tokens < leastTokens(q.System+"\n"+q.User)
+// wasPromptTruncated reports whether the server's prompt token count shows that it truncated the prompt. Some
+// servers silently drop the start of a prompt that exceeds the context window, instructions first.
+func wasPromptTruncated(q doc.ModelQuestion, tokens int) bool {
+	return tokens >= minTruncatedTokens && tokens < minTokenCount(q.System+"\n"+q.User)
 }
 
-// leastTokens is how many tokens a text has at least: none goes over two words or four digits, and signs belong to a word behind
-// them at most. Of pages that is two thirds of what is counted, and a cut leaves half.
-func leastTokens(text string) int {
+// minTokenCount returns a lower bound on the number of tokens in text: no token spans two words or four digits,
+// and punctuation joins at most the following word. For document pages the bound is two thirds of the real count,
+// whereas truncation leaves half.
+func minTokenCount(text string) int {
 	letter := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsMark(r) }
 	sign := func(r rune) bool { return !letter(r) && !unicode.IsDigit(r) && !unicode.IsSpace(r) }
 	n, digits, before := 0, 0, ' '
@@ -84,10 +87,11 @@ func leastTokens(text string) int {
 	return n
 }
 
-// textOf gives the JSON that a model answered, or what it said instead and why that is none.
-func textOf(p doc.Provider, r openai.ChatCompletionResponse, schema []byte) (string, *fault) {
+// extractJSON returns the JSON object in a model's response, or a fault. If the response does not match the
+// schema, it returns the raw text with the fault.
+func extractJSON(p doc.Provider, r openai.ChatCompletionResponse, schema []byte) (string, *fault) {
 	if len(r.Choices) == 0 {
-		return "", strange(p)
+		return "", notModelServerFault(p)
 	}
 	c := r.Choices[0]
 	text := c.Message.Content
@@ -96,32 +100,32 @@ func textOf(p doc.Provider, r openai.ChatCompletionResponse, schema []byte) (str
 	}
 	switch {
 	case c.FinishReason == openai.FinishReasonContentFilter:
-		return "", useless("the provider's filter held the answer back")
+		return "", invalidFault("the provider's filter held the answer back")
 	case c.Message.Refusal != "":
-		return "", useless("the model refused to answer")
+		return "", invalidFault("the model refused to answer")
 	case c.FinishReason == openai.FinishReasonLength && (strings.TrimSpace(text) == "" || strings.HasPrefix(strings.TrimSpace(text), "<think>")):
-		f := useless("it thought and had no room to answer")
+		f := invalidFault("it thought and had no room to answer")
 		f.cause = doc.NewCause("model_thinks", "%[1]s thought and had no room to answer", "use a model that does not think, or switch thinking off on the server", p.Name)
 		if p.Abilities.Reasoning {
 			f.cause = doc.NewCause("model_effort", "%[1]s thought and had no room to answer", "give it more with recto cloud add %[1]s --effort medium", p.Name)
 		}
 		return "", f
 	case c.FinishReason == openai.FinishReasonLength:
-		return "", useless("the answer was cut off")
+		return "", invalidFault("the answer was cut off")
 	}
-	// Servers that keep to no schema put words around the object, or a fence of code.
+	// Servers that do not enforce a schema may wrap the object in prose or a code fence.
 	from, to := strings.IndexByte(text, '{'), strings.LastIndexByte(text, '}')
-	if from < 0 || to < from || !answers([]byte(text[from:to+1]), schema) {
-		f := useless("the answer does not have the form that was asked for")
-		f.formless = true
+	if from < 0 || to < from || !hasRequiredFields([]byte(text[from:to+1]), schema) {
+		f := invalidFault("the answer does not have the form that was asked for")
+		f.schemaMismatch = true
 		f.cause = doc.NewCause("model_form", "%[1]s does not answer in the form it is asked for", "use another model", p.Name)
 		return text, f
 	}
 	return text[from : to+1], nil
 }
 
-// answers says whether an answer is an object with all that a schema requires.
-func answers(text, schema []byte) bool {
+// hasRequiredFields reports whether text is a JSON object with all the properties that schema requires.
+func hasRequiredFields(text, schema []byte) bool {
 	var asked struct {
 		Required []string `json:"required"`
 	}

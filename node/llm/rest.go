@@ -10,42 +10,41 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Trouble is why a provider's model is of no use now, and since when.
-type Trouble struct {
+// Outage records why a provider's model is currently unusable, and since when.
+type Outage struct {
 	Since time.Time `json:"since"`
 	Cause doc.Cause `json:"cause"`
 }
 
-// Notes keep the trouble of models where all members see it, so that a model is in the same state for
-// everybody who asks.
-type Notes interface {
-	// Read gives the trouble that is noted of a model, and false when there is none.
-	Read(model string) (Trouble, bool)
-	// Write notes the trouble of a model; nil: it is over.
-	Write(ctx context.Context, model string, t *Trouble)
+// OutageStore shares model outages between nodes, so that all nodes see a model in the same state.
+type OutageStore interface {
+	// Read returns the recorded outage of a model, or false if there is none.
+	Read(model string) (Outage, bool)
+	// Write records the outage of a model. A nil t clears it.
+	Write(ctx context.Context, model string, t *Outage)
 }
 
-// NoteName is how Notes call a provider's model. At another address or by another name it is another
-// one, of which nothing is known.
-func NoteName(p doc.Provider) string {
+// OutageKey returns the key of a provider's model in an OutageStore. The key changes with the URL or model name,
+// so a reconfigured provider starts without an outage.
+func OutageKey(p doc.Provider) string {
 	sum := sha256.Sum256([]byte(p.URL + "\n" + p.Model))
 	return p.Name + "-" + hex.EncodeToString(sum[:4])
 }
 
-// memory are Notes of one process.
-type memory struct {
+// memoryOutageStore is an OutageStore local to one process.
+type memoryOutageStore struct {
 	mu sync.Mutex
-	by map[string]Trouble
+	by map[string]Outage
 }
 
-func (m *memory) Read(model string) (Trouble, bool) {
+func (m *memoryOutageStore) Read(model string) (Outage, bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	t, ok := m.by[model]
 	return t, ok
 }
 
-func (m *memory) Write(_ context.Context, model string, t *Trouble) {
+func (m *memoryOutageStore) Write(_ context.Context, model string, t *Outage) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if delete(m.by, model); t != nil {
@@ -53,26 +52,26 @@ func (m *memory) Write(_ context.Context, model string, t *Trouble) {
 	}
 }
 
-// When a provider is left alone.
+// Parameters of the circuit breaker.
 const (
-	maxFailures = 3 // in a row
-	rest        = 30 * time.Second
-	longRest    = 5 * time.Minute // where a person has to see to it
+	maxFailures         = 3 // consecutive failures that open the breaker
+	breakerCooldown     = 30 * time.Second
+	breakerLongCooldown = 5 * time.Minute // for failures that an administrator must fix
 )
 
-// breaker leaves a provider alone that does not answer, but for one question now and then. It opens and
-// closes with the trouble that is noted: who ends that ends the rest as well, on all members.
+// breaker is a circuit breaker that blocks requests to a failing provider, apart from an occasional probe. It
+// follows the recorded outage: clearing the outage closes the breaker on all nodes.
 type breaker struct {
-	mu    sync.Mutex
-	fails int       // sends in a row that found nobody
-	odd   int       // answers in a row that were none
-	until time.Time // left alone; zero: not
-	plain bool      // the model takes no effort: see request
+	mu           sync.Mutex
+	fails        int       // consecutive attempts without a usable connection
+	badResponses int       // consecutive unusable responses
+	until        time.Time // open until this time; zero if closed
+	plain        bool      // the model rejects the effort parameter; see buildChatRequest
 }
 
-// enter says whether a question may be put now. The first one after a rest is a probe: it
-// begins the next rest, which a success ends.
-func (b *breaker) enter(t Trouble, noted bool, now time.Time) error {
+// allowRequest returns an error while the breaker is open. The first request after the cooldown is a probe: it
+// starts the next cooldown, which a success ends.
+func (b *breaker) allowRequest(t Outage, noted bool, now time.Time) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !noted {
@@ -86,65 +85,70 @@ func (b *breaker) enter(t Trouble, noted bool, now time.Time) error {
 		e.Detail = doc.DetailCloudAway
 		return e
 	}
-	b.until = now.Add(rest)
+	b.until = now.Add(breakerCooldown)
 	return nil
 }
 
-// takesNoEffort says whether the model refused to be told how much to think.
-func (b *breaker) takesNoEffort() bool {
+// rejectsEffort reports whether the model has rejected the reasoning effort parameter.
+func (b *breaker) rejectsEffort() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.plain
 }
 
-func (b *breaker) withoutEffort(yes bool) {
+func (b *breaker) setRejectsEffort(yes bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.plain = yes
 }
 
-// note counts how a send ended, and says whether that is trouble now, or shows that there is none.
-func (b *breaker) note(f *fault, now time.Time) (trouble, well bool) {
+// recordResult updates the breaker with the result of an attempt; f is nil on success. It reports whether the
+// result marks an outage (trouble) or shows that the model is healthy (well).
+func (b *breaker) recordResult(f *fault, now time.Time) (trouble, well bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	switch {
-	case f == nil || f.cause == nil && f.err.Code == doc.Invalid: // it is there
-		b.fails, b.odd, b.until = 0, 0, time.Time{}
+	case f == nil || f.cause == nil && f.err.Code == doc.Invalid: // the model is reachable
+		b.fails, b.badResponses, b.until = 0, 0, time.Time{}
 		return false, true
-	case f.closed:
-		b.until = now.Add(longRest)
+	case f.needsAdmin:
+		b.until = now.Add(breakerLongCooldown)
 		return true, false
 	case f.counts:
 		if b.fails++; b.fails >= maxFailures {
-			b.until = now.Add(rest)
+			b.until = now.Add(breakerCooldown)
 		}
-		return b.fails >= maxSends || f.late, false
+		return b.fails >= maxSends || f.timedOut, false
 	case f.cause != nil:
-		b.odd++
-		return b.odd >= maxFailures, false
+		b.badResponses++
+		return b.badResponses >= maxFailures, false
 	}
-	return false, false // the gate kept it, or it was given up
+	return false, false // blocked by the gate, or cancelled
 }
 
-// learn notes how a provider's model is, by how a send ended.
-func (c *Client) learn(ctx context.Context, p doc.Provider, f *fault) {
-	trouble, well := c.breakerOf(p).note(f, time.Now())
-	known, noted := c.notes.Read(NoteName(p))
+// updateHealth updates the circuit breaker and the recorded outage of a provider's model with the result of an
+// attempt.
+func (c *Client) updateHealth(ctx context.Context, p doc.Provider, f *fault) {
+	trouble, well := c.breakerOf(p).recordResult(f, time.Now())
+	known, noted := c.outages.Read(OutageKey(p))
 	switch {
 	case well && noted:
-		c.notes.Write(context.WithoutCancel(ctx), NoteName(p), nil)
+		c.outages.Write(context.WithoutCancel(ctx), OutageKey(p), nil)
 		c.log.Info("a model answers again", "provider", p.Name)
 	case trouble && (!noted || known.Cause.Code != f.cause.Code):
-		t := Trouble{Since: time.Now().UTC().Truncate(time.Second), Cause: *f.cause}
+		t := Outage{Since: time.Now().UTC().Truncate(time.Second), Cause: *f.cause}
 		if noted {
-			t.Since = known.Since // it has not been well in between
+			t.Since = known.Since // the outage has been continuous
 		}
-		c.notes.Write(context.WithoutCancel(ctx), NoteName(p), &t)
+		c.outages.Write(context.WithoutCancel(ctx), OutageKey(p), &t)
 	}
 }
 
-// Trouble says why a provider's model is of no use now, and since when; false when nothing is known against it.
-func (c *Client) Trouble(p doc.Provider) (Trouble, bool) { return c.notes.Read(NoteName(p)) }
+// Trouble returns the recorded outage of a provider's model, or false if there is none.
+func (c *Client) Trouble(p doc.Provider) (Outage, bool) { return c.outages.Read(OutageKey(p)) }
 
-// Forgive ends the trouble of a model, and with it the rest that it is given: somebody has seen to it.
-func (c *Client) Forgive(ctx context.Context, p doc.Provider) { c.notes.Write(ctx, NoteName(p), nil) }
+// ClearOutage clears the recorded outage of a provider's model, which also closes its circuit breaker. Call it
+// after the problem has been fixed.
+func (c *Client) ClearOutage(ctx context.Context, p doc.Provider) {
+	c.outages.Write(ctx, OutageKey(p), nil)
+}

@@ -12,8 +12,8 @@ import (
 	"github.com/recto-edge/recto/node/members/plan"
 )
 
-// actions carries out the plan, by the engines that know how: the control plane, the
-// brokers' own administration, and the copies.
+// actions implements plan.Cluster. It carries out membership changes through the control plane, the brokers'
+// administration API and the replicas.
 type actions struct{ m *Members }
 
 // Leads implements plan.Cluster.
@@ -24,8 +24,8 @@ func (a actions) Leads(ctx context.Context) bool {
 // Facts implements plan.Cluster.
 func (a actions) Facts(ctx context.Context) (plan.Facts, error) {
 	m := a.m
-	votes, log := m.votes(), m.logCopies(ctx)
-	f := plan.Facts{Self: m.cfg.Node, Replicas: log.replicas, Settled: log.settled, Unled: log.unled, Unnoted: log.unnoted, Unread: log.unread, HolderPatience: m.holderPatience()}
+	votes, log := m.votes(), m.replicationStatus(ctx)
+	f := plan.Facts{Self: m.cfg.Node, Replicas: log.replicas, Settled: log.settled, Unled: log.leaderless, Unnoted: log.stateLeaderless, Unread: log.consumerLeaderless, HolderPatience: m.logHolderTimeout()}
 	for _, o := range m.control.Members() {
 		x := plan.Fact{ID: o.ID, Name: o.Name, State: doc.MemberState(o.State), Up: m.isUp(o.ID), Vote: votes[o.ID], Safe: 1}
 		if current, in := log.peers[o.ID]; in && current {
@@ -36,7 +36,7 @@ func (a actions) Facts(ctx context.Context) (plan.Facts, error) {
 		x.HoldsLog, x.Keeper, x.Bad = log.holds[o.ID], log.keeper == o.ID, log.bad[o.ID] != ""
 		x.Renews, x.Out = slices.Contains(o.Skills, skillRenew), o.Broker == cluster.BrokerOut
 		if x.State == doc.MemberLeaving {
-			if x.Safe, x.Why = m.safeWithout(ctx, o.ID); o.GivenUp && !x.Up {
+			if x.Safe, x.Why = m.drainProgress(ctx, o.ID); o.GivenUp && !x.Up {
 				x.Safe = 1
 			}
 		}
@@ -48,7 +48,7 @@ func (a actions) Facts(ctx context.Context) (plan.Facts, error) {
 	return f, nil
 }
 
-// votes gives everybody's part in the control plane.
+// votes returns the role, voter or standby, of each node in the control plane.
 func (m *Members) votes() map[string]plan.Vote {
 	out := map[string]plan.Vote{}
 	for _, s := range m.control.Servers() {
@@ -60,8 +60,8 @@ func (m *Members) votes() map[string]plan.Vote {
 	return out
 }
 
-// leaving gives the members that are about to leave.
-func (m *Members) leaving() []string {
+// leavingNodeIDs returns the IDs of the nodes that are leaving the cluster.
+func (m *Members) leavingNodeIDs() []string {
 	var out []string
 	for _, o := range m.control.Members() {
 		if doc.MemberState(o.State) == doc.MemberLeaving {
@@ -87,18 +87,18 @@ func (a actions) Do(ctx context.Context, next plan.Action) error {
 			return nil
 		})
 	case plan.Replicate:
-		if next.N > 1 { // a broker on a smaller disk would not take its copy
-			if err := m.has.Log.SetMaxBytes(ctx, m.leastRoom()); err != nil {
+		if next.N > 1 { // a broker with a smaller disk would reject its replica
+			if err := m.appliance.Log.SetMaxBytes(ctx, m.minLogCapacity()); err != nil {
 				return err
 			}
 		}
-		return m.has.Log.SetReplicas(ctx, next.N, m.leaving())
+		return m.appliance.Log.SetReplicas(ctx, next.N, m.leavingNodeIDs())
 	case plan.Renew:
-		return m.renewLog(ctx)
+		return m.recreateLog(ctx)
 	case plan.Readmit:
-		return m.setBroker(ctx, next.Member, cluster.BrokerRenews)
+		return m.setBrokerState(ctx, next.Member, cluster.BrokerRenews)
 	case plan.Reset:
-		return m.resetCopy(ctx, next.Member)
+		return m.resetReplica(ctx, next.Member)
 	case plan.Evacuate, plan.DropBroker:
 		admin := m.admin.Load()
 		if admin == nil {
@@ -113,13 +113,14 @@ func (a actions) Do(ctx context.Context, next plan.Action) error {
 	case plan.DropVoter:
 		return m.control.RemoveServer(ctx, next.Member)
 	case plan.Forget:
-		return m.forget(ctx, next.Member)
+		return m.markRemoved(ctx, next.Member)
 	}
 	return errors.New("unknown action " + string(next.Kind))
 }
 
-// forget ends a member's time. Who is alone then may have what no other has from now on.
-func (m *Members) forget(ctx context.Context, id string) error {
+// markRemoved marks the node id as removed. If only one node remains, that node becomes the founder, because from
+// then on it may hold data that no other node has.
+func (m *Members) markRemoved(ctx context.Context, id string) error {
 	left := slices.DeleteFunc(m.control.Members(), func(o cluster.Member) bool { return o.State == cluster.Removed || o.ID == id })
 	if len(left) == 1 {
 		if err := m.control.Update(ctx, left[0].ID, func(o *cluster.Member) error { o.Founder = true; return nil }); err != nil {
@@ -129,46 +130,48 @@ func (m *Members) forget(ctx context.Context, id string) error {
 	return m.control.Update(ctx, id, func(o *cluster.Member) error { o.State = cluster.Removed; return nil })
 }
 
-// resetCopy has a member throw its copy of the log away and copy it again.
-func (m *Members) resetCopy(ctx context.Context, id string) error {
-	from, err := m.mayReset(ctx, id)
+// resetReplica makes the node id discard its replica of the log and replicate the log again.
+func (m *Members) resetReplica(ctx context.Context, id string) error {
+	from, err := m.checkReplicaReset(ctx, id)
 	if err != nil {
 		return err
 	}
-	if !m.has.Log.Up() {
+	if !m.appliance.Log.Up() {
 		return errNotUp
 	}
 	if id == m.cfg.Node {
-		err = m.resetOwnCopy(ctx)
+		err = m.resetOwnReplica(ctx)
 	} else {
 		err = m.Post(ctx, id, "/reset", struct{}{}, 1<<16, nil)
 	}
 	if err != nil || from == 0 {
 		return err
 	}
-	return m.has.Log.Recall(ctx, from) // while it led it may have passed over work that it lacked
+	return m.appliance.Log.Recall(ctx, from) // as leader it may have skipped work that its replica lacked
 }
 
+// serveReset handles the leader's request to reset this node's replica of the log.
 func (m *Members) serveReset(w http.ResponseWriter, r *http.Request) {
 	if leader := m.control.Status().Leader; cluster.Caller(r) != leader {
 		Refuse(w, doc.Errorf(doc.Conflict, "only the member that leads may ask for this"))
 		return
 	}
-	if err := m.resetOwnCopy(r.Context()); err != nil {
+	if err := m.resetOwnReplica(r.Context()); err != nil {
 		Refuse(w, err)
 		return
 	}
 	w.WriteHeader(http.StatusNoContent)
 }
 
-func (m *Members) resetOwnCopy(ctx context.Context) error {
-	b := m.running()
+// resetOwnReplica discards this node's damaged replica of the log, so that the log is replicated again.
+func (m *Members) resetOwnReplica(ctx context.Context) error {
+	b := m.currentBroker()
 	if b == nil {
 		return errNotUp
 	}
 	m.log.Warn("the copy of the document log here is damaged: replacing it by a new copy")
 	var aside string
-	if err := m.orEnd(func() (err error) { aside, err = b.Reset(ctx, m.brokerNames()); return err }); err != nil {
+	if err := m.runOrExit(func() (err error) { aside, err = b.Reset(ctx, m.brokerNames()); return err }); err != nil {
 		return err
 	}
 	return os.RemoveAll(aside)

@@ -13,19 +13,19 @@ import (
 	"syscall"
 )
 
-// Address says where this member listens and what it is called.
+// Address holds the name and listen addresses of this node.
 type Address struct {
-	Name      string // as people call this machine; empty: its host name
+	Name      string // display name; empty: the host name
 	API       string // host:port of the API
-	PlainHTTP bool   // the API speaks no TLS
-	Peer      string // host:port for the other members; empty: chosen from API. The port after it is the broker's
-	Advertise string // what the others call that address: host or host:port; empty: found
+	PlainHTTP bool   // the API is served without TLS
+	Peer      string // host:port for other nodes; empty: derived from API. The broker uses the next port
+	Advertise string // host or host:port at which other nodes reach Peer; empty: detected
 }
 
-// peerPort is where members talk to each other; the broker's routes use the next.
+// peerPort is the default port for traffic between nodes. Broker routes use the next port.
 const peerPort = 8421
 
-// Called is how people call this machine.
+// Called returns the configured name of the node, or else the host name, or else "recto".
 func (a Address) Called() string {
 	if a.Name != "" {
 		return a.Name
@@ -50,20 +50,21 @@ func SplitPort(addr string) (host string, port int, err error) {
 	return host, port, err
 }
 
-func loopback(host string) bool {
+func isLoopback(host string) bool {
 	ip := net.ParseIP(host)
 	return host == "localhost" || (ip != nil && ip.IsLoopback())
 }
 
-// peer is the address for the other members. Where the system chooses the port of the
-// API, it chooses this one, too; where the API has one of the usual ports, it is the next.
-func (a Address) peer() string {
+// peerAddr returns the listen address for other nodes: Peer if set, otherwise the API's host with peerPort. If the
+// API's port is 0, so is the peer port. If the API uses the default peer or broker port, the peer port is the one
+// after the API's.
+func (a Address) peerAddr() string {
 	if a.Peer != "" {
 		return a.Peer
 	}
 	host, port, err := SplitPort(a.API)
 	if err != nil {
-		return a.API // the configuration was checked before
+		return a.API // the configuration is already validated
 	}
 	switch port {
 	case 0:
@@ -75,11 +76,10 @@ func (a Address) peer() string {
 	return net.JoinHostPort(host, strconv.Itoa(port))
 }
 
-// freePeer is peer, or, where nobody named a port and another program has it, one that
-// the system chooses: a member on its own needs none, and who joins it is told the
-// right one.
-func (a Address) freePeer() string {
-	peer := a.peer()
+// availablePeerAddr is like peerAddr, but returns port 0 if no port is configured and the default peer or broker
+// port is in use. A single node needs no fixed port, and joining nodes are given the actual port.
+func (a Address) availablePeerAddr() string {
+	peer := a.peerAddr()
 	host, port, err := SplitPort(peer)
 	if a.Peer != "" || err != nil || port == 0 {
 		return peer
@@ -90,15 +90,15 @@ func (a Address) freePeer() string {
 			return net.JoinHostPort(host, "0")
 		}
 		if err == nil {
-			_ = l.Close() // it was only tried
+			_ = l.Close() // only a probe
 		}
 	}
 	return peer
 }
 
-// afterPeer is the address of the broker's routes for peer, the address on which this
-// member really listens for the others.
-func afterPeer(peer string) (string, error) {
+// nextPortAddr returns the broker's route address: peer, the actual listen address for other nodes, with the port
+// increased by one. Port 0 stays 0.
+func nextPortAddr(peer string) (string, error) {
 	host, port, err := SplitPort(peer)
 	if err != nil || port > 65534 {
 		return "", fmt.Errorf("cluster.listen: no port after that of %q", peer)
@@ -109,15 +109,14 @@ func afterPeer(peer string) (string, error) {
 	return net.JoinHostPort(host, strconv.Itoa(port)), nil
 }
 
-// routeFile keeps the port of the broker's routes where the system chose it: the
-// others know it.
+// routeFile stores a system-assigned broker route address, which must survive restarts because other nodes connect
+// to it.
 const routeFile = "route.json"
 
-// routeAddress is where this member's broker listens for those of the others. api is
-// where the API will listen: that port is still free now, and must not be the one that
-// the system chooses.
+// routeAddress returns the address on which this node's broker listens for other brokers. A system-assigned port
+// is saved in the data directory. The port of api is never chosen, although the API is not yet listening on it.
 func routeAddress(data, peer, api string) (string, error) {
-	route, err := afterPeer(peer)
+	route, err := nextPortAddr(peer)
 	if err != nil {
 		return "", err
 	}
@@ -134,15 +133,14 @@ func routeAddress(data, peer, api string) (string, error) {
 	if !errors.Is(err, fs.ErrNotExist) {
 		return "", fmt.Errorf("port of the broker: %w", err)
 	}
-	if route, err = freePortBut(host, api); err != nil {
+	if route, err = freeAddrExcept(host, api); err != nil {
 		return "", fmt.Errorf("port of the broker: %w", err)
 	}
 	return route, writeJSON(path, route)
 }
 
-// freePortBut gives an address of host with a port that is free, and not that of
-// another address.
-func freePortBut(host, other string) (string, error) {
+// freeAddrExcept returns an address on host with a free port that differs from the port of other.
+func freeAddrExcept(host, other string) (string, error) {
 	l, err := net.Listen("tcp", net.JoinHostPort(host, "0"))
 	if err != nil {
 		return "", err
@@ -150,18 +148,18 @@ func freePortBut(host, other string) (string, error) {
 	free := l.Addr().String()
 	_, port, err := SplitPort(free)
 	if _, taken, bad := SplitPort(other); bad == nil && port == taken {
-		free, err = freePortBut(host, other) // while this one is held
+		free, err = freeAddrExcept(host, other) // l is still open, so the port differs
 	}
 	return free, errors.Join(err, l.Close())
 }
 
-// joinCommand is what to run on a new machine: peer is this member's address for
-// others. The new machine is told to be reachable, as this one is.
+// joinCommand returns the command line that joins a new node to this node at peer. Unless peer is a loopback
+// address, the command exposes the new node's API on the same port as this node's.
 func (a Address) joinCommand(peer, token string) string {
 	args := []string{"recto up"}
 	host, _, err := SplitPort(peer)
 	_, port, err2 := SplitPort(a.API)
-	if err == nil && err2 == nil && port != 0 && !loopback(host) {
+	if err == nil && err2 == nil && port != 0 && !isLoopback(host) {
 		args = append(args, fmt.Sprintf("--listen :%d", port))
 		if a.PlainHTTP {
 			args = append(args, "--plain-http")

@@ -15,13 +15,13 @@ func TestPeerAddresses(t *testing.T) {
 		{"127.0.0.1:0", "", "127.0.0.1:0", "127.0.0.1:0"},
 		{"127.0.0.1:8420", "10.0.0.7:9000", "10.0.0.7:9000", "10.0.0.7:9001"},
 	} {
-		peer := Address{API: tt.listen, Peer: tt.cluster}.peer()
-		route, err := afterPeer(peer)
+		peer := Address{API: tt.listen, Peer: tt.cluster}.peerAddr()
+		route, err := nextPortAddr(peer)
 		if err != nil || peer != tt.peer || route != tt.route {
 			t.Errorf("listen %s, cluster.listen %q: members on %s, routes on %s, %v; want %s and %s", tt.listen, tt.cluster, peer, route, err, tt.peer, tt.route)
 		}
 	}
-	if _, err := afterPeer("a:65535"); err == nil {
+	if _, err := nextPortAddr("a:65535"); err == nil {
 		t.Error("there is a port after the last")
 	}
 	if (Address{}).Called() == "" {

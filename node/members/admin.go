@@ -9,13 +9,12 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// What an admin may ask for. by is who asks, for the record.
-
-// Token makes what a new machine shows to be let in: once, within ttl.
+// Token creates a single-use join token that is valid for ttl. As in the other admin operations, by names the
+// requesting user and is logged.
 func (m *Members) Token(ctx context.Context, ttl time.Duration, by string) (doc.JoinToken, error) {
 	self, _ := m.control.Member(m.cfg.Node)
 	host, _, err := net.SplitHostPort(self.Peer)
-	if err == nil && loopback(host) && m.cfg.Address.Peer == "" {
+	if err == nil && isLoopback(host) && m.cfg.Address.Peer == "" {
 		return doc.JoinToken{}, doc.Errorf(doc.Conflict, "other machines cannot reach this one: it listens on %s only. Start it with --listen and the address of this machine, for example recto up --listen 192.0.2.10:8420, and repeat", host)
 	}
 	token, until, err := m.control.Token(ctx, ttl)
@@ -24,13 +23,13 @@ func (m *Members) Token(ctx context.Context, ttl time.Duration, by string) (doc.
 	}
 	m.log.Info("join token made", "by", by, "until", until)
 	t := doc.JoinToken{Token: token, Expires: until, Command: m.cfg.Address.joinCommand(self.Peer, token)}
-	if loopback(host) {
+	if isLoopback(host) {
 		t.Note = "Only another node on this very machine can join: for members this one listens on " + host + ". For other machines start it with --listen :8420 and --peer-listen :8421."
 	}
 	return t, nil
 }
 
-// Drain has a member finish its work and take no more, or with on false take work again.
+// Drain makes a node finish its current work and accept no more. If on is false, the node accepts work again.
 func (m *Members) Drain(ctx context.Context, id string, on bool, by string) error {
 	from, to := doc.MemberActive, doc.MemberDraining
 	if !on {
@@ -51,9 +50,9 @@ func (m *Members) Drain(ctx context.Context, id string, on bool, by string) erro
 	return nil
 }
 
-// Leave has a member leave for good; force gives up what only it has.
+// Leave starts the permanent removal of a node. With force, data that only that node holds is abandoned.
 func (m *Members) Leave(ctx context.Context, id string, force bool, by string) error {
-	if err := m.mayLeave(id, force); err != nil {
+	if err := m.checkRemovable(id, force); err != nil {
 		return err
 	}
 	err := m.control.Update(ctx, id, func(o *cluster.Member) error {
@@ -70,8 +69,9 @@ func (m *Members) Leave(ctx context.Context, id string, force bool, by string) e
 	return nil
 }
 
-// mayLeave says what keeps a member from being removed.
-func (m *Members) mayLeave(id string, force bool) error {
+// checkRemovable returns an error if the node cannot be removed: it is unknown or the only node, no majority of
+// the other nodes is up, or force is set although the node is reachable.
+func (m *Members) checkRemovable(id string, force bool) error {
 	target, ok := m.control.Member(id)
 	if !ok {
 		return doc.Errorf(doc.NotFound, "there is no member %s", id)
@@ -98,7 +98,7 @@ func (m *Members) mayLeave(id string, force bool) error {
 	return nil
 }
 
-// Finalise puts the features of the newest version into use, for good.
+// Finalise completes an upgrade by irreversibly raising the cluster's feature level.
 func (m *Members) Finalise(ctx context.Context, by string) error {
 	if err := m.control.RaiseLevel(ctx); err != nil {
 		return Coded("finalise the upgrade", err)

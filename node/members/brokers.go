@@ -17,9 +17,8 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// StartBroker starts the embedded server, which stop ends. When its files are so damaged
-// that it cannot start, they are put aside and it begins with nothing: the log comes
-// back from the archive.
+// StartBroker starts the embedded broker and returns a function that stops it. If damaged files prevent the start,
+// they are moved aside and the broker starts empty; the log is then restored from the archive.
 func (m *Members) StartBroker(ctx context.Context) (stop func() error, err error) {
 	dir := filepath.Join(m.cfg.Dir, "broker")
 	cfg, err := m.brokerConfig(dir)
@@ -49,8 +48,8 @@ func (m *Members) StartBroker(ctx context.Context) (stop func() error, err error
 	return func() error { return errors.Join(admin.Close(), b.Close()) }, nil
 }
 
-// brokerConfig says how this member's broker is started. One that comes into a
-// cluster waits to be taken in; it must never begin a cluster of its own.
+// brokerConfig returns the configuration of this node's broker. The broker of a joining node waits to be admitted
+// and must never bootstrap its own cluster.
 func (m *Members) brokerConfig(dir string) (broker.Config, error) {
 	routeTLS, err := m.control.RouteTLS()
 	if err != nil {
@@ -67,55 +66,56 @@ func (m *Members) brokerConfig(dir string) (broker.Config, error) {
 	return cfg, nil
 }
 
-// running gives this member's broker; nil until it is up.
-func (m *Members) running() *broker.Broker {
+// currentBroker returns this node's broker, or nil if it has not started yet.
+func (m *Members) currentBroker() *broker.Broker {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.broker
 }
 
-// OpenLog opens the document log on this member's broker.
+// OpenLog opens the document log on this node's broker.
 func (m *Members) OpenLog(ctx context.Context, cfg queue.Config) (*queue.Queue, error) {
-	b := m.running()
+	b := m.currentBroker()
 	room, err := b.Storage()
 	if err != nil {
 		return nil, err
 	}
 	cfg.Broker, cfg.Name, cfg.MaxBytes = b, m.cfg.Node, int64(room.Max)
-	cfg.First, cfg.Full = m.firstLog, m.DiskLow
+	cfg.First, cfg.Full = m.isFirstLog, m.DiskLow
 	return queue.Open(ctx, cfg)
 }
 
-// DiskLow says whether the log's disk is at its reserve: nothing more can be recorded.
+// DiskLow reports whether free space on the log's disk is down to the reserve, so that nothing more can be
+// appended.
 func (m *Members) DiskLow() bool {
-	s, err := m.running().Storage()
+	s, err := m.currentBroker().Storage()
 	return err == nil && s.Low()
 }
 
-// brokerNames names the brokers of all members, this one's first.
+// brokerNames returns the broker names of all nodes, this node's first.
 func (m *Members) brokerNames() []string {
 	names := []string{m.cfg.Node}
-	for _, o := range m.others() {
+	for _, o := range m.otherNodes() {
 		names = append(names, o.ID)
 	}
 	return names
 }
 
-// brokerPeers gives the brokers that this one talks to.
+// brokerPeers returns the brokers that this node's broker connects to, sorted by name.
 func (m *Members) brokerPeers() []broker.Peer {
 	var out []broker.Peer
-	for _, o := range m.others() {
+	for _, o := range m.otherNodes() {
 		if o.Broker == cluster.BrokerMeets {
-			out = append(out, broker.Peer{Name: o.ID, Route: routeOf(o)})
+			out = append(out, broker.Peer{Name: o.ID, Route: brokerRouteAddr(o)})
 		}
 	}
 	slices.SortFunc(out, func(a, b broker.Peer) int { return strings.Compare(a.Name, b.Name) })
 	return out
 }
 
-// routeOf is where others reach a member's broker: on the host of its peer port,
-// because it may listen on all of its own addresses.
-func routeOf(o cluster.Member) string {
+// brokerRouteAddr returns the address at which other nodes reach o's broker. It uses the host of o's peer address,
+// because the broker may listen on all interfaces.
+func brokerRouteAddr(o cluster.Member) string {
 	host, _, err := net.SplitHostPort(o.Peer)
 	if err != nil {
 		return o.Route
@@ -127,16 +127,15 @@ func routeOf(o cluster.Member) string {
 	return net.JoinHostPort(host, port)
 }
 
-// admitBroker says whether the owner of a certificate may have a route to the broker here.
+// admitBroker reports whether the peer of a TLS connection may open a route to this node's broker.
 func (m *Members) admitBroker(s tls.ConnectionState) bool {
 	id, ok := m.control.Admit(s)
-	return ok && !m.keptOut(id) && !m.keptOut(m.cfg.Node)
+	return ok && !m.isBrokerExcluded(id) && !m.isBrokerExcluded(m.cfg.Node)
 }
 
-// tellMembers brings what the control plane says about members to those who work
-// with them: the copies and the broker's routes.
-func (m *Members) tellMembers() {
-	m.has.Copies.SetMembers(m.Holders())
+// propagateMembership passes the control plane's node list to file replication and to the broker's routes.
+func (m *Members) propagateMembership() {
+	m.appliance.Copies.SetMembers(m.Holders())
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	peers := m.brokerPeers()

@@ -9,61 +9,60 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// care is how the broker here has been doing. Only Check uses it.
-type care struct {
-	failures int // checks in a row that a restart might cure
-	behind   int // checks in a row in which it stayed behind although the log works
-	restarts int // for that reason, without success
+// brokerHealth holds the counters that decide when to restart the local broker. Only Check uses it.
+type brokerHealth struct {
+	failures int // consecutive failed checks that a restart might fix
+	behind   int // consecutive checks in which the broker lagged although the log worked
+	restarts int // unsuccessful restarts because of lag
 }
 
-// Check looks after this member's part in log and control plane. It is called every few
-// seconds, by one goroutine.
+// Check runs the health checks of the broker, the log and the control plane, updates readiness, and restarts the
+// broker if necessary. It is called every few seconds from a single goroutine.
 func (m *Members) Check(ctx context.Context) {
 	if m.control.Hangs() {
 		m.cfg.End(errors.New("leadership handover is stuck: this member accepts no changes"))
 	}
-	b := m.running()
+	b := m.currentBroker()
 	health := b.Health()
-	if !m.has.Log.Up() {
-		m.note(ctx, PartBroker, health)
+	if !m.appliance.Log.Up() {
+		m.setPartHealth(ctx, PartBroker, health)
 		return
 	}
-	logErr := m.has.Log.Healthy(ctx)
-	m.note(ctx, PartLog, logErr)
+	logErr := m.appliance.Log.Healthy(ctx)
+	m.setPartHealth(ctx, PartLog, logErr)
 	if health != nil && logErr == nil && b.Enabled() {
-		// What the broker thinks of its copies says nothing about whether this member
-		// works: that a write went through does.
+		// A successful write shows that this node works, regardless of what the broker reports about its replicas.
 		text := health.Error()
 		m.behind.Store(&text)
-		if m.has.Ready.Set(PartBroker, behind, text) {
+		if m.appliance.Ready.Set(PartBroker, partBehind, text) {
 			m.log.Info("a part of this member is behind", "part", PartBroker, "detail", health)
 		}
 	} else {
-		m.note(ctx, PartBroker, health)
+		m.setPartHealth(ctx, PartBroker, health)
 	}
 	m.restartIfFailed(ctx, logErr)
 	m.restartIfBehind(ctx, health, logErr)
 }
 
-// note records how a part is.
-func (m *Members) note(ctx context.Context, part string, err error) {
-	if stopping(ctx) {
+// setPartHealth records the readiness of a component (down if err is not nil) and logs any change.
+func (m *Members) setPartHealth(ctx context.Context, part string, err error) {
+	if isShuttingDown(ctx) {
 		return
 	}
-	state, detail := works, ""
+	state, detail := partOK, ""
 	if err != nil {
-		state, detail = down, forPeople(err)
+		state, detail = partDown, userMessage(err)
 	}
 	if part == PartBroker {
 		m.behind.Store(nil)
 	}
-	if m.has.Ready.Set(part, state, detail) {
+	if m.appliance.Ready.Set(part, state, detail) {
 		m.log.Warn("a part of this member changed", "part", part, "state", state, "error", err)
 	}
 }
 
-// forPeople is what an error says to people. How the engines below call it stands in the node's log.
-func forPeople(err error) string {
+// userMessage returns the user-facing message of err. The underlying error appears only in the node's log.
+func userMessage(err error) string {
 	var coded *doc.Error
 	if errors.As(err, &coded) {
 		return coded.Message
@@ -71,59 +70,57 @@ func forPeople(err error) string {
 	return err.Error()
 }
 
-// stopping says that the node stops: what fails then means nothing.
-func stopping(ctx context.Context) bool { return errors.Is(context.Cause(ctx), context.Canceled) }
+// isShuttingDown reports whether ctx was cancelled because the node is stopping, in which case failures can be
+// ignored.
+func isShuttingDown(ctx context.Context) bool { return errors.Is(context.Cause(ctx), context.Canceled) }
 
-// failuresToRestart is how many checks in a row the log must fail before the broker is
-// started again: JetStream switches itself off when a write fails, and stays off
-// when there is room again. With other members the log goes on without this one,
-// and only its own broker knows.
+// failuresToRestart is the number of consecutive failed log checks after which the broker is restarted. JetStream
+// disables itself when a write fails and stays disabled after disk space is freed. In a cluster the log continues
+// without this node, so only the local broker shows the failure.
 const failuresToRestart = 3
 
-// restartIfFailed restarts the broker in this process when that may help and there is
-// room on the disk. It does not help when the others are away, and would only keep the
-// brokers from electing.
+// restartIfFailed restarts the in-process broker after repeated failures, if a restart may help and the disk has
+// space. A restart does not help when other nodes are unreachable, and would only disrupt leader election.
 func (m *Members) restartIfFailed(ctx context.Context, err error) {
-	curable := !m.running().Enabled() || errors.Is(err, queue.ErrRestart) || err != nil && m.Alone()
-	if !curable || stopping(ctx) {
-		m.care.failures = 0
+	curable := !m.currentBroker().Enabled() || errors.Is(err, queue.ErrRestart) || err != nil && m.Alone()
+	if !curable || isShuttingDown(ctx) {
+		m.health.failures = 0
 		return
 	}
-	if m.care.failures++; m.care.failures < failuresToRestart || m.DiskLow() {
+	if m.health.failures++; m.health.failures < failuresToRestart || m.DiskLow() {
 		return
 	}
-	m.care.failures = 0
+	m.health.failures = 0
 	m.log.Warn("the broker does not work: restarting it", "error", err)
 	m.restartBroker(ctx)
 }
 
-// behindToRestart is how many checks in a row the broker may call something not current
-// while the log works and this member's copy of it is complete. Copies of positions
-// that nobody moves have been seen to stay so after a crash; with each restart that did
-// not help, the patience doubles.
+// behindToRestart is the number of consecutive checks in which the broker may report lag while the log works and
+// the local replica is complete. Replicas of idle consumer positions have been seen to stay in that state after a
+// crash. The number doubles with each unsuccessful restart.
 const behindToRestart = 12
 
-// underWay is how many messages a copy may lack when it is compared: more arrive all
-// the time.
-const underWay = 1000
+// replicaLagTolerance is the number of messages that a replica may lack and still count as complete, since new
+// messages arrive continuously.
+const replicaLagTolerance = 1000
 
-// restartIfBehind restarts a broker that says it is behind although its copy of the log
-// is complete and the log works: until it is not, no other member may be stopped.
+// restartIfBehind restarts a broker that keeps reporting lag although its log replica is complete and the log
+// works. While it reports lag, no other node may be stopped.
 func (m *Members) restartIfBehind(ctx context.Context, health, logErr error) {
 	if health == nil {
-		m.care.behind, m.care.restarts = 0, 0
+		m.health.behind, m.health.restarts = 0, 0
 		return
 	}
-	s := m.logCopies(ctx)
-	if own, holds := s.copies[m.cfg.Node]; logErr != nil || !holds || own.Last+underWay < s.last {
-		m.care.behind = 0
+	s := m.replicationStatus(ctx)
+	if own, holds := s.copies[m.cfg.Node]; logErr != nil || !holds || own.Last+replicaLagTolerance < s.last {
+		m.health.behind = 0
 		return
 	}
-	if m.care.behind++; m.care.behind < behindToRestart<<min(m.care.restarts, 6) {
+	if m.health.behind++; m.health.behind < behindToRestart<<min(m.health.restarts, 6) {
 		return
 	}
-	m.care.behind = 0
-	m.care.restarts++
+	m.health.behind = 0
+	m.health.restarts++
 	m.log.Warn("the broker stays behind although the log works: restarting it", "error", health)
 	m.restartBroker(ctx)
 }
@@ -131,27 +128,27 @@ func (m *Members) restartIfBehind(ctx context.Context, health, logErr error) {
 func (m *Members) restartBroker(ctx context.Context) {
 	restart, cancel := context.WithTimeout(context.WithoutCancel(ctx), 30*time.Second)
 	defer cancel()
-	err := m.orEnd(func() error { return m.running().Restart(restart) })
-	if err != nil && !errors.Is(err, errBrokerHangs) { // that ends the process, which says so
+	err := m.runOrExit(func() error { return m.currentBroker().Restart(restart) })
+	if err != nil && !errors.Is(err, errBrokerHangs) { // a hang ends the process and is logged there
 		m.log.Error("the broker did not restart; retrying", "error", err)
 	}
 }
 
-// brokerHangs is how long the broker may take to stop and start: it was seen to wait for
-// itself for ever after a write had failed on a full disk.
-const brokerHangs = time.Minute
+// brokerRestartTimeout limits how long the broker may take to stop and start. It has been seen to deadlock after a
+// failed write on a full disk.
+const brokerRestartTimeout = time.Minute
 
 var errBrokerHangs = errors.New("the broker hangs and cannot be restarted")
 
-// orEnd does something that stops and starts the broker. When the broker hangs in it,
-// this process ends, and the next one begins anew.
-func (m *Members) orEnd(do func() error) error {
+// runOrExit runs do, which restarts the broker. If do exceeds brokerRestartTimeout, runOrExit calls Config.End so
+// that a new process can start afresh.
+func (m *Members) runOrExit(do func() error) error {
 	done := make(chan error, 1)
 	go func() { done <- do() }()
 	select {
 	case err := <-done:
 		return err
-	case <-time.After(brokerHangs):
+	case <-time.After(brokerRestartTimeout):
 	}
 	m.cfg.End(errBrokerHangs)
 	return errBrokerHangs

@@ -13,10 +13,10 @@ import (
 func TestForPeople(t *testing.T) {
 	t.Parallel()
 	err := fmt.Errorf("ask the log: %w", &doc.Error{Code: doc.Unavailable, Message: "the document log does not answer", Err: errors.New("nats: no responders")})
-	if got := forPeople(err); got != "the document log does not answer" {
+	if got := userMessage(err); got != "the document log does not answer" {
 		t.Errorf("people read %q", got)
 	}
-	if got := forPeople(errors.New("no room")); got != "no room" {
+	if got := userMessage(errors.New("no room")); got != "no room" {
 		t.Errorf("people read %q", got)
 	}
 }
@@ -28,12 +28,12 @@ func TestOrEnd(t *testing.T) {
 		ends := 0
 		m := &Members{cfg: Config{End: func(error) { ends++ }}}
 		failed := errors.New("no room")
-		if err := m.orEnd(func() error { return failed }); !errors.Is(err, failed) || ends > 0 {
+		if err := m.runOrExit(func() error { return failed }); !errors.Is(err, failed) || ends > 0 {
 			t.Errorf("a failure: got %v, and the process was ended %d times", err, ends)
 		}
 		release := make(chan struct{})
 		defer close(release)
-		if err := m.orEnd(func() error { <-release; return nil }); err == nil || ends != 1 {
+		if err := m.runOrExit(func() error { <-release; return nil }); err == nil || ends != 1 {
 			t.Errorf("a hang: got %v, and the process was ended %d times, want once", err, ends)
 		}
 	})

@@ -14,23 +14,24 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 )
 
-// Levels are the features this build can use: 1 is the state of a node on its own,
-// 2 brought members and fenced writes. Only fault runs change them, to try an upgrade.
+// Levels is the range of feature levels that this build supports: 1 is single-node state, 2 adds cluster
+// membership and fenced writes. Only fault-injection runs change it, to test upgrades.
 var Levels = [2]int{1, 2}
 
 const levelFence = 2
 
-// Skills of members that others count on.
+// Capabilities that a node advertises to other nodes.
 const (
-	skillOCR   = "ocr"       // reads pictures of pages
-	skillRenew = "renew-log" // can go on with a document log that was made anew
-	skillSight = "sight"     // shows people only the documents that they may see
+	skillOCR         = "ocr"       // runs OCR on page images
+	skillRenew       = "renew-log" // can continue with a recreated document log
+	skillAccessScope = "sight"     // enforces users' access scopes
 )
 
-// Unlimiting names the members whose version shows everybody all documents.
+// Unlimiting returns the sorted names of the other nodes whose version does not enforce access scopes and so shows
+// all documents to every user.
 func (m *Members) Unlimiting() (names []string) {
 	for _, o := range m.control.Members() {
-		if o.State != cluster.Removed && o.ID != m.cfg.Node && !slices.Contains(o.Skills, skillSight) {
+		if o.State != cluster.Removed && o.ID != m.cfg.Node && !slices.Contains(o.Skills, skillAccessScope) {
 			names = append(names, o.Name)
 		}
 	}
@@ -38,7 +39,7 @@ func (m *Members) Unlimiting() (names []string) {
 	return names
 }
 
-// openControl joins a cluster when that was asked for, and opens the control plane.
+// openControl joins a cluster if configured to, and opens the control plane.
 func (m *Members) openControl(ctx context.Context) error {
 	cfg, err := ControlConfig(m.cfg)
 	if err != nil {
@@ -50,12 +51,12 @@ func (m *Members) openControl(ctx context.Context) error {
 			return err
 		}
 		if joined {
-			cfg.ClusterID = "" // whatever this machine called itself before
+			cfg.ClusterID = "" // discard this node's previous cluster ID
 		}
 	}
 	m.control, err = cluster.Open(ctx, cfg)
 	if errors.Is(err, syscall.EADDRINUSE) && m.cfg.Address.Peer == "" {
-		// Another program took the port since it was found free.
+		// Another program took the port after it was probed.
 		id := cfg.ClusterID
 		if cfg, err = ControlConfig(m.cfg); err == nil {
 			cfg.ClusterID = id
@@ -66,9 +67,9 @@ func (m *Members) openControl(ctx context.Context) error {
 	return err
 }
 
-// ControlConfig says how this member's control plane is opened.
+// ControlConfig returns the configuration of this node's control plane.
 func ControlConfig(cfg Config) (cluster.Config, error) {
-	peer := cfg.Address.freePeer()
+	peer := cfg.Address.availablePeerAddr()
 	route, err := routeAddress(cfg.Dir, peer, cfg.Address.API)
 	if err != nil {
 		return cluster.Config{}, err
@@ -76,7 +77,7 @@ func ControlConfig(cfg Config) (cluster.Config, error) {
 	return cluster.Config{
 		Dir: filepath.Join(cfg.Dir, "control"), NodeID: cfg.Node, ClusterID: cfg.Cluster, Name: cfg.Address.Called(),
 		Listen: peer, Advertise: cfg.Address.Advertise, Route: route, Version: cfg.Version, Levels: Levels,
-		Skills: []string{skillOCR, skillRenew, skillSight}, Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
+		Skills: []string{skillOCR, skillRenew, skillAccessScope}, Workers: cfg.Workers, Logger: cfg.Logger.With("component", "control"),
 	}, nil
 }
 

@@ -7,27 +7,26 @@ import (
 	"github.com/recto-edge/recto/node/background"
 )
 
-// A duty is work that one member does for all: training, and what later rests on
-// a clock. It is done by the member that leads the control plane. That alone
-// proves nothing, because a member that was paused believes it still leads: so
-// what a duty writes carries the epoch in which it began, and a later epoch refuses
-// it. What a duty does may be done twice.
-
-// epochKey marks a context in which writes belong to one epoch.
+// epochKey is the context key for the epoch that fences the writes of a leader task.
+//
+// A leader task is work that one node does for the whole cluster, such as training and scheduled work. It runs on
+// the control plane's leader. Leadership alone is not a safe guard, because a node that was paused may still
+// consider itself the leader. So each write of a leader task carries the epoch in which the task began, and is
+// rejected in a later epoch. A leader task may run twice.
 type epochKey struct{}
 
-// fenceOf gives the epoch that writes under ctx belong to; 0: any.
-func fenceOf(ctx context.Context) uint64 {
+// fenceEpoch returns the epoch that fences writes made under ctx, or 0 if they are not fenced.
+func fenceEpoch(ctx context.Context) uint64 {
 	epoch, _ := ctx.Value(epochKey{}).(uint64)
 	return epoch
 }
 
-// dutyPeriod is how often a duty looks whether it is still this member's.
-const dutyPeriod = time.Second
+// leaderCheckPeriod is how often a leader task checks that this node still leads.
+const leaderCheckPeriod = time.Second
 
-// OnDuty says whether duties are this member's now. The context it gives ends when
-// that is over, and writes to the shared state under it are refused then; done ends it
-// before.
+// OnDuty reports whether this node is the leader and so should run leader tasks. The returned context is cancelled
+// when leadership is lost, and writes to the shared state under it are then rejected. Calling done cancels it
+// earlier.
 func (m *Members) OnDuty(ctx context.Context) (duty context.Context, done func(), yes bool) {
 	if !m.control.Leads() {
 		return ctx, func() {}, false
@@ -35,7 +34,7 @@ func (m *Members) OnDuty(ctx context.Context) (duty context.Context, done func()
 	epoch := m.control.Epoch()
 	duty, cancel := context.WithCancel(context.WithValue(ctx, epochKey{}, epoch))
 	watch := background.New()
-	watch.Every(dutyPeriod, func(context.Context) {
+	watch.Every(leaderCheckPeriod, func(context.Context) {
 		if !m.control.Leads() || m.control.Epoch() != epoch {
 			cancel()
 		}

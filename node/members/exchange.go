@@ -12,15 +12,13 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// What members say to each other is JSON, and an error is a doc.Error.
-
-// Answer answers another member.
+// Answer writes v as the JSON response to another node's request.
 func Answer(w http.ResponseWriter, v any) {
 	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(v) // who asked is gone
+	_ = json.NewEncoder(w).Encode(v) // fails only if the caller has disconnected
 }
 
-// Refuse tells another member what went wrong.
+// Refuse writes err as a JSON doc.Error response to another node's request.
 func Refuse(w http.ResponseWriter, err error) {
 	reason := doc.Error{Code: doc.Internal, Message: err.Error()}
 	if e := (*doc.Error)(nil); errors.As(err, &e) {
@@ -31,7 +29,8 @@ func Refuse(w http.ResponseWriter, err error) {
 	_ = json.NewEncoder(w).Encode(reason)
 }
 
-// Answering is a handler for members that ask with a JSON body.
+// Answering adapts answer to an HTTP handler that decodes a JSON request from another node and encodes the result
+// or error.
 func Answering[Q, A any](answer func(context.Context, Q) (A, error)) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		var q Q
@@ -48,22 +47,24 @@ func Answering[Q, A any](answer func(context.Context, Q) (A, error)) http.Handle
 	})
 }
 
-// Post asks a member with a JSON body for an answer of at most limit bytes, which goes
-// to into, if not nil.
+// Post sends body as JSON to the node id and decodes the response, of at most limit bytes, into into unless that
+// is nil.
 func (m *Members) Post(ctx context.Context, id, path string, body any, limit int64, into any) error {
 	raw, err := json.Marshal(body)
 	if err != nil {
 		return fmt.Errorf("ask %s: %w", path, err)
 	}
-	return m.ask(ctx, http.MethodPost, id, path, bytes.NewReader(raw), limit, into)
+	return m.callNode(ctx, http.MethodPost, id, path, bytes.NewReader(raw), limit, into)
 }
 
-// Get asks a member for JSON of at most limit bytes.
+// Get fetches JSON of at most limit bytes from the node id and decodes it into into.
 func (m *Members) Get(ctx context.Context, id, path string, limit int64, into any) error {
-	return m.ask(ctx, http.MethodGet, id, path, nil, limit, into)
+	return m.callNode(ctx, http.MethodGet, id, path, nil, limit, into)
 }
 
-func (m *Members) ask(ctx context.Context, method, id, path string, body io.Reader, limit int64, into any) error {
+// callNode sends an HTTP request to the node id and decodes the JSON response, of at most limit bytes, into into
+// unless that is nil. An error response is returned as a *doc.Error.
+func (m *Members) callNode(ctx context.Context, method, id, path string, body io.Reader, limit int64, into any) error {
 	req, err := http.NewRequestWithContext(ctx, method, "https://"+id+path, body)
 	if err != nil {
 		return fmt.Errorf("ask %s: %w", path, err)

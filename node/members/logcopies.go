@@ -10,53 +10,54 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// logCopies is how the document log is kept, and how the brokers stand to each other.
-type logCopies struct {
-	peers    map[string]bool               // of the group that decides about streams, by node ID: current
-	holds    map[string]bool               // a copy of anything
-	copies   map[string]queue.ReplicaState // of the log
-	bad      map[string]string             // a copy that is not what it claims to be, and why
-	leader   string                        // of the log
-	keeper   string                        // who alone will have the log when its copies have changed
-	last     uint64                        // message of the log
-	replicas int                           // copies that the log should have; 0: not known
-	settled  bool                          // all of them are current
-	spare    bool                          // any one of them may fail and the log goes on
-	unled    time.Duration                 // for how long nobody has led the log, see plan.Facts
-	notes    string                        // who leads the notes of its readers
-	unnoted  time.Duration                 // for how long nobody has led these
-	unread   time.Duration                 // for how long a reader of the log has had no position
-	at       time.Time
+// logReplication is a snapshot of the document log's replicas and of the state of the brokers.
+type logReplication struct {
+	peers              map[string]bool               // peers in the metadata group by node ID; true if current
+	holds              map[string]bool               // nodes with a replica of any stream
+	copies             map[string]queue.ReplicaState // log replicas by node ID
+	bad                map[string]string             // corrupt replicas by node ID, with the reason
+	leader             string                        // of the log
+	keeper             string                        // the node that will hold the only replica after a replica change
+	last               uint64                        // sequence number of the log's last message
+	replicas           int                           // configured number of replicas; 0: unknown
+	settled            bool                          // all replicas are current
+	spare              bool                          // the log survives the failure of any one replica
+	leaderless         time.Duration                 // how long the log has had no leader, see plan.Facts
+	stateLeader        string                        // leader of the consumers' state stream
+	stateLeaderless    time.Duration                 // how long the state stream has had no leader
+	consumerLeaderless time.Duration                 // how long a consumer of the log has had no leader
+	at                 time.Time
 }
 
-// copiesWatch looks at every copy of the log: at what it holds, not at what it is
-// believed to hold.
-type copiesWatch struct {
-	mu      sync.Mutex
-	last    logCopies
-	history [][]queue.ServerState // of the last comparisons, oldest first
-	checked time.Time
-	unled   absence // of a leader of the log
-	unnoted absence // of a leader of its readers' notes
-	unread  absence // of a leader of a reader's position
+// replicaMonitor tracks the log's replicas over time, based on their actual contents rather than their assumed
+// state.
+type replicaMonitor struct {
+	mu                 sync.Mutex
+	last               logReplication
+	history            [][]queue.ServerState // from recent comparisons, oldest first
+	checked            time.Time
+	leaderless         absence // of a leader of the log
+	stateLeaderless    absence // of a leader of the state stream
+	consumerLeaderless absence // of a leader of a consumer
 }
 
 const (
-	comparePeriod = 5 * time.Second // between two comparisons of the copies
-	comparisons   = 4               // in a row that a copy must fail to be bad
-	freshFor      = time.Second     // an answer about the brokers
+	comparePeriod       = 5 * time.Second // interval between replica comparisons
+	comparisons         = 4               // consecutive failed comparisons that mark a replica as bad
+	replicationCacheTTL = time.Second     // how long a snapshot of the brokers is cached
 )
 
-// logCopies asks all brokers how they are; what does not answer is left out.
-func (m *Members) logCopies(ctx context.Context) logCopies {
+// replicationStatus queries all brokers for the state of the log's replicas, omitting brokers that do not respond.
+// The result is cached briefly, and is the zero value if the query fails.
+func (m *Members) replicationStatus(ctx context.Context) logReplication {
 	admin := m.admin.Load()
 	if admin == nil {
-		return logCopies{}
+		return logReplication{}
 	}
 	w := &m.copies
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if time.Since(w.last.at) < freshFor {
+	if time.Since(w.last.at) < replicationCacheTTL {
 		return w.last
 	}
 	meta, err := admin.Meta(ctx)
@@ -66,45 +67,45 @@ func (m *Members) logCopies(ctx context.Context) logCopies {
 	}
 	if err != nil {
 		m.log.Debug("the brokers do not answer", "error", err)
-		return logCopies{}
+		return logReplication{}
 	}
-	s := logCopies{peers: map[string]bool{}, holds: map[string]bool{}, copies: map[string]queue.ReplicaState{}, bad: map[string]string{}, at: time.Now()}
+	s := logReplication{peers: map[string]bool{}, holds: map[string]bool{}, copies: map[string]queue.ReplicaState{}, bad: map[string]string{}, at: time.Now()}
 	for _, o := range m.control.Members() {
 		if p, in := meta.Peer(o.ID); in {
 			s.peers[o.ID] = p.Current && !p.Offline
 		}
 	}
 	for _, server := range servers {
-		s.add(server)
+		s.addServer(server)
 	}
-	for _, b := range w.compare(servers) {
+	for _, b := range w.findBadReplicas(servers) {
 		s.bad[b.Server] = b.Stream + ": " + b.Reason
 	}
-	if m.allAnswered(servers) { // else the leader may only be slow
-		s.unled = w.unled.look(s.leader == "" && meta.Decides(), s.at)
-		s.unnoted = w.unnoted.look(s.notes == "" && meta.Decides(), s.at)
-		s.unread = w.unread.look(s.leader != "" && unread(servers) && meta.Decides(), s.at)
+	if m.allBrokersResponded(servers) { // otherwise the leader may only be slow
+		s.leaderless = w.leaderless.observe(s.leader == "" && meta.Decides(), s.at)
+		s.stateLeaderless = w.stateLeaderless.observe(s.stateLeader == "" && meta.Decides(), s.at)
+		s.consumerLeaderless = w.consumerLeaderless.observe(s.leader != "" && hasLeaderlessConsumer(servers) && meta.Decides(), s.at)
 	}
 	w.last = s
 	return s
 }
 
-// allAnswered says whether the broker of each member that is up is among servers.
-func (m *Members) allAnswered(servers []queue.ServerState) bool {
+// allBrokersResponded reports whether servers includes the broker of every node that is up and not excluded.
+func (m *Members) allBrokersResponded(servers []queue.ServerState) bool {
 	for _, id := range append(m.Up(), m.cfg.Node) {
-		if !m.keptOut(id) && !slices.ContainsFunc(servers, func(s queue.ServerState) bool { return s.Name == id }) {
+		if !m.isBrokerExcluded(id) && !slices.ContainsFunc(servers, func(s queue.ServerState) bool { return s.Name == id }) {
 			return false
 		}
 	}
 	return true
 }
 
-// add takes in what one server holds.
-func (s *logCopies) add(server queue.ServerState) {
+// addServer adds the replicas of one broker to the snapshot.
+func (s *logReplication) addServer(server queue.ServerState) {
 	for _, r := range server.Streams {
 		s.holds[server.Name] = true
 		if r.Stream == queue.StateStream && r.Leads(server.Name) {
-			s.notes = server.Name
+			s.stateLeader = server.Name
 		}
 		if r.Stream != queue.LogStream {
 			continue
@@ -126,9 +127,9 @@ func (s *logCopies) add(server queue.ServerState) {
 	}
 }
 
-// unread says whether nobody leads the position of a reader that the log must have:
-// those who could have died before the others had a copy of it.
-func unread(servers []queue.ServerState) bool {
+// hasLeaderlessConsumer reports whether a required consumer of the log has no leader. That happens when the nodes
+// that held its position die before the position is replicated.
+func hasLeaderlessConsumer(servers []queue.ServerState) bool {
 	led := map[string]bool{}
 	for _, server := range servers {
 		for _, r := range server.Streams {
@@ -143,8 +144,8 @@ func unread(servers []queue.ServerState) bool {
 	return slices.ContainsFunc(queue.Readers(), func(name string) bool { return !led[name] })
 }
 
-// lacking counts the messages that members still have to get until there are want copies.
-func (s logCopies) lacking(want int) int {
+// messagesToReplicate returns the number of messages still to be copied until the log has want complete replicas.
+func (s logReplication) messagesToReplicate(want int) int {
 	most := s.copies[s.leader].Messages
 	n := uint64(want) * most
 	for _, c := range s.copies {
@@ -153,8 +154,9 @@ func (s logCopies) lacking(want int) int {
 	return int(n)
 }
 
-// compare finds bad copies, from what all servers said at the last comparisons.
-func (w *copiesWatch) compare(servers []queue.ServerState) []queue.BadReplica {
+// findBadReplicas adds servers to the history, at most once per comparePeriod, and returns the replicas that
+// failed all recent comparisons.
+func (w *replicaMonitor) findBadReplicas(servers []queue.ServerState) []queue.BadReplica {
 	if time.Since(w.checked) >= comparePeriod {
 		w.history = append(w.history[max(0, len(w.history)-comparisons+1):], servers)
 		w.checked = time.Now()
@@ -162,11 +164,12 @@ func (w *copiesWatch) compare(servers []queue.ServerState) []queue.BadReplica {
 	return queue.BadReplicas(w.history, comparisons)
 }
 
-// absence is since when something is missing; zero: it is there.
+// absence records since when something has been missing. The zero value means that it is present.
 type absence struct{ since time.Time }
 
-// look says for how long something has been missing.
-func (a *absence) look(missing bool, now time.Time) time.Duration {
+// observe records whether the tracked thing is missing at now. It returns how long it has been missing, or 0 if it
+// is present.
+func (a *absence) observe(missing bool, now time.Time) time.Duration {
 	if !missing {
 		a.since = time.Time{}
 		return 0
@@ -177,9 +180,9 @@ func (a *absence) look(missing bool, now time.Time) time.Duration {
 	return max(now.Sub(a.since), 1)
 }
 
-// mayReset gives the first message that a member's bad copy of the log may lack (0:
-// it is not the log's copy that is bad), or says why it must not be thrown away now.
-func (m *Members) mayReset(ctx context.Context, id string) (from uint64, err error) {
+// checkReplicaReset returns an error if the bad replica on node id cannot be discarded safely now. from is the
+// first message that the node's log replica may lack, or 0 if the bad replica belongs to another stream.
+func (m *Members) checkReplicaReset(ctx context.Context, id string) (from uint64, err error) {
 	admin := m.admin.Load()
 	if admin == nil {
 		return 0, errNotUp
@@ -191,7 +194,7 @@ func (m *Members) mayReset(ctx context.Context, id string) (from uint64, err err
 	w := &m.copies
 	w.mu.Lock()
 	bad := queue.BadReplicas(w.history, comparisons)
-	w.history = nil // what is made anew is judged anew
+	w.history = nil // a rebuilt replica is judged afresh
 	w.mu.Unlock()
 	for _, b := range bad {
 		if b.Server == id && b.Stream == queue.LogStream {
@@ -203,10 +206,9 @@ func (m *Members) mayReset(ctx context.Context, id string) (from uint64, err err
 
 var errNotUp = doc.Errorf(doc.Unavailable, "the document log is not up yet; try again in a moment")
 
-// logRoom gives the bytes that the log may have on this member's disk; 0: its
-// broker is not up.
-func (m *Members) logRoom() uint64 {
-	b := m.running()
+// logCapacity returns the bytes available to the log on this node's disk, or 0 if the broker is not running.
+func (m *Members) logCapacity() uint64 {
+	b := m.currentBroker()
 	if b == nil {
 		return 0
 	}
@@ -217,11 +219,11 @@ func (m *Members) logRoom() uint64 {
 	return s.Max
 }
 
-// leastRoom gives the bytes that the log may have on the smallest of the disks.
-func (m *Members) leastRoom() int64 {
-	least := m.logRoom()
-	for _, o := range m.others() {
-		if h, up := m.known.of(o.ID); up && h.LogRoom > 0 {
+// minLogCapacity returns the smallest log capacity, in bytes, of the reachable nodes.
+func (m *Members) minLogCapacity() int64 {
+	least := m.logCapacity()
+	for _, o := range m.otherNodes() {
+		if h, up := m.peerStatuses.get(o.ID); up && h.LogRoom > 0 {
 			least = min(least, h.LogRoom)
 		}
 	}

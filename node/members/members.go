@@ -1,10 +1,9 @@
-// Package members owns this machine's place among the members of its cluster: the
-// control plane that they share, what it knows of the others and they of it, its
-// broker among theirs, and, while it leads, bringing all of them to their goal. It
-// guarantees that a member that joins never begins a cluster of its own, that
-// nobody is taken out before what only it has is elsewhere, and that work which one
-// member does for all is refused once another one leads. What is to be done next is
-// decided by package plan; documents are none of its business.
+// Package members manages this node's cluster membership: the shared control plane, the exchange of status with
+// other nodes, the local broker's routes and, on the leader, reconciling all nodes towards the desired state.
+//
+// It guarantees that a joining node never bootstraps its own cluster, that no node is removed before the data that
+// only it holds is replicated, and that writes of a leader task are rejected once another node leads. Package plan
+// decides the next action. This package does not handle documents.
 package members
 
 import (
@@ -25,108 +24,108 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// Config says who this member is and how it is reached.
+// Config holds this node's identity, addresses and callbacks.
 type Config struct {
-	Dir     string // data folder of the node
-	Node    string // ID of this member
-	Cluster string // ID of its cluster, as far as the data folder knows it
+	Dir     string // data directory of the node
+	Node    string // ID of this node
+	Cluster string // cluster ID as stored in the data directory
 	Version string
 	Address Address
 	Join    string // comma-separated addresses (host:port) of the nodes to join at the first start
-	Token   string // that lets this machine in
-	Workers int    // documents that it reads at the same time
+	Token   string // join token
+	Workers int    // number of documents processed concurrently
 
-	// HolderPatience is for how long the members that have the document log may be away
-	// before a new one is made; 0: three minutes.
+	// HolderPatience is how long the nodes that hold the document log may be unreachable before a new log is
+	// created. Zero means three minutes, or one minute for a short log.
 	HolderPatience time.Duration
 
-	// End ends this process, because only a new one can go on.
+	// End terminates the process after a failure that only a restart can fix.
 	End func(why error)
-	// Removed is told that the cluster keeps this member out.
+	// Removed is called when the cluster has removed this node.
 	Removed func(why error)
-	// Changed is told that where this member stands may have changed.
+	// Changed is called when this node's membership state may have changed.
 	Changed func()
 	Logger  *slog.Logger
 }
 
-// Log is the document log, as far as its copies are concerned.
+// Log is the part of the document log that replica management needs.
 type Log interface {
-	Up() bool                            // it can be appended to
-	Applied() uint64                     // how far this member knows it
-	Reach(context.Context, uint64) error // waits until this member knows it so far
-	Healthy(context.Context) error       // whether this member can write to it
+	Up() bool                            // whether the log accepts appends
+	Applied() uint64                     // last sequence number that this node has applied
+	Reach(context.Context, uint64) error // waits until this node has applied the sequence number
+	Healthy(context.Context) error       // nil if this node can write to the log
 	SetMaxBytes(context.Context, int64) error
 	SetReplicas(ctx context.Context, n int, leaving []string) error
-	Recall(ctx context.Context, seq uint64) error // hands out again what readers may have been led past
-	Known() bool                                  // this member has worked with a log before
+	Recall(ctx context.Context, seq uint64) error // redelivers messages that consumers may have skipped
+	Known() bool                                  // whether this node has used a log before
 }
 
-// Work is what this member reads now.
+// Work describes the documents that this node is processing.
 type Work interface {
-	Busy() int         // workers
-	Reading() []doc.ID // documents; never nil
+	Busy() int         // number of busy workers
+	Reading() []doc.ID // documents in progress; never nil
 }
 
-// Readiness is how the parts of this member are.
+// Readiness tracks the health of this node's components.
 type Readiness interface {
 	Set(part, state, detail string) (changed bool)
 	Works(part string) bool
 	Missing() []string
 }
 
-// Parts of a member that this package looks after.
+// Components whose readiness this package reports.
 const (
 	PartBroker = "broker"
 	PartLog    = "document log"
 )
 
-// States of a part.
+// Readiness states of a component.
 const (
-	works  = "ok"
-	down   = "down"
-	behind = "behind" // works, and what it holds is not all up to date
+	partOK     = "ok"
+	partDown   = "down"
+	partBehind = "behind" // working, but some replicas lag
 )
 
-// Appliance is what the others see of this member, beside its place among them.
+// Appliance holds the components of this node whose state is reported to other nodes.
 type Appliance struct {
-	Copies *copies.Copies                   // of originals and records, on the disks of members
-	Bucket func() (waiting int, why string) // objects that wait for the bucket, and why it cannot be used; nil: there is none
+	Copies *copies.Copies                   // replication of originals and records across the nodes' disks
+	Bucket func() (waiting int, why string) // objects awaiting upload, and why the bucket is unavailable; nil without a bucket
 	Log    Log
 	Work   Work
 	Ready  Readiness
-	// Workers gives the machines that only read documents, and ask this member for them.
+	// Workers returns the remote workers that fetch documents from this node.
 	Workers func() []doc.WorkerMachine
 }
 
-// Members is this member among the others. Its methods may be called from any
-// goroutine, those that need an Appliance after Meet.
+// Members manages this node's membership of the cluster. Its methods are safe for concurrent use. Methods that
+// need an Appliance may be called only after Meet.
 type Members struct {
-	cfg     Config
-	log     *slog.Logger
-	control *cluster.Cluster
-	has     Appliance
-	started time.Time
-	route   string // host:port where the broker listens for those of other members
+	cfg       Config
+	log       *slog.Logger
+	control   *cluster.Cluster
+	appliance Appliance
+	started   time.Time
+	route     string // host:port on which the broker listens for other brokers
 
-	known      *known // of the other members
-	copies     copiesWatch
-	reconciler *plan.Reconciler
-	copying    plan.Pace // of copies of the log that are being made
-	spreading  plan.Pace // of those of files
-	alarms     atomic.Pointer[[]doc.Alarm]
+	peerStatuses *peerStatusCache // latest status of the other nodes
+	copies       replicaMonitor
+	reconciler   *plan.Reconciler
+	logProgress  plan.ETA // progress of log replication
+	fileProgress plan.ETA // progress of file replication
+	alarms       atomic.Pointer[[]doc.Alarm]
 
-	mu     sync.Mutex // of broker and routed
-	broker *broker.Broker
-	routed []broker.Peer
-	stands chan struct{}               // where this member stands may have changed
-	admin  atomic.Pointer[queue.Admin] // of all members' brokers; nil until this one's is up
-	behind atomic.Pointer[string]      // in what this broker's copies are behind
-	care   care
+	mu           sync.Mutex // guards broker and routed
+	broker       *broker.Broker
+	routed       []broker.Peer
+	stateChanged chan struct{}               // signalled when this node's state may have changed
+	admin        atomic.Pointer[queue.Admin] // administers all brokers; nil until the local broker is up
+	behind       atomic.Pointer[string]      // describes the lag of the local broker's replicas
+	health       brokerHealth
 }
 
-// Open joins a cluster when that was asked for, and opens the control plane.
+// Open joins a cluster if cfg.Join is set, and opens the control plane.
 func Open(ctx context.Context, cfg Config) (*Members, error) {
-	m := &Members{cfg: cfg, log: cfg.Logger.With("component", "members"), known: newKnown(), started: time.Now().UTC(), stands: make(chan struct{}, 1)}
+	m := &Members{cfg: cfg, log: cfg.Logger.With("component", "members"), peerStatuses: newPeerStatusCache(), started: time.Now().UTC(), stateChanged: make(chan struct{}, 1)}
 	m.reconciler = plan.NewReconciler(actions{m}, m.log)
 	if err := m.openControl(ctx); err != nil {
 		return nil, err
@@ -134,20 +133,20 @@ func Open(ctx context.Context, cfg Config) (*Members, error) {
 	return m, nil
 }
 
-// Control is the control plane.
+// Control returns the control plane.
 func (m *Members) Control() *cluster.Cluster { return m.control }
 
-// ClusterID is the cluster that this member belongs to.
+// ClusterID returns the ID of this node's cluster.
 func (m *Members) ClusterID() string { return m.control.ClusterID() }
 
-// handOver bounds how long a stop waits for another member to lead.
-const handOver = 3 * time.Second
+// handOverTimeout limits how long Close waits for another node to take over leadership.
+const handOverTimeout = 3 * time.Second
 
-// Close ends this member's part in the control plane. Others need not wait for the
-// silence of one that leads.
+// Close shuts down this node's control plane. A leader first transfers leadership, so that the other nodes need
+// not wait for an election timeout.
 func (m *Members) Close(ctx context.Context) error {
 	if m.control.Leads() && len(m.control.Voters()) > 1 {
-		ctx, cancel := context.WithTimeout(ctx, handOver)
+		ctx, cancel := context.WithTimeout(ctx, handOverTimeout)
 		defer cancel()
 		if err := m.control.HandOver(ctx); err != nil {
 			m.log.Warn("no other member took over the lead", "error", err)
@@ -156,59 +155,58 @@ func (m *Members) Close(ctx context.Context) error {
 	return m.control.Close()
 }
 
-// Meet lets the other members see this one, and asks them how they are until stop is
-// called.
+// Meet starts serving this node's status to other nodes, and polls theirs until stop is called.
 func (m *Members) Meet(a Appliance) (stop func()) {
-	m.has = a
-	m.serve()
+	m.appliance = a
+	m.registerPeerRoutes()
 	asking := background.New()
-	asking.Every(askPeriod, m.askOthers)
+	asking.Every(pollPeriod, m.pollPeers)
 	return asking.Stop
 }
 
-// Start follows what is said about members and, while this one leads, brings them to
-// their goal, until stop is called. It needs the broker, and not the log: that may
-// not come up without it.
+// Start watches membership changes and, while this node leads, reconciles the cluster, until stop is called. It
+// requires the broker but not the log, because the log may need reconciliation to come up.
 func (m *Members) Start() (stop func()) {
 	g := background.New()
 	changed, cancel := m.control.Watch("member")
-	g.Go(m.follow)
-	g.Go(m.tellStanding)
+	g.Go(m.watchControlPlane)
+	g.Go(m.notifyStateChanges)
 	g.Go(func(ctx context.Context) { m.reconciler.Run(ctx, changed) })
-	g.Every(alarmPeriod, m.lookForAlarms)
+	g.Every(alarmPeriod, m.refreshAlarms)
 	return func() { g.Stop(); cancel() }
 }
 
-// tellStanding tells that where this member stands may have changed. Whoever is told may
-// take its time: one that drains ends its work first.
-func (m *Members) tellStanding(ctx context.Context) {
+// notifyStateChanges calls Config.Changed whenever this node's state may have changed, until ctx is done. The
+// callback may block: a draining node finishes its work first.
+func (m *Members) notifyStateChanges(ctx context.Context) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-m.stands:
+		case <-m.stateChanged:
 			m.cfg.Changed()
 		}
 	}
 }
 
-// follow follows the control plane until ctx ends.
-func (m *Members) follow(ctx context.Context) {
+// watchControlPlane applies membership changes to the broker and to file replication, and reports this node's
+// removal, until ctx is done.
+func (m *Members) watchControlPlane(ctx context.Context) {
 	changed, cancel := m.control.Watch("")
 	defer cancel()
-	tick := time.NewTicker(askPeriod)
+	tick := time.NewTicker(pollPeriod)
 	defer tick.Stop()
 	removed, joins := m.control.Removed(), m.Standing() == doc.MemberJoining
 	for {
 		m.rejoinBrokers(ctx)
-		m.tellMembers()
+		m.propagateMembership()
 		select {
-		case m.stands <- struct{}{}:
-		default: // it will be looked at
+		case m.stateChanged <- struct{}{}:
+		default: // a notification is already pending
 		}
-		if joins && m.arrived(ctx) {
+		if joins && m.joinComplete(ctx) {
 			joins = false
-			m.log.Info("joined", "cluster", m.ClusterID(), "members", len(m.others())+1)
+			m.log.Info("joined", "cluster", m.ClusterID(), "members", len(m.otherNodes())+1)
 		}
 		select {
 		case <-ctx.Done():
@@ -222,15 +220,15 @@ func (m *Members) follow(ctx context.Context) {
 	}
 }
 
-// arrived says whether this member counts: from three members on, any one of them may fail
-// then, and the others go on. Files may still be on their way.
-func (m *Members) arrived(ctx context.Context) bool {
+// joinComplete reports whether this node is active and the log has all its replicas, so that a cluster of three or
+// more nodes survives the failure of any one. File replication may still be in progress.
+func (m *Members) joinComplete(ctx context.Context) bool {
 	if m.Standing() != doc.MemberActive {
 		return false
 	}
-	ctx, cancel := context.WithTimeout(ctx, askPeriod)
+	ctx, cancel := context.WithTimeout(ctx, pollPeriod)
 	defer cancel()
-	log, stay := m.logCopies(ctx), 0
+	log, stay := m.replicationStatus(ctx), 0
 	for _, o := range m.control.Members() {
 		if o.State == cluster.Active || o.State == cluster.Draining {
 			stay++
@@ -240,24 +238,24 @@ func (m *Members) arrived(ctx context.Context) bool {
 	return want == 1 || log.replicas == want && log.settled
 }
 
-// Standing is where this member stands.
+// Standing returns this node's membership state.
 func (m *Members) Standing() doc.MemberState {
 	self, ok := m.control.Member(m.cfg.Node)
 	if !ok {
-		return doc.MemberActive // before its first entry
+		return doc.MemberActive // not yet recorded in the control plane
 	}
 	return doc.MemberState(self.State)
 }
 
-// others gives the members beside this one that are not removed.
-func (m *Members) others() []cluster.Member {
+// otherNodes returns all nodes except this node and removed nodes.
+func (m *Members) otherNodes() []cluster.Member {
 	return slices.DeleteFunc(m.control.Members(), func(o cluster.Member) bool {
 		return o.ID == m.cfg.Node || o.State == cluster.Removed
 	})
 }
 
-// Alone says that this member has no others.
-func (m *Members) Alone() bool { return len(m.others()) == 0 }
+// Alone reports whether this node is the only one in the cluster.
+func (m *Members) Alone() bool { return len(m.otherNodes()) == 0 }
 
-// Leader gives the ID of the member that leads; "" while none is known.
+// Leader returns the ID of the leader, or "" if it is unknown.
 func (m *Members) Leader() string { return m.control.Status().Leader }

@@ -9,11 +9,11 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Holders gives the members that keep copies of originals and records.
+// Holders returns the nodes that store replicas of originals and records.
 func (m *Members) Holders() []copies.Member {
 	var out []copies.Member
 	all := m.control.Members()
-	lost := slices.ContainsFunc(all, givenUp)
+	lost := slices.ContainsFunc(all, wasForceRemoved)
 	for _, o := range all {
 		if o.State == cluster.Active || o.State == cluster.Draining || o.State == cluster.Leaving {
 			out = append(out, copies.Member{ID: o.ID, Name: o.Name, Up: m.isUp(o.ID), Leaving: o.State == cluster.Leaving, Came: !o.Founder && !lost})
@@ -22,30 +22,31 @@ func (m *Members) Holders() []copies.Member {
 	return out
 }
 
-// givenUp says whether a member was removed with what only it had: what others shared with
-// it may be on one disk since.
-func givenUp(o cluster.Member) bool { return o.State == cluster.Removed && o.GivenUp }
+// wasForceRemoved reports whether o was removed without copying its data first. Files that were replicated to o
+// may then have only one replica left.
+func wasForceRemoved(o cluster.Member) bool { return o.State == cluster.Removed && o.GivenUp }
 
-// extentOf says how far what a member has is copied, as far as it said so a moment ago.
-func (m *Members) extentOf(id string) copies.Extent {
-	own := m.has.Copies.Extent()
+// fileReplicationOf returns the file replication progress that a node last reported, or the zero value if the node
+// is unreachable.
+func (m *Members) fileReplicationOf(id string) copies.Extent {
+	own := m.appliance.Copies.Extent()
 	if id == m.cfg.Node {
 		return own
 	}
-	h, up := m.known.of(id)
+	h, up := m.peerStatuses.get(id)
 	switch {
 	case !up:
 		return copies.Extent{}
-	case h.Extent.Set == "" && !h.Copies.Round.IsZero(): // a version that does not say how far it is compares at its start, too
-		return copies.Extent{Set: own.Set, Whole: h.Copies.Due == 0, Spare: m.has.Copies.Placed(id), Due: h.Copies.Due}
+	case h.Extent.Set == "" && !h.Copies.Round.IsZero(): // older versions report no progress, but also compare replicas at start
+		return copies.Extent{Set: own.Set, Whole: h.Copies.Due == 0, Spare: m.appliance.Copies.Placed(id), Due: h.Copies.Due}
 	}
 	return h.Extent
 }
 
-// addExtents says how far the files are copied to the members of today: as far as the one is
-// that has most left. Who does not answer, or sees other members, may lack anything. The
-// files count as whole only when every member has also recorded that the others' are.
-func (m *Members) addExtents(v *doc.ClusterView) {
+// addFileReplication fills in v the progress of file replication across the current nodes, taken from the node
+// with the most bytes left. A node that is unreachable or sees a different membership may lack any file.
+// Replication counts as complete only when every node has also recorded that the other nodes are complete.
+func (m *Members) addFileReplication(v *doc.ClusterView) {
 	var keep []string
 	for _, x := range v.Members {
 		if x.State == doc.MemberActive || x.State == doc.MemberDraining {
@@ -61,7 +62,7 @@ func (m *Members) addExtents(v *doc.ClusterView) {
 		if x.State == doc.MemberJoining || x.State == doc.MemberRemoved {
 			continue
 		}
-		e := m.extentOf(x.ID)
+		e := m.fileReplicationOf(x.ID)
 		x.CopiesDue = e.Due
 		all.Due += e.Due
 		all.Whole = all.Whole && e.Whole && e.Set == set && len(e.Unconfirmed) == 0
@@ -70,12 +71,12 @@ func (m *Members) addExtents(v *doc.ClusterView) {
 		if left, most := e.Bytes-e.Copied, all.Bytes-all.Copied; left > most || left == most && e.Bytes > all.Bytes {
 			all.Bytes, all.Copied = e.Bytes, e.Copied
 		}
-		if o, _ := m.control.Member(x.ID); len(keep) > 1 && m.has.Bucket == nil && !m.spare(o, e) {
+		if o, _ := m.control.Member(x.ID); len(keep) > 1 && m.appliance.Bucket == nil && !m.filesReplicated(o, e) {
 			x.Needed = "files are"
 		}
 	}
 	for i := range v.Members {
-		if x := &v.Members[i]; len(keep) > 1 && m.has.Bucket == nil && slices.Contains(unconfirmed, x.ID) {
+		if x := &v.Members[i]; len(keep) > 1 && m.appliance.Bucket == nil && slices.Contains(unconfirmed, x.ID) {
 			x.Needed = "files are"
 		}
 	}
@@ -87,32 +88,31 @@ func (m *Members) addExtents(v *doc.ClusterView) {
 	}
 }
 
-// spare says whether all files that a member has are known to be on another one, too.
-func (m *Members) spare(o cluster.Member, e copies.Extent) bool {
-	return e.Spare || m.has.Copies.Placed(o.ID) && (!o.Founder || e.Set == "")
+// filesReplicated reports whether every file on node o is known to be on another node too.
+func (m *Members) filesReplicated(o cluster.Member, e copies.Extent) bool {
+	return e.Spare || m.appliance.Copies.Placed(o.ID) && (!o.Founder || e.Set == "")
 }
 
-// mostCopies is how many copies of an object there are when there are as many
-// members.
-const mostCopies = 3
+// maxFileReplicas is the number of replicas of an object, given enough nodes.
+const maxFileReplicas = 3
 
-// copiesView says how this member's copies are.
+// copiesView returns this node's file replication status.
 func (m *Members) copiesView() doc.CopiesView {
-	s, e := m.has.Copies.Status(), m.has.Copies.Extent()
+	s, e := m.appliance.Copies.Status(), m.appliance.Copies.Extent()
 	v := doc.CopiesView{
-		Kind: "files", Damaged: s.Damaged, Want: min(mostCopies, len(m.Holders())), Whole: e.Whole, Due: e.Due, Bytes: e.Bytes, Copied: e.Copied, Checked: s.Checked, Healed: s.Healed, Round: s.Finished,
+		Kind: "files", Damaged: s.Damaged, Want: min(maxFileReplicas, len(m.Holders())), Whole: e.Whole, Due: e.Due, Bytes: e.Bytes, Copied: e.Copied, Checked: s.Checked, Healed: s.Healed, Round: s.Finished,
 	}
-	if m.has.Bucket != nil {
+	if m.appliance.Bucket != nil {
 		v.Kind = "s3"
-		v.Waiting, v.Away = m.has.Bucket()
+		v.Waiting, v.Away = m.appliance.Bucket()
 	}
 	return v
 }
 
-// safeWithout gives the share of what a member keeps that the others keep, too,
-// and what is missing while it is not all.
-func (m *Members) safeWithout(ctx context.Context, id string) (share float64, why string) {
-	d, err := m.has.Copies.Drained(ctx, id)
+// drainProgress returns the fraction of a node's files that other nodes also hold and, while that is below 1, a
+// description of what is missing.
+func (m *Members) drainProgress(ctx context.Context, id string) (share float64, why string) {
+	d, err := m.appliance.Copies.Drained(ctx, id)
 	switch {
 	case err != nil:
 		return 0, err.Error()

@@ -15,116 +15,120 @@ import (
 )
 
 const (
-	askPeriod   = time.Second            // between two looks at each other member
-	askPatience = 900 * time.Millisecond // for one answer
-	upFor       = 3 * time.Second        // after an answer a member counts as up
-	maxVitals   = 1 << 20                // bytes
+	pollPeriod     = time.Second            // interval between status polls of each node
+	pollTimeout    = 900 * time.Millisecond // for one status request
+	livenessWindow = 3 * time.Second        // how long a node counts as up after a response
+	maxVitals      = 1 << 20                // bytes
 )
 
-// vitals is what a member tells the others of itself.
+// vitals is the status that a node reports to other nodes.
 type vitals struct {
 	Ready     bool              `json:"ready"`
 	Missing   []string          `json:"missing"`
-	Behind    string            `json:"behind,omitempty"` // in what its broker's copies are behind, if they are
+	Behind    string            `json:"behind,omitempty"` // describes the lag of the broker's replicas, if any
 	Version   string            `json:"version"`
 	Workers   int               `json:"workers"`
 	Busy      int               `json:"busy"`
-	Reading   []doc.ID          `json:"reading"` // null: a version that does not say
+	Reading   []doc.ID          `json:"reading"` // null in versions that do not report it
 	DiskUsed  int64             `json:"disk_used"`
 	DiskFree  int64             `json:"disk_free"`
 	CertUntil time.Time         `json:"cert_until"`
 	IndexSeq  uint64            `json:"index_seq"`
 	Copies    doc.CopiesView    `json:"copies"`
-	Extent    copies.Extent     `json:"extent"` // how far what it has is copied; without Set: a version that does not say
+	Extent    copies.Extent     `json:"extent"` // file replication progress; Set is empty in versions that do not report it
 	LogWorks  bool              `json:"log_works"`
-	LogRoom   uint64            `json:"log_room"`       // bytes that the log may have on its disk; 0: not known
-	Goal      string            `json:"goal,omitempty"` // of the member that leads
+	LogRoom   uint64            `json:"log_room"`       // bytes available to the log on the node's disk; 0: unknown
+	Goal      string            `json:"goal,omitempty"` // set by the leader
 	Steps     []doc.ClusterStep `json:"steps,omitempty"`
 	Now       time.Time         `json:"now"`
-	// Machines only read documents, and ask this member for them.
+	// Machines lists the remote workers that fetch documents from this node.
 	Machines []doc.WorkerMachine `json:"machines,omitempty"`
 }
 
-// heard is the last answer of a member.
-type heard struct {
+// peerStatus is the latest status response of another node.
+type peerStatus struct {
 	vitals
 	at   time.Time
-	skew time.Duration // its clock against ours
+	skew time.Duration // offset of the node's clock from the local clock
 }
 
-// known is how the other members are.
-type known struct {
-	mu    sync.Mutex
-	last  map[string]heard // by node ID
-	asked bool             // everybody was asked at least once
+// peerStatusCache holds the latest status of each other node.
+type peerStatusCache struct {
+	mu     sync.Mutex
+	last   map[string]peerStatus // by node ID
+	polled bool                  // every node has been polled at least once
 }
 
-func newKnown() *known { return &known{last: map[string]heard{}} }
+func newPeerStatusCache() *peerStatusCache { return &peerStatusCache{last: map[string]peerStatus{}} }
 
-// of gives the last answer of a member, and whether it came a moment ago.
-func (k *known) of(id string) (heard, bool) {
+// get returns the latest status of a node and whether it is recent enough for the node to count as up.
+func (k *peerStatusCache) get(id string) (peerStatus, bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	h, ok := k.last[id]
-	return h, ok && time.Since(h.at) < upFor
+	return h, ok && time.Since(h.at) < livenessWindow
 }
 
-func (k *known) hear(id string, h heard) {
+func (k *peerStatusCache) set(id string, h peerStatus) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.last[id] = h
 }
 
-func (k *known) begun() bool {
+// hasPolled reports whether the first round of polls has finished.
+func (k *peerStatusCache) hasPolled() bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	return k.asked
+	return k.polled
 }
 
-// keepOnly forgets members that are gone.
-func (k *known) keepOnly(ids []string) {
+// keepOnly drops the status of nodes that are not in ids and marks a round of polls as finished.
+func (k *peerStatusCache) keepOnly(ids []string) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.asked = true
-	maps.DeleteFunc(k.last, func(id string, _ heard) bool { return !slices.Contains(ids, id) })
+	k.polled = true
+	maps.DeleteFunc(k.last, func(id string, _ peerStatus) bool { return !slices.Contains(ids, id) })
 }
 
-// isUp says whether a member answered a moment ago; this one always does. Before
-// anybody was asked, all are thought to be up.
+// isUp reports whether a node responded recently. This node is always up, and so is every node until the first
+// round of polls has finished.
 func (m *Members) isUp(id string) bool {
-	_, up := m.known.of(id)
-	return id == m.cfg.Node || up || !m.known.begun()
+	_, up := m.peerStatuses.get(id)
+	return id == m.cfg.Node || up || !m.peerStatuses.hasPolled()
 }
 
-// Up gives the other members that answer.
-func (m *Members) Up() []string { return m.answering(func(cluster.Member, heard) bool { return true }) }
+// Up returns the IDs of the other nodes that are reachable.
+func (m *Members) Up() []string {
+	return m.reachableNodes(func(cluster.Member, peerStatus) bool { return true })
+}
 
-// Idle gives the other members that have a worker free to read pages.
+// Idle returns the IDs of the other active nodes that have a worker free for OCR.
 func (m *Members) Idle() []string {
-	return m.answering(func(o cluster.Member, h heard) bool {
+	return m.reachableNodes(func(o cluster.Member, h peerStatus) bool {
 		return o.State == cluster.Active && slices.Contains(o.Skills, skillOCR) && h.Busy < h.Workers
 	})
 }
 
-func (m *Members) answering(ok func(cluster.Member, heard) bool) []string {
+// reachableNodes returns the IDs of the other nodes that are up and satisfy ok.
+func (m *Members) reachableNodes(ok func(cluster.Member, peerStatus) bool) []string {
 	var out []string
-	for _, o := range m.others() {
-		if h, up := m.known.of(o.ID); up && ok(o, h) {
+	for _, o := range m.otherNodes() {
+		if h, up := m.peerStatuses.get(o.ID); up && ok(o, h) {
 			out = append(out, o.ID)
 		}
 	}
 	return out
 }
 
-// Reading gives a function that says whether some member reads a document now. One of a
-// version that does not say what it reads may read any document while it is busy.
+// Reading returns a function that reports whether any node is processing a document. While a node whose version
+// does not report its documents is busy, the function returns true for every document.
 func (m *Members) Reading() func(doc.ID) bool {
 	reads, unknown := map[doc.ID]bool{}, false
-	for _, id := range m.has.Work.Reading() {
+	for _, id := range m.appliance.Work.Reading() {
 		reads[id] = true
 	}
-	for _, o := range m.others() {
-		h, up := m.known.of(o.ID)
+	for _, o := range m.otherNodes() {
+		h, up := m.peerStatuses.get(o.ID)
 		if !up {
 			continue
 		}
@@ -136,51 +140,53 @@ func (m *Members) Reading() func(doc.ID) bool {
 	return func(id doc.ID) bool { return unknown || reads[id] }
 }
 
-// askOthers looks how the other members are, and tells those who work with them.
-func (m *Members) askOthers(ctx context.Context) {
+// pollPeers fetches the status of all other nodes concurrently, and then updates file replication and the broker's
+// routes.
+func (m *Members) pollPeers(ctx context.Context) {
 	var wg sync.WaitGroup
 	var ids []string
-	for _, o := range m.others() {
+	for _, o := range m.otherNodes() {
 		ids = append(ids, o.ID)
 		wg.Go(func() {
-			h, err := m.askVitals(ctx, o.ID)
+			h, err := m.fetchVitals(ctx, o.ID)
 			if err != nil {
 				m.log.Debug("a member does not answer", "member", o.Name, "error", err)
 				return
 			}
-			m.known.hear(o.ID, h)
-			if err := m.has.Copies.Confirm(o.ID, h.Extent); err != nil {
+			m.peerStatuses.set(o.ID, h)
+			if err := m.appliance.Copies.Confirm(o.ID, h.Extent); err != nil {
 				m.log.Warn("cannot record the replication state of a node; retrying", "member", o.Name, "error", err)
 			}
 		})
 	}
 	wg.Wait()
-	m.known.keepOnly(ids)
-	m.tellMembers()
+	m.peerStatuses.keepOnly(ids)
+	m.propagateMembership()
 }
 
-func (m *Members) askVitals(ctx context.Context, id string) (heard, error) {
-	ctx, cancel := context.WithTimeout(ctx, askPatience)
+// fetchVitals requests the status of a node and estimates its clock skew.
+func (m *Members) fetchVitals(ctx context.Context, id string) (peerStatus, error) {
+	ctx, cancel := context.WithTimeout(ctx, pollTimeout)
 	defer cancel()
 	from := time.Now()
 	var v vitals
 	if err := m.Get(ctx, id, "/vitals", maxVitals, &v); err != nil {
-		return heard{}, err
+		return peerStatus{}, err
 	}
 	now := time.Now()
 	middle := from.Add(now.Sub(from) / 2)
-	return heard{vitals: v, at: now, skew: v.Now.Sub(middle)}, nil
+	return peerStatus{vitals: v, at: now, skew: v.Now.Sub(middle)}, nil
 }
 
-// vitals says how this member is.
-func (m *Members) vitals() vitals {
-	missing := m.has.Ready.Missing()
+// localVitals returns this node's current status.
+func (m *Members) localVitals() vitals {
+	missing := m.appliance.Ready.Missing()
 	v := vitals{
 		Ready: len(missing) == 0, Missing: missing, Version: m.cfg.Version,
-		Workers: m.cfg.Workers, Busy: m.has.Work.Busy(), Reading: m.has.Work.Reading(),
-		CertUntil: m.control.Status().CertUntil, IndexSeq: m.has.Log.Applied(),
-		Copies: m.copiesView(), Extent: m.has.Copies.Extent(), LogWorks: m.has.Ready.Works(PartLog), LogRoom: m.logRoom(), Now: time.Now().UTC(),
-		Machines: m.has.Workers(),
+		Workers: m.cfg.Workers, Busy: m.appliance.Work.Busy(), Reading: m.appliance.Work.Reading(),
+		CertUntil: m.control.Status().CertUntil, IndexSeq: m.appliance.Log.Applied(),
+		Copies: m.copiesView(), Extent: m.appliance.Copies.Extent(), LogWorks: m.appliance.Ready.Works(PartLog), LogRoom: m.logCapacity(), Now: time.Now().UTC(),
+		Machines: m.appliance.Workers(),
 	}
 	var st syscall.Statfs_t
 	if syscall.Statfs(m.cfg.Dir, &st) == nil {
@@ -194,13 +200,13 @@ func (m *Members) vitals() vitals {
 	return v
 }
 
-// Handle answers the other members at a path of their port.
+// Handle registers a handler for requests from other nodes on the peer port.
 func (m *Members) Handle(pattern string, h http.Handler) { m.control.Handle(pattern, h) }
 
-// serve answers the other members, when everything that an answer needs is there: also
-// what hears of objects that they store here.
-func (m *Members) serve() {
-	m.Handle("/blobs/", m.has.Copies.Handler())
-	m.Handle("GET /vitals", http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { Answer(w, m.vitals()) }))
+// registerPeerRoutes registers the blob, status and reset handlers on the peer port. Call it only once their
+// dependencies are ready, including the listener for objects that other nodes store here.
+func (m *Members) registerPeerRoutes() {
+	m.Handle("/blobs/", m.appliance.Copies.Handler())
+	m.Handle("GET /vitals", http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { Answer(w, m.localVitals()) }))
 	m.Handle("POST /reset", http.HandlerFunc(m.serveReset))
 }

@@ -10,88 +10,91 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// A log that only absent members have is replaced by a new one (see package plan). What
-// those members hold must not meet it: their broker would hand out the old log, and then
-// delete it with what nobody else has. So the others keep their brokers out, until each
-// has put its files aside and begun anew.
+// If only unreachable nodes hold the log, it is replaced by a new log (see package plan). The old replicas must
+// not join the new log: their broker would deliver the old log and then delete it, including data that no other
+// node has. So the remaining nodes exclude those brokers until each has moved its files aside and restarted empty.
 
-// A short log is made anew in seconds. Then it is not worth waiting longer for a machine that
-// has it than such a machine takes to start again.
+// A short log is rebuilt in seconds, so it is not worth waiting for a node that holds it for longer than a restart
+// takes.
 const (
-	shortLog      = 50_000 // messages
-	shortPatience = time.Minute
+	shortLogMessages      = 50_000 // messages
+	shortLogHolderTimeout = time.Minute
 )
 
-// holderPatience is for how long the members that have the log may be away; 0: as long as is
-// usual.
-func (m *Members) holderPatience() time.Duration {
-	if m.cfg.HolderPatience == 0 && m.heard() <= shortLog {
-		return shortPatience
+// logHolderTimeout returns how long the nodes that hold the log may be unreachable before the log is recreated, or
+// 0 for the default.
+func (m *Members) logHolderTimeout() time.Duration {
+	if m.cfg.HolderPatience == 0 && m.highestAppliedSeq() <= shortLogMessages {
+		return shortLogHolderTimeout
 	}
 	return m.cfg.HolderPatience
 }
 
-// heard is how far any member, also one that is away now, has known the log.
-func (m *Members) heard() uint64 {
-	heard := m.has.Log.Applied()
-	for _, o := range m.others() {
-		h, _ := m.known.of(o.ID)
+// highestAppliedSeq returns the highest log sequence number that any node has reported as applied, including nodes
+// that are now unreachable.
+func (m *Members) highestAppliedSeq() uint64 {
+	heard := m.appliance.Log.Applied()
+	for _, o := range m.otherNodes() {
+		h, _ := m.peerStatuses.get(o.ID)
 		heard = max(heard, h.IndexSeq)
 	}
 	return heard
 }
 
-// keptOut says whether the brokers of others do not talk to that of a member.
-func (m *Members) keptOut(id string) bool {
+// isBrokerExcluded reports whether the other brokers refuse connections with the broker of node id.
+func (m *Members) isBrokerExcluded(id string) bool {
 	o, ok := m.control.Member(id)
 	return ok && o.Broker != cluster.BrokerMeets
 }
 
-func (m *Members) setBroker(ctx context.Context, id string, state cluster.BrokerState) error {
+func (m *Members) setBrokerState(ctx context.Context, id string, state cluster.BrokerState) error {
 	return m.control.Update(ctx, id, func(o *cluster.Member) error { o.Broker = state; return nil })
 }
 
-// renewLog makes a new log, without those who do not answer. Where only the notes or
-// positions of its readers are gone, these alone are made anew, and nobody has to be kept out.
-func (m *Members) renewLog(ctx context.Context) error {
-	if m.logCopies(ctx).leader != "" {
-		return m.makeLog(ctx, 0)
+// recreateLog creates a new log and excludes the brokers of unreachable nodes. If only the consumers' state or
+// positions are lost, it recreates just those and excludes no broker.
+func (m *Members) recreateLog(ctx context.Context) error {
+	if m.replicationStatus(ctx).leader != "" {
+		return m.createLogStreams(ctx, 0)
 	}
-	for _, o := range m.others() {
-		if _, up := m.known.of(o.ID); up || o.Broker != cluster.BrokerMeets {
+	for _, o := range m.otherNodes() {
+		if _, up := m.peerStatuses.get(o.ID); up || o.Broker != cluster.BrokerMeets {
 			continue
 		}
-		if err := m.setBroker(ctx, o.ID, cluster.BrokerOut); err != nil {
+		if err := m.setBrokerState(ctx, o.ID, cluster.BrokerOut); err != nil {
 			return fmt.Errorf("keep out the broker of %s: %w", o.Name, err)
 		}
 	}
-	m.tellMembers()
-	heard := m.heard()
+	m.propagateMembership()
+	heard := m.highestAppliedSeq()
 	m.log.Warn("no member that answers has the document log: making a new one from the files", "heard", heard)
-	return m.makeLog(ctx, heard)
+	return m.createLogStreams(ctx, heard)
 }
 
-func (m *Members) makeLog(ctx context.Context, heard uint64) error {
-	return queue.Renew(ctx, queue.RenewConfig{Broker: m.running(), Heard: heard, MaxBytes: m.leastRoom(), Logger: m.cfg.Logger.With("component", "queue")})
+// createLogStreams recreates the log's lost streams and consumers on the local broker. heard is the highest
+// sequence number known from a lost log, or 0.
+func (m *Members) createLogStreams(ctx context.Context, heard uint64) error {
+	return queue.Renew(ctx, queue.RenewConfig{Broker: m.currentBroker(), Heard: heard, MaxBytes: m.minLogCapacity(), Logger: m.cfg.Logger.With("component", "queue")})
 }
 
-// rejoinBrokers begins anew with a broker that was kept out.
+// rejoinBrokers resets the local broker and reconnects it to the other brokers if it was excluded while the log
+// was recreated.
 func (m *Members) rejoinBrokers(ctx context.Context) {
 	self, ok := m.control.Member(m.cfg.Node)
 	if !ok || self.Broker != cluster.BrokerRenews {
 		return
 	}
 	m.log.Warn("a new document log was made while this member was away: putting the old one aside, and bringing the new one what only this member knows")
-	err := m.orEnd(func() error { _, err := m.running().Reset(ctx, m.brokerNames()); return err })
+	err := m.runOrExit(func() error { _, err := m.currentBroker().Reset(ctx, m.brokerNames()); return err })
 	if err == nil {
-		err = m.setBroker(ctx, m.cfg.Node, cluster.BrokerMeets)
+		err = m.setBrokerState(ctx, m.cfg.Node, cluster.BrokerMeets)
 	}
 	if err != nil {
 		m.log.Warn("the broker has not begun anew yet; retrying", "error", err)
 	}
 }
 
-// OpenAside serves the files of an old log, which was put aside in dir, until done.
+// OpenAside starts a broker on the files of an old log that were moved aside to dir. Calling done stops it.
 func (m *Members) OpenAside(ctx context.Context, dir string) (b queue.Broker, done func() error, err error) {
 	files, err := broker.OpenAside(ctx, dir, m.cfg.Logger.With("component", "old log"))
 	if err != nil {
@@ -100,9 +103,9 @@ func (m *Members) OpenAside(ctx context.Context, dir string) (b queue.Broker, do
 	return files, files.Close, nil
 }
 
-// firstLog says whether no other member can have made a log: the one that began the
-// cluster may be joined before its first log is there.
-func (m *Members) firstLog() bool {
+// isFirstLog reports whether no other node can have created a log. That holds for a single node, and for a
+// founding node that has never had a log, since nodes may join before its first log exists.
+func (m *Members) isFirstLog() bool {
 	self, _ := m.control.Member(m.cfg.Node)
-	return m.Alone() || self.Founder && !m.has.Log.Known()
+	return m.Alone() || self.Founder && !m.appliance.Log.Known()
 }

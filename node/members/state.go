@@ -8,20 +8,20 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// State is what all members agree on, as those use it who keep something there: users,
-// document types, models. Its errors are the domain's.
+// State is the cluster's replicated key-value store, which holds users, document types and models. Its errors are
+// doc.Errors.
 type State struct{ control *cluster.Cluster }
 
-// State gives the state that all members share.
+// State returns the cluster's replicated key-value store.
 func (m *Members) State() State { return State{m.control} }
 
-// Get gives a value and its version.
+// Get returns a value and its version.
 func (s State) Get(kind, key string) (value []byte, version uint64, ok bool) {
 	e, ok := s.control.Get(kind, key)
 	return e.Value, e.Version, ok
 }
 
-// List gives all values of a kind by key.
+// List returns all values of a kind, by key.
 func (s State) List(kind string) map[string][]byte {
 	out := map[string][]byte{}
 	for _, e := range s.control.List(kind) {
@@ -30,7 +30,7 @@ func (s State) List(kind string) map[string][]byte {
 	return out
 }
 
-// Put writes a value whose version is still expect (0: not there yet).
+// Put writes a value if its current version equals expect (0: the key must not exist).
 func (s State) Put(ctx context.Context, kind, key string, value []byte, expect uint64) error {
 	return s.propose(ctx, cluster.Command{Op: cluster.OpPut, Kind: kind, Key: key, Value: value, Expect: expect})
 }
@@ -40,14 +40,15 @@ func (s State) Delete(ctx context.Context, kind, key string) error {
 	return s.propose(ctx, cluster.Command{Op: cluster.OpDelete, Kind: kind, Key: key, Expect: cluster.AnyVersion})
 }
 
-// Watch tells of changes of a kind, until stop is called.
+// Watch returns a channel that signals changes to values of a kind, until stop is called.
 func (s State) Watch(kind string) (changed <-chan struct{}, stop func()) {
 	return s.control.Watch(kind)
 }
 
+// propose submits cmd to the control plane, fenced by the epoch in ctx if the feature level supports fencing.
 func (s State) propose(ctx context.Context, cmd cluster.Command) error {
 	if s.control.Level() >= levelFence {
-		cmd.Fence = fenceOf(ctx)
+		cmd.Fence = fenceEpoch(ctx)
 	}
 	if _, err := s.control.Propose(ctx, cmd); err != nil {
 		return Coded("change "+cmd.Kind, err)
@@ -55,7 +56,8 @@ func (s State) propose(ctx context.Context, cmd cluster.Command) error {
 	return nil
 }
 
-// Coded gives an error of the control plane the domain's code.
+// Coded converts a control plane error to a doc.Error with the matching code, prefixed with what. It returns a
+// doc.Error unchanged.
 func Coded(what string, err error) error {
 	var e *doc.Error
 	if errors.As(err, &e) {

@@ -11,20 +11,20 @@ import (
 	"github.com/recto-edge/recto/node/members/plan"
 )
 
-// View gives the cluster as this member sees it. It asks the brokers of the others, and
-// does not wait for one that does not answer.
+// View returns the cluster's status as seen from this node. It queries the other nodes' brokers but does not wait
+// for unresponsive ones.
 func (m *Members) View(ctx context.Context) (doc.ClusterView, error) {
-	status, log := m.control.Status(), m.logCopies(ctx)
+	status, log := m.control.Status(), m.replicationStatus(ctx)
 	v := doc.ClusterView{
 		ID: m.ClusterID(), Self: m.cfg.Node, Leader: status.Leader, Epoch: status.Epoch,
 		Level: m.control.Level(), At: time.Now().UTC(), Steps: []doc.ClusterStep{}, Members: []doc.Member{},
-		Log: doc.LogView{Replicas: log.replicas, Leader: log.leader, LastSeq: log.last, Works: m.has.Ready.Works(PartLog), Away: log.unled.Seconds()},
+		Log: doc.LogView{Replicas: log.replicas, Leader: log.leader, LastSeq: log.last, Works: m.appliance.Ready.Works(PartLog), Away: log.leaderless.Seconds()},
 	}
 	votes := m.votes()
 	stay := 0
 	for _, o := range m.control.Members() {
 		x := m.memberView(o, log)
-		x.Role = role(o.ID, status.Leader, votes[o.ID])
+		x.Role = roleName(o.ID, status.Leader, votes[o.ID])
 		v.Members = append(v.Members, x)
 		if x.State == doc.MemberActive || x.State == doc.MemberDraining {
 			stay++
@@ -36,25 +36,25 @@ func (m *Members) View(ctx context.Context) (doc.ClusterView, error) {
 		}
 	}
 	slices.SortFunc(v.Members, func(a, b doc.Member) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
-	v.Workers = m.workers()
-	m.addCopies(&v.Copies)
-	m.addExtents(&v)
+	v.Workers = m.remoteWorkers()
+	m.sumCopiesViews(&v.Copies)
+	m.addFileReplication(&v)
 	v.Log.Want = plan.WantReplicas(stay)
-	v.Goal, v.Steps = m.goal(status.Leader)
-	m.markNeeded(v, log)
+	v.Goal, v.Steps = m.leaderGoal(status.Leader)
+	m.markLogSources(v, log)
 	now := time.Now()
-	files := m.spreading.Rest(now, int(v.Copies.Bytes-v.Copies.Copied))
-	v.Steps = append(slices.Clip(v.Steps), plan.Files(v, files)...) // the others go on using what they said
-	v.Advice = plan.Advice(v, max(files, m.copying.Rest(now, log.lacking(v.Log.Want))))
+	files := m.fileProgress.Remaining(now, int(v.Copies.Bytes-v.Copies.Copied))
+	v.Steps = append(slices.Clip(v.Steps), plan.FileReplicationSteps(v, files)...) // clipped because the slice is shared
+	v.Advice = plan.Advice(v, max(files, m.logProgress.Remaining(now, log.messagesToReplicate(v.Log.Want))))
 	v.Alarms = plan.Alarms(v)
 	return v, nil
 }
 
-// workers gives the machines that only read, whichever members they ask.
-func (m *Members) workers() []doc.WorkerMachine {
-	all := m.has.Workers()
-	for _, o := range m.others() {
-		if h, up := m.known.of(o.ID); up {
+// remoteWorkers returns the remote workers of all reachable nodes, merged and sorted by name.
+func (m *Members) remoteWorkers() []doc.WorkerMachine {
+	all := m.appliance.Workers()
+	for _, o := range m.otherNodes() {
+		if h, up := m.peerStatuses.get(o.ID); up {
 			all = append(all, h.Machines...)
 		}
 	}
@@ -70,11 +70,11 @@ func (m *Members) workers() []doc.WorkerMachine {
 	return out
 }
 
-// addCopies says how the copies of all members are.
-func (m *Members) addCopies(v *doc.CopiesView) {
+// sumCopiesViews sets v to this node's file replication status plus the counters of the other reachable nodes.
+func (m *Members) sumCopiesViews(v *doc.CopiesView) {
 	*v = m.copiesView()
-	for _, o := range m.others() {
-		if h, up := m.known.of(o.ID); up {
+	for _, o := range m.otherNodes() {
+		if h, up := m.peerStatuses.get(o.ID); up {
 			v.Checked += h.Copies.Checked
 			v.Healed += h.Copies.Healed
 			v.Damaged += h.Copies.Damaged
@@ -83,8 +83,8 @@ func (m *Members) addCopies(v *doc.CopiesView) {
 	}
 }
 
-// markNeeded says of which members the document log is still being copied.
-func (m *Members) markNeeded(v doc.ClusterView, log logCopies) {
+// markLogSources marks in v the nodes that are still needed because the document log is being copied from them.
+func (m *Members) markLogSources(v doc.ClusterView, log logReplication) {
 	if v.Log.Want < 2 || log.leader == "" || log.spare {
 		return
 	}
@@ -96,7 +96,8 @@ func (m *Members) markNeeded(v doc.ClusterView, log logCopies) {
 	}
 }
 
-func role(id, leader string, vote plan.Vote) string {
+// roleName returns a node's role in the control plane: "leader", "voter", "standby" or "".
+func roleName(id, leader string, vote plan.Vote) string {
 	switch {
 	case id == leader:
 		return "leader"
@@ -108,11 +109,11 @@ func role(id, leader string, vote plan.Vote) string {
 	return ""
 }
 
-// goal gives what the leading member is doing.
-func (m *Members) goal(leader string) (string, []doc.ClusterStep) {
+// leaderGoal returns the leader's current reconciliation goal and its steps.
+func (m *Members) leaderGoal(leader string) (string, []doc.ClusterStep) {
 	goal, steps := m.reconciler.View()
 	if leader != m.cfg.Node {
-		h, _ := m.known.of(leader)
+		h, _ := m.peerStatuses.get(leader)
 		goal, steps = h.Goal, h.Steps
 	}
 	if steps == nil {
@@ -121,15 +122,16 @@ func (m *Members) goal(leader string) (string, []doc.ClusterStep) {
 	return goal, steps
 }
 
-func (m *Members) memberView(o cluster.Member, log logCopies) doc.Member {
+// memberView returns the API view of node o, combining its membership record, latest status and log replica.
+func (m *Members) memberView(o cluster.Member, log logReplication) doc.Member {
 	x := doc.Member{
 		ID: o.ID, Name: o.Name, State: doc.MemberState(o.State), Since: o.Since, URL: o.API, Peer: o.Peer,
 		Version: o.Version, Levels: o.Levels, Workers: o.Workers, Missing: []string{},
-		Skills: slices.DeleteFunc(slices.Clone(o.Skills), func(s string) bool { return s == skillRenew || s == skillSight }),
+		Skills: slices.DeleteFunc(slices.Clone(o.Skills), func(s string) bool { return s == skillRenew || s == skillAccessScope }),
 	}
-	h, up := m.known.of(o.ID)
+	h, up := m.peerStatuses.get(o.ID)
 	if o.ID == m.cfg.Node {
-		h, up = heard{vitals: m.vitals(), at: time.Now()}, true
+		h, up = peerStatus{vitals: m.localVitals(), at: time.Now()}, true
 	}
 	x.Up, x.SeenAt = up, h.at
 	if h.at.IsZero() {
@@ -153,10 +155,10 @@ func (m *Members) memberView(o cluster.Member, log logCopies) doc.Member {
 	return x
 }
 
-// alarmPeriod is how often a member looks for what an admin should know.
+// alarmPeriod is how often a node re-evaluates the cluster's alarms.
 const alarmPeriod = 5 * time.Second
 
-func (m *Members) lookForAlarms(ctx context.Context) {
+func (m *Members) refreshAlarms(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, alarmPeriod)
 	defer cancel()
 	v, err := m.View(ctx)
@@ -164,12 +166,12 @@ func (m *Members) lookForAlarms(ctx context.Context) {
 		return
 	}
 	if len(v.Members) < 2 {
-		v.Alarms = nil // a node on its own has its own status page
+		v.Alarms = nil // a single node has its own status page
 	}
 	m.alarms.Store(&v.Alarms)
 }
 
-// Alarms are those that this member knows of.
+// Alarms returns the cluster alarms that this node last computed.
 func (m *Members) Alarms() []doc.Alarm {
 	if a := m.alarms.Load(); a != nil {
 		return *a
@@ -177,17 +179,18 @@ func (m *Members) Alarms() []doc.Alarm {
 	return nil
 }
 
-// Position is how far this member knows the log and the shared state.
+// Position returns how far this node has applied the log and the shared state.
 func (m *Members) Position() doc.Position {
-	return doc.Position{Log: m.has.Log.Applied(), Control: m.control.Status().Applied}
+	return doc.Position{Log: m.appliance.Log.Applied(), Control: m.control.Status().Applied}
 }
 
-// Reach returns when this member is at least at p, or as far as there is anything.
+// Reach blocks until this node has caught up with p, or with the end of the log and shared state if p lies beyond
+// it.
 func (m *Members) Reach(ctx context.Context, p doc.Position) error {
 	if p.Control > m.control.Status().Applied {
 		if err := m.control.Barrier(ctx); err != nil {
 			return Coded("catch up with the settings", err)
 		}
 	}
-	return m.has.Log.Reach(ctx, p.Log)
+	return m.appliance.Log.Reach(ctx, p.Log)
 }

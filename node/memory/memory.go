@@ -1,4 +1,5 @@
-// Package memory keeps what a process uses small without making the collector run for ever.
+// Package memory adjusts the Go runtime's soft memory limit to keep the process small without making the garbage
+// collector run continuously.
 package memory
 
 import (
@@ -9,75 +10,75 @@ import (
 )
 
 const (
-	// usualLimit is where the collector begins to work harder: pictures of pages come and
-	// go by tens of megabytes, and an appliance shares its box. It is a wish and no bound:
-	// a larger page may still take what it needs.
-	usualLimit = 104 << 20 // bytes
-	// usualUse is how much of it may stay in use for good. The log keeps some hundred
-	// bytes for each document, so more stays on a site with many; then the limit rises, or
-	// the collector would run without a pause.
-	usualUse = 40 << 20
-	// air is what may come on top of what is in use now. Without it the collector would run
-	// without a pause until that has stayed for long enough, as with a long log after a start.
-	air = 48 << 20
+	// baseLimit is the heap size at which the collector starts to work harder. Page images come and go by tens of
+	// megabytes, and the appliance shares its machine. The limit is soft: a larger page may still allocate what it
+	// needs.
+	baseLimit = 104 << 20 // bytes
+	// baseLiveHeap is how much of baseLimit may stay in use permanently. The log keeps a few hundred bytes per
+	// document, so large installations exceed it. The limit then rises, or the collector would run continuously.
+	baseLiveHeap = 40 << 20
+	// headroom is the minimum gap between the current live heap and the limit. Without it the collector would run
+	// continuously until growth counts as permanent, for example while a long log loads at start.
+	headroom = 48 << 20
 )
 
-// Period is how often to look.
+// Period is how often Limiter.Adjust should be called.
 const Period = 5 * time.Second
 
-// A process that rests collects nothing: what it no longer uses would stay with it, half as
-// much again as what it does use, until there is work.
+// An idle process runs no collections, so it would keep unused memory, about half as much again as it uses, until
+// there is work.
 const (
-	restLooks = 6        // without work until it rests
-	restMade  = 4 << 20  // bytes made between two looks that are no work
-	restWorth = 12 << 20 // bytes to be given back for which a collection is worth its time
+	idleSamples     = 6        // samples without work after which the process is idle
+	idleAllocBytes  = 4 << 20  // bytes allocated between two samples that still count as idle
+	minReleaseBytes = 12 << 20 // minimum bytes to release for a collection to be worthwhile
 )
 
-// Watch sees how much memory stays in use, and not only while a page is read.
-type Watch struct {
-	seen  [6]uint64 // bytes in use after a collection, at the last looks
-	next  int
-	made  uint64 // bytes ever, at the last look
-	quiet int    // looks without work
+// Limiter sets the soft memory limit from the heap that stays in use, ignoring peaks while a page is processed.
+type Limiter struct {
+	seen      [6]uint64 // live heap bytes at the most recent samples
+	next      int
+	allocated uint64 // cumulative bytes allocated at the last sample
+	quiet     int    // consecutive samples without work
 }
 
-// limit takes in what is in use now and gives the limit for what has stayed in use.
-func (w *Watch) limit(used uint64) int64 {
+// nextLimit records the current live heap size and returns the memory limit, based on the minimum of the recent
+// samples.
+func (w *Limiter) nextLimit(used uint64) int64 {
 	w.seen[w.next%len(w.seen)] = used
 	w.next++
 	stays := used
 	for _, s := range w.seen[:min(w.next, len(w.seen))] {
 		stays = min(stays, s)
 	}
-	limit := int64(usualLimit)
-	if stays > usualUse {
-		limit += int64(stays-usualUse) * 2
+	limit := int64(baseLimit)
+	if stays > baseLiveHeap {
+		limit += int64(stays-baseLiveHeap) * 2
 	}
-	return max(limit, int64(used)+air)
+	return max(limit, int64(used)+headroom)
 }
 
-// rests says whether to give memory back: nothing was done for a while, and enough would be.
-// made is how many bytes were ever asked for, and spare how many are there and not in use.
-func (w *Watch) rests(made, spare uint64) bool {
-	worked := made-w.made > restMade
-	w.made = made
+// shouldRelease reports whether to return memory to the OS: the process has been idle for a while and enough
+// memory is unused. made is the cumulative bytes allocated, and spare is the bytes held but not in use.
+func (w *Limiter) shouldRelease(made, spare uint64) bool {
+	worked := made-w.allocated > idleAllocBytes
+	w.allocated = made
 	if w.quiet++; worked {
 		w.quiet = 0
 	}
-	return w.quiet >= restLooks && spare >= restWorth
+	return w.quiet >= idleSamples && spare >= minReleaseBytes
 }
 
-// Look lets the limit follow what stays in use, and gives back what a process that rests
-// does not use.
-func (w *Watch) Look(context.Context) {
+// Look samples the heap, updates the soft memory limit and, if the process is idle, returns unused memory to the
+// OS.
+func (w *Limiter) Look(context.Context) {
 	now := []metrics.Sample{
 		{Name: "/gc/heap/live:bytes"}, {Name: "/gc/heap/allocs:bytes"},
 		{Name: "/memory/classes/heap/objects:bytes"}, {Name: "/memory/classes/heap/free:bytes"},
 	}
 	metrics.Read(now)
 	live, made, objects, free := now[0].Value.Uint64(), now[1].Value.Uint64(), now[2].Value.Uint64(), now[3].Value.Uint64()
-	debug.SetMemoryLimit(w.limit(live))
-	if w.rests(made, free+objects-min(objects, live)) {
+	debug.SetMemoryLimit(w.nextLimit(live))
+	if w.shouldRelease(made, free+objects-min(objects, live)) {
 		debug.FreeOSMemory()
 	}
 }

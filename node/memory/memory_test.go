@@ -5,7 +5,7 @@ import "testing"
 func TestHeapWatch(t *testing.T) {
 	t.Parallel()
 	const mb = 1 << 20
-	var w Watch
+	var w Limiter
 	for i, step := range []struct{ used, want int64 }{
 		{20, 104},
 		{250, 298}, // a page is being read: it fits, with some air
@@ -15,7 +15,7 @@ func TestHeapWatch(t *testing.T) {
 		{400, 448},
 		{60, 144}, // the log was begun anew
 	} {
-		if got := w.limit(uint64(step.used * mb)); got != step.want*mb {
+		if got := w.nextLimit(uint64(step.used * mb)); got != step.want*mb {
 			t.Errorf("look %d: the limit is %d MB with %d in use, want %d", i, got/mb, step.used, step.want)
 		}
 	}
@@ -25,7 +25,7 @@ func TestHeapWatch(t *testing.T) {
 func TestRests(t *testing.T) {
 	t.Parallel()
 	const mb = 1 << 20
-	var w Watch
+	var w Limiter
 	made := uint64(0)
 	for i, step := range []struct {
 		made, spare uint64
@@ -40,7 +40,7 @@ func TestRests(t *testing.T) {
 		{1, 60, false},
 	} {
 		made += step.made * mb
-		if got := w.rests(made, step.spare*mb); got != step.want {
+		if got := w.shouldRelease(made, step.spare*mb); got != step.want {
 			t.Errorf("look %d: rests is %v, want %v", i, got, step.want)
 		}
 	}

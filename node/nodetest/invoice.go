@@ -2,8 +2,8 @@ package nodetest
 
 import "fmt"
 
-// Invoice is a small e-invoice of Papier GmbH with its own number: quick to read, and no other one
-// is taken for the same invoice.
+// Invoice returns a small e-invoice from Papier GmbH with the given number. It is quick to process, and invoices
+// with different numbers are not duplicates.
 func Invoice(number string) []byte {
 	return fmt.Appendf(nil, `<?xml version="1.0" encoding="UTF-8"?>
 <Invoice xmlns="urn:oasis:names:specification:ubl:schema:xsd:Invoice-2" xmlns:cac="urn:oasis:names:specification:ubl:schema:xsd:CommonAggregateComponents-2" xmlns:cbc="urn:oasis:names:specification:ubl:schema:xsd:CommonBasicComponents-2">

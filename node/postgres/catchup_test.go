@@ -26,7 +26,7 @@ func TestByDocument_KeepsRevisionsTogether(t *testing.T) {
 	log := logOf(t, 50)
 	for _, revs := range [][]record.Revision{nil, log[:1], log[:3], log, append(log[:3:3], log[0], log[1])} {
 		where, n := map[doc.ID]int{}, 0
-		parts := byDocument(revs, lanes)
+		parts := partitionByDocument(revs, parallelWriters)
 		for i, part := range parts {
 			for _, r := range part {
 				if before, ok := where[r.Record.ID]; ok && before != i {
@@ -36,7 +36,7 @@ func TestByDocument_KeepsRevisionsTogether(t *testing.T) {
 				n++
 			}
 		}
-		if len(parts) != lanes || n != len(revs) {
+		if len(parts) != parallelWriters || n != len(revs) {
 			t.Errorf("%d revisions in %d parts, of %d", n, len(parts), len(revs))
 		}
 	}
@@ -62,7 +62,7 @@ func (t table) upsert(keys string) string {
 	var names, values, sets []string
 	for i, c := range t.columns {
 		names = append(names, c.name)
-		values = append(values, "$"+*integer(i + 1)+"::text::"+c.kind)
+		values = append(values, "$"+*sqlInt(i + 1)+"::text::"+c.kind)
 		sets = append(sets, c.name+" = excluded."+c.name)
 	}
 	return "INSERT INTO recto." + t.name + " (" + strings.Join(names, ", ") + ") VALUES (" + strings.Join(values, ", ") +
@@ -73,13 +73,13 @@ func (t table) upsert(keys string) string {
 // prepared once, and a transaction a document.
 func oneByOne(ctx context.Context, c *pgx.Conn, revs []record.Revision) error {
 	for i := range revs {
-		all, err := contentOf(revs[i : i+1])
+		all, err := buildBatchRows(revs[i : i+1])
 		if err != nil {
 			return err
 		}
 		err = pgx.BeginFunc(ctx, c, func(tx pgx.Tx) error {
 			for _, t := range []struct {
-				rows *rows
+				rows *tableRows
 				keys string
 			}{{all.headers, "document"}, {all.records, "document"}, {all.fields, "document, no"}, {all.items, "document, no, line"}, {all.revisions, "document, revision"}} {
 				sql := t.rows.table.upsert(t.keys)

@@ -11,43 +11,42 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// What stands on paper need not fit into a database. One value that it refuses would
-// refuse the whole batch, so values are made to fit here, or left out of their typed
-// column: as text they stand beside it.
-
-// text gives s without what a text cannot hold: NUL, and bytes that are no UTF-8, half
-// a surrogate pair among them.
-func text(s string) *string {
+// sqlText returns s with NUL and invalid UTF-8, including lone surrogates, replaced by U+FFFD, because a text
+// column rejects them.
+//
+// One rejected value would fail the whole batch. So the functions in this file either sanitise an extracted value
+// or return nil for its typed column; the value is also stored as text.
+func sqlText(s string) *string {
 	s = strings.ReplaceAll(strings.ToValidUTF8(s, "\uFFFD"), "\x00", "\uFFFD")
 	return &s
 }
 
-// some is text, and nil for an empty one.
-func some(s string) *string {
+// sqlTextOrNull is like sqlText but returns nil (NULL) for an empty string.
+func sqlTextOrNull(s string) *string {
 	if s == "" {
 		return nil
 	}
-	return text(s)
+	return sqlText(s)
 }
 
-// number gives a decimal, or nil when s is none that numeric takes.
-func number(s string) *string {
+// sqlNumeric returns s if it is a decimal that a numeric column accepts, and nil otherwise.
+func sqlNumeric(s string) *string {
 	if !doc.IsDecimal(s) {
 		return nil
 	}
 	return &s
 }
 
-// day gives a date that the calendar has, or nil.
-func day(s string) *string {
+// sqlDate returns s if it is a valid calendar date, and nil otherwise.
+func sqlDate(s string) *string {
 	if t, err := time.Parse(time.DateOnly, s); err != nil || t.Year() < 1 {
 		return nil
 	}
 	return &s
 }
 
-// moment gives a time in the database's own precision; nil for none.
-func moment(t time.Time) *string {
+// sqlTimestamp formats t in UTC with the database's microsecond precision. It returns nil for the zero time.
+func sqlTimestamp(t time.Time) *string {
 	if t.IsZero() {
 		return nil
 	}
@@ -55,23 +54,24 @@ func moment(t time.Time) *string {
 	return &s
 }
 
-func integer[T ~int | ~int64 | ~uint64](n T) *string {
+func sqlInt[T ~int | ~int64 | ~uint64](n T) *string {
 	s := fmt.Sprint(n)
 	return &s
 }
 
-func boolean(b bool) *string {
+func sqlBool(b bool) *string {
 	s := strconv.FormatBool(b)
 	return &s
 }
 
-func share(f float64) *string {
+// sqlReal formats f with six significant digits for a real column.
+func sqlReal(f float64) *string {
 	s := strconv.FormatFloat(f, 'g', 6, 64)
 	return &s
 }
 
-// document gives v as JSON that jsonb takes.
-func document(v any) (*string, error) {
+// sqlJSON encodes v as JSON that a jsonb column accepts.
+func sqlJSON(v any) (*string, error) {
 	raw, err := json.Marshal(v)
 	if err != nil {
 		return nil, fmt.Errorf("encode for the database: %w", err)
@@ -80,8 +80,8 @@ func document(v any) (*string, error) {
 	return &s, nil
 }
 
-// withoutNUL replaces \u0000, which jsonb refuses, but not the text \\u0000, which means
-// something else.
+// withoutNUL replaces the JSON escape \u0000, which jsonb rejects, with \ufffd. It leaves the escaped backslash in
+// \\u0000 unchanged.
 func withoutNUL(raw []byte) []byte {
 	nul := []byte(`\u0000`)
 	if !bytes.Contains(raw, nul) {
@@ -96,7 +96,7 @@ func withoutNUL(raw []byte) []byte {
 		case bytes.HasPrefix(raw[i:], nul):
 			out = append(out, `\ufffd`...)
 			i += len(nul)
-		default: // an escape of two characters begins the others, too
+		default: // any other escape: copy its first two characters
 			out = append(out, raw[i:i+2]...)
 			i += 2
 		}

@@ -67,7 +67,7 @@ func TestSink_LosesNothingToBrokenConnections(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer cancel()
 	if err := copyAll(ctx, s, logOf(t, documents)); err != nil {
-		t.Fatalf("%v after %d cuts: %v", err, c.Cuts(), s.place.Load().last.err)
+		t.Fatalf("%v after %d cuts: %v", err, c.Cuts(), s.db.Load().last.err)
 	}
 	whole(t, name, documents)
 	if cuts := c.Cuts(); cuts < 20 {

@@ -42,11 +42,11 @@ func small(n int) doc.Record {
 func feed(ctx context.Context, dsn string, documents int) error {
 	const atOnce = 100
 	s := newSink("c1")
-	p, err := newPlace(dsn, "c1")
+	p, err := newTargetDB(dsn, "c1")
 	if err != nil {
 		return err
 	}
-	s.place.Store(p)
+	s.db.Store(p)
 	defer p.close()
 	for ctx.Err() == nil {
 		at, err := s.Position(ctx)
@@ -111,7 +111,7 @@ func TestKills_LeaveNoDifference(t *testing.T) {
 	line := postgrestest.NewCutter(t, srv, 2000, 1.1e6)
 	chance := rand.New(rand.NewPCG(5, 6))
 	there := func() int {
-		out, err := srv.Try(t.Context(), name, "SELECT sequence FROM recto.position")
+		out, err := srv.TryQuery(t.Context(), name, "SELECT sequence FROM recto.position")
 		n, nerr := strconv.Atoi(out)
 		if err != nil || nerr != nil {
 			return -1
@@ -137,7 +137,7 @@ func TestKills_LeaveNoDifference(t *testing.T) {
 		}
 		if killed < len(marks) && last >= marks[killed] {
 			if killed++; killed%2 == 0 {
-				err = errors.Join(srv.Shut(), srv.Start())
+				err = errors.Join(srv.Shutdown(), srv.Start())
 			} else {
 				err = f.cmd.Process.Kill()
 				<-f.end

@@ -2,22 +2,23 @@ package postgres
 
 import "github.com/recto-edge/recto/node/doc"
 
-// business is what is known of a document whatever its type, as its columns take it.
-type business struct {
+// businessColumns holds the header column values that are common to all document types.
+type businessColumns struct {
 	vendor, taxID, number, issued, due, currency, net, tax, gross *string
 	credit                                                        bool
 }
 
-func meaning(r *doc.Result) business {
+// businessColumnsOf converts the facts of r, such as supplier, dates and totals, to column values.
+func businessColumnsOf(r *doc.Result) businessColumns {
 	f := r.Facts()
-	return business{
-		vendor: some(f.Vendor), taxID: some(f.TaxID), number: some(f.Number), issued: day(f.Issued), due: day(f.Due), currency: some(f.Currency),
-		net: number(f.Net), tax: number(f.Tax), gross: number(f.Gross), credit: f.Credit,
+	return businessColumns{
+		vendor: sqlTextOrNull(f.Vendor), taxID: sqlTextOrNull(f.TaxID), number: sqlTextOrNull(f.Number), issued: sqlDate(f.Issued), due: sqlDate(f.Due), currency: sqlTextOrNull(f.Currency),
+		net: sqlNumeric(f.Net), tax: sqlNumeric(f.Tax), gross: sqlNumeric(f.Gross), credit: f.Credit,
 	}
 }
 
-// cell gives the value of a table's row under the first of names that it has.
-func cell(row []doc.Field, names ...string) string {
+// firstCellValue returns the first non-empty value in a table row among the columns names, or "".
+func firstCellValue(row []doc.Field, names ...string) string {
 	for _, n := range names {
 		for _, f := range row {
 			if f.Name == n && f.Value != "" {

@@ -10,33 +10,34 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// The client sends every option that it does not know to the server, which refuses it. These are
-// options of libpq that concern the client alone.
+// The driver sends unknown options to the server, which rejects them. These are client-side libpq options that the
+// driver does not support.
 var (
-	// Without them the connection is the same, or no worse.
-	idleOptions = []string{
+	// Safe to ignore: the connection is the same or no worse without them.
+	ignoredOptions = []string{
 		"fallback_application_name", "gssdelegation", "gsslib", "keepalives", "keepalives_count", "keepalives_idle", "keepalives_interval",
 		"load_balance_hosts", "sslcompression", "tcp_user_timeout",
 	}
-	// Without them it would go elsewhere, or be less safe than somebody wants.
-	lackingOptions = []string{
+	// Rejected: ignoring them would change the destination or weaken security.
+	unsupportedOptions = []string{
 		"hostaddr", "requirepeer", "requiressl", "scram_client_key", "scram_server_key", "ssl_max_protocol_version", "ssl_min_protocol_version",
 		"sslcrl", "sslcrldir", "sslkeylogfile",
 	}
 )
 
-// options reads what the address says beside where the database is.
-func options(c *pgconn.Config) error {
+// normaliseOptions rejects unsupported connection options, drops those that can be ignored, and sets the
+// application name and client encoding.
+func normaliseOptions(c *pgconn.Config) error {
 	p := c.RuntimeParams
 	for name := range p {
-		if slices.Contains(lackingOptions, name) || strings.HasPrefix(name, "oauth_") || name == "gssencmode" && p[name] == "require" {
+		if slices.Contains(unsupportedOptions, name) || strings.HasPrefix(name, "oauth_") || name == "gssencmode" && p[name] == "require" {
 			return doc.Errorf(doc.Invalid, "Recto does not support the option %s: leave it out of the address", name)
 		}
 	}
 	p["application_name"] = cmp.Or(p["application_name"], p["fallback_application_name"], "recto")
-	p["client_encoding"] = "UTF8" // whatever the server's is: that is how texts are sent
+	p["client_encoding"] = "UTF8" // text is sent as UTF-8 whatever the server's encoding
 	delete(p, "gssencmode")
-	for _, name := range idleOptions {
+	for _, name := range ignoredOptions {
 		delete(p, name)
 	}
 	return nil

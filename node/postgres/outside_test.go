@@ -46,7 +46,7 @@ func TestSet_RefusesOtherEncodings(t *testing.T) {
 func TestSink_GoesOnInOtherEncodings(t *testing.T) {
 	t.Parallel()
 	name := encoded(t, "LATIN2")
-	db.Do(t, name, begin+step("1")+"INSERT INTO recto.versions (version) VALUES (1);"+step("2")+"INSERT INTO recto.versions (version) VALUES (2);")
+	db.Do(t, name, createSchemaSQL+schemaFile("1")+"INSERT INTO recto.versions (version) VALUES (1);"+schemaFile("2")+"INSERT INTO recto.versions (version) VALUES (2);")
 	r := numbered(t, 1, 1)
 	r.Name = "Müller.pdf"
 	write(t, at(t, db.DSN(name)), revs(r)...)
@@ -107,7 +107,7 @@ func TestStatus_CountsWhatIsRefused(t *testing.T) {
 	if text := p.String(); p.Behind != 1 || !strings.HasPrefix(text, "1 revision behind, the oldest for 3 minutes; refused and retried: 1; document "+string(r.ID)) {
 		t.Errorf("%d: %s", p.Behind, text)
 	}
-	s.report(p)
+	s.publishStatus(p)
 	if g := s.Gauges(); g["revisions"] != 1 || g["seconds"] < 170 {
 		t.Errorf("%v", g)
 	}
@@ -123,7 +123,7 @@ func TestSink_MakesAnewWhatSomebodyDropped(t *testing.T) {
 		return []doc.Type{{Name: "receipt", Fields: []doc.FieldSpec{{Name: "f0", Type: doc.Number}}}}, nil
 	}
 	write(t, s, revs(numbered(t, 1, 1))...)
-	s.showTypes(t.Context())
+	s.syncTypeViews(t.Context())
 	same(t, name, "SELECT f0 FROM recto_types.receipt", "1")
 	for _, drop := range []string{"DROP SCHEMA recto CASCADE", "DROP SCHEMA recto_types CASCADE", "DROP VIEW recto_types.receipt"} {
 		on, done, _ := s.On(t.Context())
@@ -137,7 +137,7 @@ func TestSink_MakesAnewWhatSomebodyDropped(t *testing.T) {
 			write(t, s, revs(numbered(t, 1, 1))...) // as it does
 		}
 		done()
-		s.showTypes(t.Context())
+		s.syncTypeViews(t.Context())
 		same(t, name, "SELECT f0 FROM recto_types.receipt", "1")
 	}
 }
@@ -189,8 +189,8 @@ func TestMigration_OfTablesWithData(t *testing.T) {
 	s.cfg.Types = func(context.Context) ([]doc.Type, error) {
 		return []doc.Type{{Name: "invoice", Fields: []doc.FieldSpec{{Name: "seller_name", Title: "Seller", Type: doc.Name}, {Name: "gross_total", Type: doc.Money}, {Name: "invoice_date", Type: doc.Date}, {Name: "line_items", Type: doc.Table}}}}, nil
 	}
-	s.showTypes(t.Context())
-	if err := s.place.Load().views.err; err != nil {
+	s.syncTypeViews(t.Context())
+	if err := s.db.Load().views.err; err != nil {
 		t.Fatal(err)
 	}
 	for sql, want := range before {
@@ -210,7 +210,7 @@ func TestViews_SayWhatTheyMean(t *testing.T) {
 		return []doc.Type{{Name: "invoice", Fields: []doc.FieldSpec{{Name: "seller_name", Title: "Seller's $make$; {{digest}}\x00 'name'", Type: doc.Name}, {Name: "notes", Type: doc.Text, Repeated: true}}}}, nil
 	}
 	write(t, s, samples(t)...)
-	s.showTypes(t.Context())
+	s.syncTypeViews(t.Context())
 	same(t, name, `SELECT r.relname, a.attname FROM pg_class r JOIN pg_attribute a ON a.attrelid = r.oid AND a.attnum > 0
 		WHERE r.relnamespace IN ('recto'::regnamespace, 'recto_types'::regnamespace) AND r.relkind IN ('r', 'v')
 		AND (col_description(r.oid, a.attnum) IS NULL OR obj_description(r.oid, 'pg_class') IS NULL)`, "")
@@ -281,11 +281,11 @@ func TestReaders_GetTheirRights(t *testing.T) {
 	name := db.Database(t)
 	s := at(t, db.DSN(name))
 	write(t, s, samples(t)...)
-	s.showTypes(t.Context())
+	s.syncTypeViews(t.Context())
 	db.Do(t, name, "CREATE ROLE recto_reader; CREATE ROLE reporter LOGIN IN ROLE recto_reader")
 	t.Cleanup(func() { db.Do(t, name, "DROP OWNED BY recto_reader, reporter; DROP ROLE recto_reader, reporter") })
-	s.showTypes(t.Context())
-	p, err := newPlace(strings.Replace(db.DSN(name), "user=postgres", "user=reporter", 1), "c1")
+	s.syncTypeViews(t.Context())
+	p, err := newTargetDB(strings.Replace(db.DSN(name), "user=postgres", "user=reporter", 1), "c1")
 	if err != nil {
 		t.Fatal(err)
 	}

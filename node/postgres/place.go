@@ -17,81 +17,82 @@ import (
 )
 
 const (
-	connections = 6                     // at once: most of them write while much is missing
-	idle        = 5 * time.Minute       // then a connection is closed: firewalls forget it
-	connectMost = 10 * time.Second      // for one server to answer
-	brokenPause = 50 * time.Millisecond // after one connection that broke
-	leastPause  = 500 * time.Millisecond
-	mostPause   = 30 * time.Second // between two tries
+	maxConns        = 6                     // pool size; most connections write during catch-up
+	maxConnIdle     = 5 * time.Minute       // idle connections are closed, because firewalls drop them
+	connectTimeout  = 10 * time.Second      // per server
+	firstRetryDelay = 50 * time.Millisecond // delay after a single broken connection
+	minBackoff      = 500 * time.Millisecond
+	maxBackoff      = 30 * time.Second // between two attempts
 )
 
-// place is one database that is written to, until the setting changes.
-type place struct {
-	name    string // for people: who, where; never a password
+// targetDB is the connection pool and write state of the configured database. It is replaced when the setting
+// changes.
+type targetDB struct {
+	name    string // user and address for display; never a password
 	dsn     string
 	pool    *pgxpool.Pool
 	cluster string
 
-	mu      sync.Mutex
-	turn    context.Context // ends when whoever feeds this place has to ask it anew
-	endTurn context.CancelFunc
-	left    bool            // for good
-	written record.Position // by this member
-	seen    record.Position // the last that was there
-	failed  int             // in a row
-	next    time.Time       // when to try again
-	last    outcome
-	feeds   bool     // this member asked for the position: it is the one that writes
-	views   struct { // of document types, as they were last made
+	mu         sync.Mutex
+	session    context.Context // cancelled when the feeder must re-read the position
+	endSession context.CancelFunc
+	closed     bool            // closed permanently
+	written    record.Position // last position written by this node
+	seen       record.Position // last position seen in the database
+	failed     int             // consecutive failures
+	next       time.Time       // time of the next attempt
+	last       attemptResult
+	isWriter   bool     // this node requested the position, so it is the writer
+	views      struct { // last attempt to create the document type views
 		digest string
 		at     time.Time
 		err    error
 	}
-	doubt bool // the copy may have rows of another history, or of an old backup
+	needsReconcile bool // the copy may hold rows from another log history or an old backup
 }
 
-// outcome is how the last try to write, or to ask for the position, ended.
-type outcome struct {
-	err    error
-	at     time.Time
-	asking bool
+// attemptResult is the result of the last attempt to write or to read the position.
+type attemptResult struct {
+	err           error
+	at            time.Time
+	positionQuery bool
 }
 
-// newPlace reads a connection string. It connects to nothing.
-func newPlace(dsn, cluster string) (*place, error) {
+// newTargetDB parses a connection string and creates a pool. It does not connect.
+func newTargetDB(dsn, cluster string) (*targetDB, error) {
 	cfg, err := pgxpool.ParseConfig(strings.TrimSpace(dsn))
-	if err != nil { // its text may hold the password
+	if err != nil { // the error text may contain the password
 		return nil, doc.Errorf(doc.Invalid, "this is no address of a database: write postgres://USER:PASSWORD@HOST:5432/DATABASE, with %%40 for an @ in the password, and files that it names on each member")
 	}
 	c := cfg.ConnConfig
-	cfg.MaxConns, cfg.MinConns, cfg.MinIdleConns, cfg.MaxConnIdleTime = connections, 0, 0, idle
-	if c.ConnectTimeout == 0 || c.ConnectTimeout > connectMost {
-		c.ConnectTimeout = connectMost
+	cfg.MaxConns, cfg.MinConns, cfg.MinIdleConns, cfg.MaxConnIdleTime = maxConns, 0, 0, maxConnIdle
+	if c.ConnectTimeout == 0 || c.ConnectTimeout > connectTimeout {
+		c.ConnectTimeout = connectTimeout
 	}
 	if c.DefaultQueryExecMode == pgx.QueryExecModeCacheStatement {
-		c.DefaultQueryExecMode = pgx.QueryExecModeCacheDescribe // poolers need not know of statements that stay
+		c.DefaultQueryExecMode = pgx.QueryExecModeCacheDescribe // avoids named prepared statements, which poolers may not support
 	}
-	if err := options(&c.Config); err != nil {
+	if err := normaliseOptions(&c.Config); err != nil {
 		return nil, err
 	}
 	pool, err := pgxpool.NewWithConfig(context.Background(), cfg)
 	if err != nil {
 		return nil, doc.Errorf(doc.Invalid, "this address of a database cannot be used")
 	}
-	p := &place{name: nameOf(c), dsn: dsn, pool: pool, cluster: cluster}
-	p.turn, p.endTurn = context.WithCancel(context.Background())
+	p := &targetDB{name: displayAddress(c), dsn: dsn, pool: pool, cluster: cluster}
+	p.session, p.endSession = context.WithCancel(context.Background())
 	return p, nil
 }
 
-// nameOf says where a database is: user@host:port/name, with all hosts.
-func nameOf(c *pgx.ConnConfig) string {
+// displayAddress formats a connection as user@host:port/database, listing all hosts.
+func displayAddress(c *pgx.ConnConfig) string {
 	hosts := []string{}
 	add := func(host string, port uint16) {
 		at := host
 		if !strings.HasPrefix(host, "/") {
 			at = net.JoinHostPort(host, strconv.Itoa(int(port)))
 		}
-		if len(hosts) == 0 || hosts[len(hosts)-1] != at { // with and without TLS
+		if len(hosts) == 0 || hosts[len(hosts)-1] != at { // a host appears twice, with and without TLS
 			hosts = append(hosts, at)
 		}
 	}
@@ -102,36 +103,36 @@ func nameOf(c *pgx.ConnConfig) string {
 	return c.User + "@" + strings.Join(hosts, ",") + "/" + c.Database
 }
 
-// close ends all that is done there, and waits for it.
-func (p *place) close() {
+// close cancels all work on the database and waits for the connections to close.
+func (p *targetDB) close() {
 	p.mu.Lock()
-	p.left = true
-	p.endTurn()
+	p.closed = true
+	p.endSession()
 	p.mu.Unlock()
 	p.pool.Close()
 }
 
-// anew has whoever feeds this place ask for its position again.
-func (p *place) anew() {
+// restartSession cancels the current session, so that the feeder re-reads the position.
+func (p *targetDB) restartSession() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.endTurn(); !p.left {
-		p.turn, p.endTurn = context.WithCancel(context.Background())
+	if p.endSession(); !p.closed {
+		p.session, p.endSession = context.WithCancel(context.Background())
 	}
 	p.written = record.Position{}
 }
 
-// during gives a context that ends with the turn.
-func (p *place) during(ctx context.Context) (context.Context, func()) {
+// sessionContext returns a child of ctx that is also cancelled when the current session ends.
+func (p *targetDB) sessionContext(ctx context.Context) (context.Context, func()) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	ctx, cancel := context.WithCancel(ctx)
-	stop := context.AfterFunc(p.turn, cancel)
+	stop := context.AfterFunc(p.session, cancel)
 	return ctx, func() { stop(); cancel() }
 }
 
-// pause waits as long as the failures before ask for.
-func (p *place) pause(ctx context.Context) error {
+// waitBackoff waits until the backoff from earlier failures has elapsed.
+func (p *targetDB) waitBackoff(ctx context.Context) error {
 	p.mu.Lock()
 	wait := time.Until(p.next)
 	p.mu.Unlock()
@@ -141,31 +142,31 @@ func (p *place) pause(ctx context.Context) error {
 	return nil
 }
 
-// judge keeps how a try to write ended, or one to ask for the position, and gives its
-// error for people.
-func (p *place) judge(err error, asking bool) error {
-	err = p.explain(err)
-	k, known := kindOf(err)
-	if k == readOnly && known {
-		p.pool.Reset() // its connections stay with a server that is the primary no more
+// recordAttempt records the result of a write or, if asking is true, of a position query, and updates the backoff.
+// It returns err with a user-facing message.
+func (p *targetDB) recordAttempt(err error, asking bool) error {
+	err = p.classifyError(err)
+	k, known := errorKindOf(err)
+	if k == kindReadOnly && known {
+		p.pool.Reset() // its connections point at a server that is no longer the primary
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.feeds = p.feeds || asking
-	if err == nil && asking && !p.last.asking {
-		if k, known := kindOf(p.last.err); known && k == away {
-			p.failed = 0 // it answers: the line broke, and to wait ever longer would stop all
+	p.isWriter = p.isWriter || asking
+	if err == nil && asking && !p.last.positionQuery {
+		if k, known := errorKindOf(p.last.err); known && k == kindUnavailable {
+			p.failed = 0 // reachable again: a growing backoff would stall the copy
 		}
-		return nil // that says nothing about writing
+		return nil // a successful read says nothing about writes
 	}
-	p.last = outcome{err, time.Now(), asking}
-	if !known || k == data {
+	p.last = attemptResult{err, time.Now(), asking}
+	if !known || k == kindBadData {
 		p.failed, p.next = 0, time.Time{}
 		return err
 	}
-	wait := brokenPause // after a connection that broke the next one may do
+	wait := firstRetryDelay // after one broken connection, the next may work
 	if p.failed++; p.failed > 1 {
-		wait = min(leastPause<<min(p.failed-2, 10), mostPause)
+		wait = min(minBackoff<<min(p.failed-2, 10), maxBackoff)
 	}
 	p.next = time.Now().Add(wait)
 	return err

@@ -15,27 +15,26 @@ import (
 )
 
 const (
-	comparedAtOnce = 500                    // documents
-	comparedAgain  = 24 * time.Hour         // by itself
-	lookAgain      = 100 * time.Millisecond // while the copy gets to where the log is
-	mostStandstill = 2 * time.Minute        // of a copy, or of a database that is away
+	reconcileBatchSize    = 500                    // documents
+	autoReconcileInterval = 24 * time.Hour         // between automatic reconciliations
+	catchUpPollInterval   = 100 * time.Millisecond // while waiting for the copy to catch up with the log
+	stallTimeout          = 2 * time.Minute        // limit for a stalled copy or an unreachable database
 )
 
-// Reconcile begins to compare all that the copy says with Recto's documents, after these
-// were compared with the archive, and unless it is to look only, writes anew what differs.
-// Reconciled tells how far it is. Errors: Invalid without a database; Conflict when it runs
-// already.
+// Reconcile starts a background comparison of the copy with Recto's documents, which are first checked against the
+// archive. Unless how.Check is set, it rewrites the rows that differ. Reconciled reports its progress. Errors:
+// Invalid without a database; Conflict if a comparison is already running.
 func (s *Sink) Reconcile(_ context.Context, how doc.ReconcileSetting) (doc.Reconciled, error) {
-	c, err := s.comparison(how)
+	c, err := s.newComparison(how)
 	if err != nil {
 		return doc.Reconciled{}, err
 	}
 	begun := c.out
-	s.readers.Go(func(ctx context.Context) { _ = s.compare(ctx, c) }) // told by Reconciled
+	s.tasks.Go(func(ctx context.Context) { _ = s.runComparison(ctx, c) }) // Reconciled reports the error
 	return begun, nil
 }
 
-// Reconciled gives the comparison that runs on this member, or the last one.
+// Reconciled returns the state of the running or most recent comparison on this node.
 func (s *Sink) Reconciled() (doc.Reconciled, error) {
 	if r := s.compared.Load(); r != nil {
 		return *r, nil
@@ -43,28 +42,30 @@ func (s *Sink) Reconciled() (doc.Reconciled, error) {
 	return doc.Reconciled{}, doc.Errorf(doc.NotFound, "nothing was compared since this member started")
 }
 
-// comparison prepares one, which compare has to end.
-func (s *Sink) comparison(how doc.ReconcileSetting) (*comparison, error) {
-	p, log := s.place.Load(), s.log.Load()
+// newComparison prepares a comparison and locks s.comparing. The caller must pass it to runComparison, which
+// unlocks.
+func (s *Sink) newComparison(how doc.ReconcileSetting) (*comparison, error) {
+	p, log := s.db.Load(), s.log.Load()
 	if p == nil || log == nil {
 		return nil, doc.Errorf(doc.Invalid, "no database is set: name one with recto postgres set")
 	}
 	if !s.comparing.TryLock() {
 		return nil, doc.Errorf(doc.Conflict, "the copy is being compared already: see recto postgres status")
 	}
-	c := &comparison{p: p, log: *log, show: func(r doc.Reconciled) { s.compared.Store(&r) }}
+	c := &comparison{p: p, log: *log, publish: func(r doc.Reconciled) { s.compared.Store(&r) }}
 	c.out = doc.Reconciled{ReconcileSetting: how, At: time.Now().UTC(), Running: true}
-	c.tell()
+	c.publishProgress()
 	return c, nil
 }
 
-func (s *Sink) compare(ctx context.Context, c *comparison) error {
+// runComparison runs c to completion, publishes its result and unlocks s.comparing.
+func (s *Sink) runComparison(ctx context.Context, c *comparison) error {
 	defer s.comparing.Unlock()
-	ctx, done := c.p.during(ctx)
+	ctx, done := c.p.sessionContext(ctx)
 	defer done()
-	err := c.all(ctx)
+	err := c.compareAll(ctx)
 	if err == nil && !c.out.Check {
-		err = c.patiently(ctx, func(tx pgx.Tx) error {
+		err = c.transactWithRetry(ctx, func(tx pgx.Tx) error {
 			_, err := tx.Exec(ctx, "UPDATE recto.position SET compared_at = now()")
 			return err
 		})
@@ -73,98 +74,100 @@ func (s *Sink) compare(ctx context.Context, c *comparison) error {
 		err = doc.Errorf(doc.Unavailable, "comparing was broken off: begin it again")
 	}
 	if c.out.Running = false; err != nil {
-		err = unavailable(c.p.explain(err))
+		err = unavailableError(c.p.classifyError(err))
 		c.out.Error = err.Error()
 	}
-	c.tell()
+	c.publishProgress()
 	return err
 }
 
-// reconcileByItself compares once a day, and after whatever gives reason to doubt the
-// copy, when it is this member that feeds it and all was brought.
-func (s *Sink) reconcileByItself(ctx context.Context) {
-	p, seen := s.place.Load(), s.seen.Load()
+// autoReconcile reconciles once a day, and whenever the copy may have diverged. It runs only if this node is the
+// writer and the copy has caught up.
+func (s *Sink) autoReconcile(ctx context.Context) {
+	p, seen := s.db.Load(), s.lastStatus.Load()
 	if p == nil || seen == nil || seen.Behind != int64(seen.Refused) || seen.State != doc.CopyWorks {
 		return
 	}
 	p.mu.Lock()
-	feeds, doubt := p.feeds, p.doubt
+	feeds, doubt := p.isWriter, p.needsReconcile
 	p.mu.Unlock()
 	if !feeds {
 		return
 	}
 	var due bool
-	try, cancel := context.WithTimeout(ctx, lookMost)
+	try, cancel := context.WithTimeout(ctx, statusTimeout)
 	defer cancel()
-	err := p.pool.QueryRow(try, "SELECT compared_at IS NULL OR compared_at < now() - $1::text::interval FROM recto.position", fmt.Sprint(comparedAgain.Seconds(), "s")).Scan(&due)
+	err := p.pool.QueryRow(try, "SELECT compared_at IS NULL OR compared_at < now() - $1::text::interval FROM recto.position", fmt.Sprint(autoReconcileInterval.Seconds(), "s")).Scan(&due)
 	if err != nil || !due && !doubt {
 		return
 	}
-	c, err := s.comparison(doc.ReconcileSetting{})
+	c, err := s.newComparison(doc.ReconcileSetting{})
 	if err != nil {
-		return // somebody compares it now
+		return // a comparison is already running
 	}
-	if err := s.compare(ctx, c); err != nil {
+	if err := s.runComparison(ctx, c); err != nil {
 		s.cfg.Logger.Warn("cannot compare the copy with the documents; trying again later", "error", err)
 		return
 	}
 	p.mu.Lock()
-	p.doubt = false
+	p.needsReconcile = false
 	p.mu.Unlock()
 	s.cfg.Logger.Info("the copy was compared with the documents", "documents", c.out.Documents, "different", c.out.Different, "repaired", c.out.Repaired)
 }
 
-// comparison is one walk through all documents.
+// comparison is one reconciliation pass over all documents.
 type comparison struct {
-	p    *place
-	log  Log
-	show func(doc.Reconciled)
-	out  doc.Reconciled
+	p       *targetDB
+	log     Log
+	publish func(doc.Reconciled)
+	out     doc.Reconciled
 }
 
-func (c *comparison) tell() {
+func (c *comparison) publishProgress() {
 	c.out.TookMS = time.Since(c.out.At).Milliseconds()
-	c.show(c.out)
+	c.publish(c.out)
 }
 
-func (c *comparison) all(ctx context.Context) error {
+// compareAll checks the documents against the archive, waits for the copy to catch up, and then compares all
+// documents in batches.
+func (c *comparison) compareAll(ctx context.Context) error {
 	if err := c.log.Compare(ctx); err != nil {
 		return fmt.Errorf("compare with the archive: %w", err)
 	}
-	if err := c.settle(ctx); err != nil {
+	if err := c.waitForCatchUp(ctx); err != nil {
 		return err
 	}
 	for after, end := doc.ID(""), false; !end; {
-		docs, err := c.log.After(after, comparedAtOnce)
+		docs, err := c.log.After(after, reconcileBatchSize)
 		if err != nil {
 			return err
 		}
-		upto := doc.ID("~") // behind all
-		if end = len(docs) < comparedAtOnce; !end {
+		upto := doc.ID("~") // sorts after every ID
+		if end = len(docs) < reconcileBatchSize; !end {
 			upto = docs[len(docs)-1].ID
 		}
-		if err := c.part(ctx, docs, after, upto); err != nil {
+		if err := c.compareRange(ctx, docs, after, upto); err != nil {
 			return err
 		}
 		c.out.Documents += len(docs)
-		c.tell()
+		c.publishProgress()
 		after = upto
 	}
 	return nil
 }
 
-// part compares the documents behind after and up to upto.
-func (c *comparison) part(ctx context.Context, docs []doc.Record, after, upto doc.ID) error {
-	there, err := c.there(ctx, "document > $1::text AND document <= $2::text", string(after), string(upto))
+// compareRange compares, and if allowed repairs, the documents with IDs in the range (after, upto].
+func (c *comparison) compareRange(ctx context.Context, docs []doc.Record, after, upto doc.ID) error {
+	there, err := c.loadStoredRows(ctx, "document > $1::text AND document <= $2::text", string(after), string(upto))
 	if err != nil {
 		return err
 	}
-	found, err := c.differ(ctx, docs, there)
+	found, err := c.findDifferences(ctx, docs, there)
 	if err != nil || len(found) == 0 {
 		return err
 	}
-	// What changed a moment ago looks the same: only what still differs does.
-	if err := c.settle(ctx); err != nil {
+	// A recent change also looks like a difference, so compare again once the copy has caught up.
+	if err := c.waitForCatchUp(ctx); err != nil {
 		return err
 	}
 	docs = docs[:0]
@@ -178,26 +181,27 @@ func (c *comparison) part(ctx context.Context, docs []doc.Record, after, upto do
 			return err
 		}
 	}
-	there, err = c.there(ctx, "document = ANY($1::text[])", ids)
+	there, err = c.loadStoredRows(ctx, "document = ANY($1::text[])", ids)
 	if err != nil {
 		return err
 	}
-	if found, err = c.differ(ctx, docs, there); err != nil {
+	if found, err = c.findDifferences(ctx, docs, there); err != nil {
 		return err
 	}
-	return c.settleDifferences(ctx, docs, there, found)
+	return c.resolveDifferences(ctx, docs, there, found)
 }
 
-// row is what the copy has of a document: its revision, and which version of the row that
-// is, so that nobody overwrites what came since.
-type row struct {
+// storedRow identifies a document's header row in the copy: its revision, and the row version (xmin) that prevents
+// a repair from overwriting a later write.
+type storedRow struct {
 	revision uint64
 	version  string
 }
 
-func (c *comparison) there(ctx context.Context, where string, args ...any) (map[doc.ID]row, error) {
-	out := map[doc.ID]row{}
-	err := c.patiently(ctx, func(tx pgx.Tx) error {
+// loadStoredRows returns the header rows that match the SQL condition where, by document.
+func (c *comparison) loadStoredRows(ctx context.Context, where string, args ...any) (map[doc.ID]storedRow, error) {
+	out := map[doc.ID]storedRow{}
+	err := c.transactWithRetry(ctx, func(tx pgx.Tx) error {
 		clear(out)
 		found, err := tx.Query(ctx, "SELECT document, revision, xmin::text FROM recto.headers WHERE "+where, args...)
 		if err != nil {
@@ -206,7 +210,7 @@ func (c *comparison) there(ctx context.Context, where string, args ...any) (map[
 		var id, version string
 		var revision int64
 		_, err = pgx.ForEachRow(found, []any{&id, &revision, &version}, func() error {
-			out[doc.ID(id)] = row{uint64(revision), version}
+			out[doc.ID(id)] = storedRow{uint64(revision), version}
 			return nil
 		})
 		return err
@@ -214,11 +218,12 @@ func (c *comparison) there(ctx context.Context, where string, args ...any) (map[
 	return out, err
 }
 
-// differ gives what is wrong with the copy of some documents, of which it has there.
-func (c *comparison) differ(ctx context.Context, docs []doc.Record, there map[doc.ID]row) (map[doc.ID]*doc.Difference, error) {
+// findDifferences compares docs with the copy, whose header rows are in there, and returns the differences by
+// document.
+func (c *comparison) findDifferences(ctx context.Context, docs []doc.Record, there map[doc.ID]storedRow) (map[doc.ID]*doc.Difference, error) {
 	out := map[doc.ID]*doc.Difference{}
 	known := map[doc.ID]bool{}
-	var same []doc.Record // by its number
+	var same []doc.Record // documents whose revision number matches
 	var ids []string
 	for _, r := range docs {
 		known[r.ID] = true
@@ -241,14 +246,14 @@ func (c *comparison) differ(ctx context.Context, docs []doc.Record, there map[do
 	if len(same) == 0 {
 		return out, nil
 	}
-	content, err := contentOf(asRevisions(same))
+	content, err := buildBatchRows(asRevisions(same))
 	if err != nil {
 		return nil, err
 	}
-	for _, t := range []*rows{content.headers, content.records, content.fields, content.items, content.revisions} {
+	for _, t := range []*tableRows{content.headers, content.records, content.fields, content.items, content.revisions} {
 		var differing []string
-		err := c.patiently(ctx, func(tx pgx.Tx) error {
-			found, err := tx.Query(ctx, t.table.differing(), append(t.args(), ids)...)
+		err := c.transactWithRetry(ctx, func(tx pgx.Tx) error {
+			found, err := tx.Query(ctx, t.table.diffSQL(), append(t.args(), ids)...)
 			if err != nil {
 				return err
 			}

@@ -81,11 +81,11 @@ func (k *known) After(id doc.ID, n int) ([]doc.Record, error) {
 // reconcile compares, and gives what differed as lines of why and tables.
 func reconcile(t *testing.T, s *Sink, how doc.ReconcileSetting) (doc.Reconciled, string) {
 	t.Helper()
-	c, err := s.comparison(how)
+	c, err := s.newComparison(how)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := s.compare(t.Context(), c); err != nil {
+	if err := s.runComparison(t.Context(), c); err != nil {
 		t.Fatal(err)
 	}
 	var lines []string
@@ -165,13 +165,13 @@ func TestReconcile_HarmsNoOther(t *testing.T) {
 		}
 	}
 
-	c, err := s.comparison(doc.ReconcileSetting{})
+	c, err := s.newComparison(doc.ReconcileSetting{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer s.comparing.Unlock()
 	stale := numbered(t, 1, 1)
-	there, err := c.there(t.Context(), "true")
+	there, err := c.loadStoredRows(t.Context(), "true")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -180,7 +180,7 @@ func TestReconcile_HarmsNoOther(t *testing.T) {
 		t.Fatal(err)
 	}
 	same(t, name, "SELECT revision FROM recto.headers WHERE document = '"+string(stale.ID)+"'", "2")
-	if _, err := s.comparison(doc.ReconcileSetting{}); doc.CodeOf(err) != doc.Conflict {
+	if _, err := s.newComparison(doc.ReconcileSetting{}); doc.CodeOf(err) != doc.Conflict {
 		t.Errorf("two at once: %v", err)
 	}
 }
@@ -193,21 +193,21 @@ func TestReconcile_ByItself(t *testing.T) {
 	s, k := knows(t, db.DSN(name))
 	k.add(t, s, numbered(t, 1, 1), numbered(t, 2, 1))
 	s.Status(t.Context())
-	s.seen.Store(&doc.Postgres{On: true, State: doc.CopyWorks})
-	s.reconcileByItself(t.Context()) // the first time
+	s.lastStatus.Store(&doc.Postgres{On: true, State: doc.CopyWorks})
+	s.autoReconcile(t.Context()) // the first time
 	same(t, name, "SELECT compared_at > now() - interval '1 minute' FROM recto.position", "t")
 	db.Do(t, name, "UPDATE recto.headers SET revision = 7") // what a log that was lost had
-	s.reconcileByItself(t.Context())
+	s.autoReconcile(t.Context())
 	same(t, name, "SELECT DISTINCT revision FROM recto.headers", "7") // not before tomorrow, without a reason
 	other := record.Position{Log: "l2", Seq: 3}
 	if err := s.Write(t.Context(), record.Batch{From: start(t, s), To: other}); err != nil {
 		t.Fatal(err)
 	}
 	k.end = other
-	s.reconcileByItself(t.Context())
+	s.autoReconcile(t.Context())
 	same(t, name, "SELECT DISTINCT revision FROM recto.headers", "1")
 	db.Do(t, name, "UPDATE recto.position SET compared_at = now() - interval '25 hours'; UPDATE recto.headers SET vendor = 'x'")
-	s.reconcileByItself(t.Context())
+	s.autoReconcile(t.Context())
 	same(t, name, "SELECT count(vendor) FROM recto.headers", "0")
 	if r, err := s.Reconciled(); err != nil || r.Repaired != 2 || time.Since(r.At) > time.Hour {
 		t.Errorf("%+v, %v", r, err)

@@ -15,8 +15,8 @@ import (
 	"github.com/recto-edge/recto/node/record"
 )
 
-// settleDifferences repairs what differs, if it may, and takes note of it.
-func (c *comparison) settleDifferences(ctx context.Context, docs []doc.Record, there map[doc.ID]row, found map[doc.ID]*doc.Difference) error {
+// resolveDifferences repairs the differences unless this is a check only, and adds them to the result.
+func (c *comparison) resolveDifferences(ctx context.Context, docs []doc.Record, there map[doc.ID]storedRow, found map[doc.ID]*doc.Difference) error {
 	if !c.out.Check {
 		docs = slices.DeleteFunc(docs, func(r doc.Record) bool { return found[r.ID] == nil })
 		if err := c.repair(ctx, docs, there, found); err != nil {
@@ -35,7 +35,9 @@ func (c *comparison) settleDifferences(ctx context.Context, docs []doc.Record, t
 	return nil
 }
 
-func (c *comparison) repair(ctx context.Context, docs []doc.Record, there map[doc.ID]row, found map[doc.ID]*doc.Difference) error {
+// repair rewrites docs and, when pruning, deletes the rows of unknown documents. If the database rejects a batch,
+// it retries each document separately. It records the outcome in found.
+func (c *comparison) repair(ctx context.Context, docs []doc.Record, there map[doc.ID]storedRow, found map[doc.ID]*doc.Difference) error {
 	if c.out.Prune {
 		var unknown []doc.ID
 		for id, d := range found {
@@ -44,7 +46,7 @@ func (c *comparison) repair(ctx context.Context, docs []doc.Record, there map[do
 			}
 		}
 		if len(unknown) > 0 {
-			if err := c.patiently(ctx, func(tx pgx.Tx) error { return remove(ctx, tx, there, unknown) }); err != nil {
+			if err := c.transactWithRetry(ctx, func(tx pgx.Tx) error { return deleteStoredRows(ctx, tx, there, unknown) }); err != nil {
 				return err
 			}
 		}
@@ -53,14 +55,14 @@ func (c *comparison) repair(ctx context.Context, docs []doc.Record, there map[do
 		return nil
 	}
 	err := c.rewrite(ctx, docs, there)
-	if k, known := kindOf(err); known && k == data && len(docs) > 1 { // one of them is at fault
+	if k, known := errorKindOf(err); known && k == kindBadData && len(docs) > 1 { // one of the documents is at fault
 		for _, r := range docs {
 			if err := c.repair(ctx, []doc.Record{r}, there, map[doc.ID]*doc.Difference{r.ID: found[r.ID]}); err != nil {
 				return err
 			}
 		}
 		return nil
-	} else if known && k == data {
+	} else if known && k == kindBadData {
 		found[docs[0].ID].Error = err.Error()
 		return nil
 	}
@@ -73,30 +75,31 @@ func (c *comparison) repair(ctx context.Context, docs []doc.Record, there map[do
 	return nil
 }
 
-// rewrite writes documents in place of the rows that were seen. Where a row is another one
-// by now, it is newer, and the last revision wins as always.
-func (c *comparison) rewrite(ctx context.Context, docs []doc.Record, there map[doc.ID]row) error {
-	content, err := contentOf(asRevisions(docs))
+// rewrite replaces the rows in there with docs. A row that has changed since it was read is not deleted; as usual,
+// the latest revision wins.
+func (c *comparison) rewrite(ctx context.Context, docs []doc.Record, there map[doc.ID]storedRow) error {
+	content, err := buildBatchRows(asRevisions(docs))
 	if err != nil {
-		return &trouble{data, err.Error()}
+		return &dbError{kindBadData, err.Error()}
 	}
 	ids := make([]doc.ID, 0, len(docs))
 	for _, r := range docs {
 		ids = append(ids, r.ID)
 	}
-	return c.patiently(ctx, func(tx pgx.Tx) error {
-		if err := c.p.claim(ctx, tx); err != nil {
+	return c.transactWithRetry(ctx, func(tx pgx.Tx) error {
+		if err := c.p.claimTables(ctx, tx); err != nil {
 			return err
 		}
-		if err := remove(ctx, tx, there, ids); err != nil {
+		if err := deleteStoredRows(ctx, tx, there, ids); err != nil {
 			return err
 		}
 		return content.write(ctx, tx)
 	})
 }
 
-// remove deletes the rows that were seen of some documents, and their last revisions.
-func remove(ctx context.Context, tx pgx.Tx, there map[doc.ID]row, ids []doc.ID) error {
+// deleteStoredRows deletes the header rows of ids, if unchanged since they were read into there, and their latest
+// revisions.
+func deleteStoredRows(ctx context.Context, tx pgx.Tx, there map[doc.ID]storedRow, ids []doc.ID) error {
 	var documents, versions []string
 	for _, id := range ids {
 		if r, ok := there[id]; ok {
@@ -116,21 +119,23 @@ func remove(ctx context.Context, tx pgx.Tx, there map[doc.ID]row, ids []doc.ID) 
 	return nil
 }
 
-// patiently does fn in a transaction, again while the database is away, for a while.
-func (c *comparison) patiently(ctx context.Context, fn func(pgx.Tx) error) error {
-	for begun, pause := time.Now(), leastPause/4; ; pause = min(2*pause, mostPause/4) {
-		err := c.p.explain(c.p.transact(ctx, fn))
-		if err == nil || !errors.Is(err, record.ErrAway) || time.Since(begun) > mostStandstill {
+// transactWithRetry runs fn in a transaction, retrying with backoff for up to stallTimeout while the database is
+// unavailable. Permission errors are not retried.
+func (c *comparison) transactWithRetry(ctx context.Context, fn func(pgx.Tx) error) error {
+	for begun, pause := time.Now(), minBackoff/4; ; pause = min(2*pause, maxBackoff/4) {
+		err := c.p.classifyError(c.p.transact(ctx, fn))
+		if err == nil || !errors.Is(err, record.ErrAway) || time.Since(begun) > stallTimeout {
 			return err
 		}
-		if k, _ := kindOf(err); k == rights || !background.Pause(ctx, pause) {
+		if k, _ := errorKindOf(err); k == kindConfig || !background.Pause(ctx, pause) {
 			return err
 		}
 	}
 }
 
-// settle waits until index and copy are where the log is now.
-func (c *comparison) settle(ctx context.Context) error {
+// waitForCatchUp waits until the index and the copy have reached the current end of the log. It fails if the copy
+// makes no progress for stallTimeout.
+func (c *comparison) waitForCatchUp(ctx context.Context) error {
 	end, err := c.log.End(ctx)
 	if err == nil {
 		err = c.log.Wait(ctx, end.Seq)
@@ -141,20 +146,20 @@ func (c *comparison) settle(ctx context.Context) error {
 	var last record.Position
 	for moved := time.Now(); ; {
 		var at record.Position
-		err := c.patiently(ctx, func(tx pgx.Tx) (err error) { at, _, err = position(ctx, tx); return err })
+		err := c.transactWithRetry(ctx, func(tx pgx.Tx) (err error) { at, _, err = readPosition(ctx, tx); return err })
 		if err != nil || at.Log == end.Log && at.Seq >= end.Seq {
 			return err
 		}
-		if lag, err := c.log.Lag(ctx, at); err == nil && at.Log == end.Log && lag.Revisions == 0 { // the last ones were erased
+		if lag, err := c.log.Lag(ctx, at); err == nil && at.Log == end.Log && lag.Revisions == 0 { // the remaining revisions were erased
 			return nil
 		}
 		if at != last {
 			last, moved = at, time.Now()
 		}
-		if time.Since(moved) > mostStandstill {
+		if time.Since(moved) > stallTimeout {
 			return doc.Errorf(doc.Unavailable, "the copy is behind and does not get on: see recto postgres status")
 		}
-		if !background.Pause(ctx, lookAgain) {
+		if !background.Pause(ctx, catchUpPollInterval) {
 			return context.Cause(ctx)
 		}
 	}

@@ -7,19 +7,19 @@ import (
 	"github.com/recto-edge/recto/node/record"
 )
 
-// content is what a batch of revisions says to each table.
-type content struct {
-	headers, records, fields, items, revisions *rows
+// batchRows holds the rows that a batch of revisions produces for each table.
+type batchRows struct {
+	headers, records, fields, items, revisions *tableRows
 }
 
-// contentOf takes the last revision of each document, and all of them for their history.
-func contentOf(revs []record.Revision) (content, error) {
-	c := content{headers.rows(), records.rows(), fields.rows(), items.rows(), revisions.rows()}
+// buildBatchRows returns the rows for the latest revision of each document, plus a history row for every revision.
+func buildBatchRows(revs []record.Revision) (batchRows, error) {
+	c := batchRows{headers.newRows(), records.newRows(), fields.newRows(), items.newRows(), revisions.newRows()}
 	last := map[doc.ID]int{}
 	for i, r := range revs {
 		now := r.Record
-		c.revisions.add(text(string(now.ID)), integer(now.Revision), text(string(now.State)), text(now.By), moment(now.UpdatedAt))
-		if j, ok := last[now.ID]; !ok || later(now, revs[j].Record) {
+		c.revisions.add(sqlText(string(now.ID)), sqlInt(now.Revision), sqlText(string(now.State)), sqlText(now.By), sqlTimestamp(now.UpdatedAt))
+		if j, ok := last[now.ID]; !ok || isLaterRevision(now, revs[j].Record) {
 			last[now.ID] = i
 		}
 	}
@@ -27,25 +27,27 @@ func contentOf(revs []record.Revision) (content, error) {
 		if last[r.Record.ID] != i {
 			continue
 		}
-		if err := c.add(r.Record); err != nil {
+		if err := c.addDocument(r.Record); err != nil {
 			return c, err
 		}
 	}
 	return c, nil
 }
 
-func later(a, b doc.Record) bool {
+// isLaterRevision reports whether a has a higher revision number than b, or the same number and a later update
+// time.
+func isLaterRevision(a, b doc.Record) bool {
 	return a.Revision > b.Revision || a.Revision == b.Revision && a.UpdatedAt.After(b.UpdatedAt)
 }
 
-// add takes in the last revision of a document.
-func (c *content) add(r doc.Record) error {
-	id := text(string(r.ID))
+// addDocument adds the rows for the latest revision of a document. An erased document gets only a header row.
+func (c *batchRows) addDocument(r doc.Record) error {
+	id := sqlText(string(r.ID))
 	c.addHeader(id, r)
 	if r.State == doc.StateErased {
 		return nil
 	}
-	whole, err := document(r)
+	whole, err := sqlJSON(r)
 	if err != nil {
 		return err
 	}
@@ -55,7 +57,7 @@ func (c *content) add(r doc.Record) error {
 	}
 	for no, f := range r.Result.Fields {
 		if len(f.Rows) > 0 {
-			if err := c.addRows(id, no, f); err != nil {
+			if err := c.addLineItems(id, no, f); err != nil {
 				return err
 			}
 			continue
@@ -67,7 +69,7 @@ func (c *content) add(r doc.Record) error {
 	return nil
 }
 
-func (c *content) addHeader(id *string, r doc.Record) {
+func (c *batchRows) addHeader(id *string, r doc.Record) {
 	result, typeName := r.Result, r.Type
 	if result == nil {
 		result = &doc.Result{}
@@ -76,25 +78,27 @@ func (c *content) addHeader(id *string, r doc.Record) {
 	}
 	var pages, done, reason, least, took *string
 	if r.Result != nil {
-		pages, took = integer(result.Pages), integer(result.TimingsMS["total"])
+		pages, took = sqlInt(result.Pages), sqlInt(result.TimingsMS["total"])
 	}
 	if r.State == doc.StateDone {
-		done = moment(r.UpdatedAt)
+		done = sqlTimestamp(r.UpdatedAt)
 	}
 	if r.Reason != nil {
-		reason = some(r.Reason.Message)
+		reason = sqlTextOrNull(r.Reason.Message)
 	}
-	if f, ok := leastSure(result.Fields); ok {
-		least = share(f)
+	if f, ok := minConfidence(result.Fields); ok {
+		least = sqlReal(f)
 	}
-	b := meaning(result)
-	c.headers.add(id, integer(r.Revision), text(string(r.State)), some(typeName), some(r.Name), text(r.Channel), some(r.Sender), some(string(r.Parent)),
-		text(r.SHA256), integer(r.Size), pages, moment(r.ReceivedAt), moment(r.UpdatedAt), done, text(r.By), reason,
-		some(string(result.Route)), least, boolean(r.Review != nil), b.vendor, b.taxID, b.number, b.issued, b.due, boolean(b.credit),
-		b.currency, b.net, b.tax, b.gross, integer(result.Usage.Cents), took)
+	b := businessColumnsOf(result)
+	c.headers.add(id, sqlInt(r.Revision), sqlText(string(r.State)), sqlTextOrNull(typeName), sqlTextOrNull(r.Name), sqlText(r.Channel), sqlTextOrNull(r.Sender), sqlTextOrNull(string(r.Parent)),
+		sqlText(r.SHA256), sqlInt(r.Size), pages, sqlTimestamp(r.ReceivedAt), sqlTimestamp(r.UpdatedAt), done, sqlText(r.By), reason,
+		sqlTextOrNull(string(result.Route)), least, sqlBool(r.Review != nil), b.vendor, b.taxID, b.number, b.issued, b.due, sqlBool(b.credit),
+		b.currency, b.net, b.tax, b.gross, sqlInt(result.Usage.Cents), took)
 }
 
-func leastSure(fields []doc.Field) (least float64, found bool) {
+// minConfidence returns the lowest confidence among the fields that have a value, and whether there is such a
+// field.
+func minConfidence(fields []doc.Field) (least float64, found bool) {
 	least = 1
 	for _, f := range fields {
 		if f.Value != "" || len(f.Rows) > 0 {
@@ -104,37 +108,38 @@ func leastSure(fields []doc.Field) (least float64, found bool) {
 	return least, found
 }
 
-func (c *content) addField(id *string, no int, f doc.Field) {
+func (c *batchRows) addField(id *string, no int, f doc.Field) {
 	var num, date, page, box *string
 	switch f.Type {
 	case doc.Money, doc.Number, doc.Percent:
-		num = number(f.Value)
+		num = sqlNumeric(f.Value)
 	case doc.Date:
-		date = day(f.Value)
+		date = sqlDate(f.Value)
 	}
 	if f.Page > 0 {
-		page = integer(f.Page)
+		page = sqlInt(f.Page)
 	}
 	if f.Box != nil {
-		box = text(fmt.Sprintf("{%d,%d,%d,%d}", f.Box[0], f.Box[1], f.Box[2], f.Box[3]))
+		box = sqlText(fmt.Sprintf("{%d,%d,%d,%d}", f.Box[0], f.Box[1], f.Box[2], f.Box[3]))
 	}
-	c.fields.add(id, integer(no), text(f.Name), text(string(f.Type)), text(f.Value), num, date, some(f.Currency),
-		share(f.Confidence), boolean(f.Accepted), text(string(f.Source)), page, box)
+	c.fields.add(id, sqlInt(no), sqlText(f.Name), sqlText(string(f.Type)), sqlText(f.Value), num, date, sqlTextOrNull(f.Currency),
+		sqlReal(f.Confidence), sqlBool(f.Accepted), sqlText(string(f.Source)), page, box)
 }
 
-func (c *content) addRows(id *string, no int, table doc.Field) error {
+// addLineItems adds one items row for each row of a table field.
+func (c *batchRows) addLineItems(id *string, no int, table doc.Field) error {
 	for i, row := range table.Rows {
 		cells := map[string]string{}
 		for _, f := range row {
 			cells[f.Name] = f.Value
 		}
-		all, err := document(cells)
+		all, err := sqlJSON(cells)
 		if err != nil {
 			return err
 		}
-		c.items.add(id, integer(no), integer(i+1), text(table.Name), some(cell(row, "description", "name", "article_no")),
-			number(cell(row, "quantity")), some(cell(row, "unit")), number(cell(row, "unit_price", "price")), number(cell(row, "basis", "net")),
-			number(cell(row, "amount", "line_total", "total")), number(cell(row, "tax_rate", "rate")), all)
+		c.items.add(id, sqlInt(no), sqlInt(i+1), sqlText(table.Name), sqlTextOrNull(firstCellValue(row, "description", "name", "article_no")),
+			sqlNumeric(firstCellValue(row, "quantity")), sqlTextOrNull(firstCellValue(row, "unit")), sqlNumeric(firstCellValue(row, "unit_price", "price")), sqlNumeric(firstCellValue(row, "basis", "net")),
+			sqlNumeric(firstCellValue(row, "amount", "line_total", "total")), sqlNumeric(firstCellValue(row, "tax_rate", "rate")), all)
 	}
 	return nil
 }

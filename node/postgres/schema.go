@@ -13,41 +13,41 @@ import (
 var schema embed.FS
 
 const (
-	// version is that of the tables that this program writes to: the number of the last
-	// file of schema. Files are only added; a release adds what a later one needs, since
-	// old and new members write during an upgrade.
-	version     = 2
-	oldest      = 140000       // of Postgres: the first with compression by lz4
-	schemaLock  = 0x726563746f // only one makes tables at a time
-	noteVersion = "INSERT INTO recto.versions (version) VALUES (%d);\n"
-	begin       = `CREATE SCHEMA IF NOT EXISTS recto;
+	// schemaVersion is the schema version that this program writes: the number of the last file in schema. Files
+	// are only ever added, and a release adds what a later release needs, because old and new nodes both write
+	// during an upgrade.
+	schemaVersion    = 2
+	minServerVersion = 140000       // the first Postgres version with lz4 compression
+	schemaLock       = 0x726563746f // advisory lock that serialises migrations
+	recordVersionSQL = "INSERT INTO recto.versions (version) VALUES (%d);\n"
+	createSchemaSQL  = `CREATE SCHEMA IF NOT EXISTS recto;
 CREATE TABLE IF NOT EXISTS recto.versions (version int PRIMARY KEY, made_at timestamptz NOT NULL DEFAULT now());
 `
 )
 
-// step gives a file of schema.
-func step(name string) string {
+// schemaFile returns the contents of the embedded file schema/name.sql.
+func schemaFile(name string) string {
 	b, err := schema.ReadFile("schema/" + name + ".sql")
 	if err != nil {
-		panic("postgres: " + err.Error()) // it is compiled in
+		panic("postgres: " + err.Error()) // the file is embedded
 	}
 	return string(b)
 }
 
-// SQL gives what makes roles and tables, for a DBA who lets Recto do neither: for psql. It
-// can be run again, and after an upgrade.
+// SQL returns a psql script that creates the roles and tables, for a DBA who does not allow Recto to create them.
+// The script is idempotent and can be run again after an upgrade.
 func (s *Sink) SQL() string {
 	var b strings.Builder
-	b.WriteString("\\set ON_ERROR_STOP on\nBEGIN;\n" + step("roles") + begin)
-	for v := 1; v <= version; v++ {
+	b.WriteString("\\set ON_ERROR_STOP on\nBEGIN;\n" + schemaFile("roles") + createSchemaSQL)
+	for v := 1; v <= schemaVersion; v++ {
 		fmt.Fprintf(&b, "SELECT NOT EXISTS (SELECT FROM recto.versions WHERE version = %d) AS missing \\gset\n\\if :missing\n", v)
-		b.WriteString(step(fmt.Sprint(v)))
-		fmt.Fprintf(&b, noteVersion, v)
+		b.WriteString(schemaFile(fmt.Sprint(v)))
+		fmt.Fprintf(&b, recordVersionSQL, v)
 		b.WriteString("\\endif\n")
 	}
-	views := readable()
-	if types, err := s.cfg.Types(context.Background()); err == nil { // else those of types are made later
-		if all, _, err := typeViews(types); err == nil {
+	views := commonViewsSQL()
+	if types, err := s.cfg.Types(context.Background()); err == nil { // otherwise the document type views are created later
+		if all, _, err := typeViewsSQL(types); err == nil {
 			views = all
 		}
 	}
@@ -55,47 +55,47 @@ func (s *Sink) SQL() string {
 	return b.String()
 }
 
-// prepare makes the tables when there are none, brings older ones up to date, and has
-// them belong to this cluster.
-func (p *place) prepare(ctx context.Context, tx pgx.Tx) error {
+// ensureSchema checks the server's version and encoding, creates or migrates the tables, and claims them for this
+// cluster.
+func (p *targetDB) ensureSchema(ctx context.Context, tx pgx.Tx) error {
 	var server int
 	var encoding string
 	err := tx.QueryRow(ctx, "SELECT current_setting('server_version_num')::int, current_setting('server_encoding')").Scan(&server, &encoding)
 	if err != nil {
 		return fmt.Errorf("ask for the version: %w", err)
 	}
-	if server < oldest {
-		return &trouble{rights, fmt.Sprintf("Postgres at %s has version %d: use 14 or newer", p.name, server/10000)}
+	if server < minServerVersion {
+		return &dbError{kindConfig, fmt.Sprintf("Postgres at %s has version %d: use 14 or newer", p.name, server/10000)}
 	}
-	made, err := tablesOf(ctx, tx)
+	made, err := installedSchemaVersion(ctx, tx)
 	if err != nil {
 		return err
 	}
-	if made == 0 && encoding != "UTF8" { // tables that are there go on: the server converts what it can
-		return p.wrongEncoding(encoding)
+	if made == 0 && encoding != "UTF8" { // existing tables stay in use: the server converts what it can
+		return p.encodingError(encoding)
 	}
-	if made < version {
+	if made < schemaVersion {
 		if _, err := tx.Exec(ctx, "SELECT pg_advisory_xact_lock($1::bigint)", int64(schemaLock)); err != nil {
 			return fmt.Errorf("lock the tables: %w", err)
 		}
-		if made, err = tablesOf(ctx, tx); err != nil { // another member may have been faster
+		if made, err = installedSchemaVersion(ctx, tx); err != nil { // another node may have migrated in the meantime
 			return err
 		}
 	}
-	if made < version {
-		if err := raise(ctx, tx, made); err != nil {
+	if made < schemaVersion {
+		if err := migrateSchema(ctx, tx, made); err != nil {
 			return err
 		}
 	}
-	if made > version {
-		return &trouble{rights, fmt.Sprintf("the tables at %s were made by a newer Recto (version %d, this one knows %d): upgrade this member", p.name, made, version)}
+	if made > schemaVersion {
+		return &dbError{kindConfig, fmt.Sprintf("the tables at %s were made by a newer Recto (version %d, this one knows %d): upgrade this member", p.name, made, schemaVersion)}
 	}
-	return p.claim(ctx, tx)
+	return p.claimTables(ctx, tx)
 }
 
-// tablesOf gives the version of the tables; 0: there are none. It asks the catalogue itself:
-// to_regclass may remember what was true before another member made them.
-func tablesOf(ctx context.Context, tx pgx.Tx) (made int, err error) {
+// installedSchemaVersion returns the schema version in the database, or 0 if there are no tables. It queries the
+// catalogue directly, because to_regclass may return a result cached before another node created the tables.
+func installedSchemaVersion(ctx context.Context, tx pgx.Tx) (made int, err error) {
 	var there bool
 	err = tx.QueryRow(ctx, "SELECT EXISTS (SELECT FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE n.nspname = 'recto' AND c.relname = 'versions')").Scan(&there)
 	if err == nil && there {
@@ -107,31 +107,31 @@ func tablesOf(ctx context.Context, tx pgx.Tx) (made int, err error) {
 	return made, nil
 }
 
-// wrongEncoding names the statement that makes a database which holds all names. Any server
-// takes it, whatever its own language is.
-func (p *place) wrongEncoding(has string) error {
+// encodingError returns an error with the statement that creates a UTF-8 database. The statement works on any
+// server, whatever its locale.
+func (p *targetDB) encodingError(has string) error {
 	c := p.pool.Config().ConnConfig
-	return &trouble{rights, fmt.Sprintf("the database %s has the encoding %s, which cannot hold every name: create another one with CREATE DATABASE %s OWNER %s TEMPLATE template0 ENCODING 'UTF8' LOCALE 'C', and use its address",
-		quoted(c.Database), has, quoted(c.Database+"_utf8"), quoted(c.User))}
+	return &dbError{kindConfig, fmt.Sprintf("the database %s has the encoding %s, which cannot hold every name: create another one with CREATE DATABASE %s OWNER %s TEMPLATE template0 ENCODING 'UTF8' LOCALE 'C', and use its address",
+		quoteIdentifier(c.Database), has, quoteIdentifier(c.Database+"_utf8"), quoteIdentifier(c.User))}
 }
 
-// raise brings tables from a version to the newest.
-func raise(ctx context.Context, tx pgx.Tx, from int) error {
+// migrateSchema upgrades the tables from version from to the latest version.
+func migrateSchema(ctx context.Context, tx pgx.Tx, from int) error {
 	var b strings.Builder
-	b.WriteString(begin)
-	for v := from + 1; v <= version; v++ {
-		b.WriteString(step(fmt.Sprint(v)))
-		fmt.Fprintf(&b, noteVersion, v)
+	b.WriteString(createSchemaSQL)
+	for v := from + 1; v <= schemaVersion; v++ {
+		b.WriteString(schemaFile(fmt.Sprint(v)))
+		fmt.Fprintf(&b, recordVersionSQL, v)
 	}
-	b.WriteString(readable())
+	b.WriteString(commonViewsSQL())
 	if _, err := tx.Exec(ctx, b.String(), pgx.QueryExecModeSimpleProtocol); err != nil {
 		return fmt.Errorf("make the tables: %w", err)
 	}
 	return nil
 }
 
-// claim has new tables belong to this cluster, and refuses those of another.
-func (p *place) claim(ctx context.Context, tx pgx.Tx) error {
+// claimTables marks new tables as owned by this cluster. It returns an error if another cluster owns them.
+func (p *targetDB) claimTables(ctx context.Context, tx pgx.Tx) error {
 	var owner string
 	_, err := tx.Exec(ctx, "INSERT INTO recto.position (cluster) VALUES ($1::text) ON CONFLICT DO NOTHING", p.cluster)
 	if err == nil {
@@ -141,11 +141,12 @@ func (p *place) claim(ctx context.Context, tx pgx.Tx) error {
 		return fmt.Errorf("ask whose tables these are: %w", err)
 	}
 	if owner != p.cluster {
-		return p.foreign(owner)
+		return p.foreignClusterError(owner)
 	}
 	return nil
 }
 
-func (p *place) foreign(owner string) error {
-	return &trouble{rights, fmt.Sprintf("the tables at %s belong to another cluster, %s: choose another database. If this cluster was restored from a backup of that one, and that one is gone, a DBA runs: UPDATE recto.position SET cluster = '%s', log = ''", p.name, owner, strings.ReplaceAll(p.cluster, "'", "''"))}
+// foreignClusterError returns the error for tables that belong to the cluster owner.
+func (p *targetDB) foreignClusterError(owner string) error {
+	return &dbError{kindConfig, fmt.Sprintf("the tables at %s belong to another cluster, %s: choose another database. If this cluster was restored from a backup of that one, and that one is gone, a DBA runs: UPDATE recto.position SET cluster = '%s', log = ''", p.name, owner, strings.ReplaceAll(p.cluster, "'", "''"))}
 }

@@ -14,68 +14,70 @@ import (
 	"github.com/recto-edge/recto/node/record"
 )
 
-// The setting is one entry of the control state.
+// The setting is a single entry in the control state.
 const (
 	settingKind = "postgres"
 	settingKey  = "setting"
 
-	lookPeriod      = 10 * time.Second // between two looks at how the copy is
-	lookMost        = 3 * time.Second
-	reconcilePeriod = time.Minute   // between two looks whether to compare
-	stale           = 2 * mostPause // a failure is repeated before
+	statusPeriod    = 10 * time.Second // between status checks of the copy
+	statusTimeout   = 3 * time.Second
+	reconcilePeriod = time.Minute    // between checks whether reconciliation is due
+	failureTTL      = 2 * maxBackoff // a persisting failure recurs within this time
 )
 
+// setting is the stored database configuration, with who set it and when.
 type setting struct {
-	DSN string    `json:"dsn"` // with its password: never shown or logged
+	DSN string    `json:"dsn"` // includes the password; never shown or logged
 	By  string    `json:"by"`
 	At  time.Time `json:"at"`
 }
 
-// Start uses what is set, now and whenever it changes, until Stop.
+// Start applies the database setting, now and on every change, and runs the periodic status, reconciliation and
+// view tasks until Stop is called.
 func (s *Sink) Start(log Log) {
 	s.log.Store(&log)
 	changed, cancel := s.cfg.State.Watch(settingKind)
-	s.readers.Go(func(ctx context.Context) {
+	s.tasks.Go(func(ctx context.Context) {
 		defer cancel()
 		for {
-			s.apply()
+			s.applySetting()
 			select {
 			case <-changed:
 			case <-ctx.Done():
-				if p := s.place.Swap(nil); p != nil {
+				if p := s.db.Swap(nil); p != nil {
 					p.close()
 				}
 				return
 			}
 		}
 	})
-	s.readers.Every(lookPeriod, func(ctx context.Context) {
-		now, before := s.Status(ctx), s.seen.Load()
+	s.tasks.Every(statusPeriod, func(ctx context.Context) {
+		now, before := s.Status(ctx), s.lastStatus.Load()
 		stillOff := !now.On && (before == nil || !before.On)
 		early := now.On && now.Behind < 0 && now.State == doc.CopyWorks // the log is not up yet
 		if !stillOff && !early {
-			s.report(now)
+			s.publishStatus(now)
 		}
 	})
-	s.readers.Every(reconcilePeriod, s.reconcileByItself)
-	s.readers.Every(lookPeriod, s.showTypes)
+	s.tasks.Every(reconcilePeriod, s.autoReconcile)
+	s.tasks.Every(statusPeriod, s.syncTypeViews)
 }
 
-func (s *Sink) report(now doc.Postgres) {
-	s.seen.Store(&now)
+func (s *Sink) publishStatus(now doc.Postgres) {
+	s.lastStatus.Store(&now)
 	s.cfg.Report(now)
 }
 
-// Gauges gives how far the copy was behind a moment ago: revisions, and the age of the
+// Gauges returns the copy's lag at the last status check: the number of pending revisions and the age of the
 // oldest in seconds.
 func (s *Sink) Gauges() map[string]float64 {
-	p := s.seen.Load()
+	p := s.lastStatus.Load()
 	if p == nil || !p.On {
 		return nil
 	}
 	out := map[string]float64{"revisions": float64(p.Behind), "seconds": 0}
 	if p.Behind < 0 {
-		out["revisions"] = math.NaN() // not known
+		out["revisions"] = math.NaN() // unknown
 	}
 	if p.Oldest != nil {
 		out["seconds"] = time.Since(*p.Oldest).Seconds()
@@ -83,14 +85,14 @@ func (s *Sink) Gauges() map[string]float64 {
 	return out
 }
 
-// Stop ends what Start began. Who feeds the sink has ended before.
-func (s *Sink) Stop() { s.readers.Stop() }
+// Stop stops the tasks that Start began. The sink's feeder must already have stopped.
+func (s *Sink) Stop() { s.tasks.Stop() }
 
-// apply moves to the database that is set now.
-func (s *Sink) apply() {
+// applySetting switches to the currently configured database, or to none.
+func (s *Sink) applySetting() {
 	var now setting
 	raw, _, on := s.cfg.State.Get(settingKind, settingKey)
-	old := s.place.Load()
+	old := s.db.Load()
 	if on {
 		if err := json.Unmarshal(raw, &now); err != nil {
 			s.cfg.Logger.Error("the setting of the database cannot be read", "error", err)
@@ -100,26 +102,27 @@ func (s *Sink) apply() {
 			return
 		}
 	}
-	var next *place
+	var next *targetDB
 	if on {
 		var err error
-		if next, err = newPlace(now.DSN, s.cfg.Cluster); err != nil {
+		if next, err = newTargetDB(now.DSN, s.cfg.Cluster); err != nil {
 			s.cfg.Logger.Error("the database that is set cannot be used on this member", "error", err)
 		} else {
 			s.cfg.Logger.Info("documents are copied to a database", "to", next.name, "set_by", now.By)
 		}
 	}
-	s.place.Store(next)
+	s.db.Store(next)
 	if old != nil {
 		old.close()
 		if !on {
 			s.cfg.Logger.Info("documents are copied to no database any more", "was", old.name)
-			s.report(doc.Postgres{})
+			s.publishStatus(doc.Postgres{})
 		}
 	}
 }
 
-// Set has all members use a database, once it was tried; anyway sets one that is away, too.
+// Set tests the database at dsn and configures it for all nodes. If anyway is true, it does so even if the
+// database is unavailable.
 func (s *Sink) Set(ctx context.Context, dsn string, anyway bool, by string) (doc.Postgres, error) {
 	out, tried := s.Test(ctx, dsn)
 	if doc.CodeOf(tried) == doc.Invalid || tried != nil && !anyway {
@@ -135,70 +138,72 @@ func (s *Sink) Set(ctx context.Context, dsn string, anyway bool, by string) (doc
 	}
 	out.On = true
 	if tried == nil {
-		s.makeTables(ctx, dsn)
+		s.createTables(ctx, dsn)
 	}
 	return out, nil
 }
 
-// makeTables makes them before anybody looks at them. The copy does so, too, a moment later.
-func (s *Sink) makeTables(ctx context.Context, dsn string) {
-	p, err := newPlace(dsn, s.cfg.Cluster)
+// createTables creates the tables at once, so that they exist when a user first looks. Otherwise the feeder would
+// create them shortly afterwards.
+func (s *Sink) createTables(ctx context.Context, dsn string) {
+	p, err := newTargetDB(dsn, s.cfg.Cluster)
 	if err != nil {
 		return
 	}
 	defer p.close()
-	if err := p.transact(ctx, func(tx pgx.Tx) error { return p.prepare(ctx, tx) }); err != nil {
-		s.cfg.Logger.Warn("cannot make the tables now; trying again", "at", p.name, "error", p.explain(err))
+	if err := p.transact(ctx, func(tx pgx.Tx) error { return p.ensureSchema(ctx, tx) }); err != nil {
+		s.cfg.Logger.Warn("cannot make the tables now; trying again", "at", p.name, "error", p.classifyError(err))
 	}
 }
 
-// Off has no member copy any more. What was copied stays where it is.
+// Off stops copying on all nodes. It deletes nothing from the database.
 func (s *Sink) Off(ctx context.Context) error {
 	return s.cfg.State.Delete(ctx, settingKind, settingKey)
 }
 
-var errUndo = errors.New("only a trial")
+var errRollback = errors.New("only a trial")
 
-// Test does everything there that copying does, and takes it back. Without dsn it tries
-// the database that is set.
+// Test checks a database by creating the tables and writing a document in a transaction that it rolls back. With
+// an empty dsn it tests the configured database.
 func (s *Sink) Test(ctx context.Context, dsn string) (doc.Postgres, error) {
 	if dsn == "" {
-		p := s.place.Load()
+		p := s.db.Load()
 		if p == nil {
 			return doc.Postgres{}, doc.Errorf(doc.Invalid, "no database is set: name one with recto postgres set")
 		}
 		dsn = p.dsn
 	}
-	p, err := newPlace(dsn, s.cfg.Cluster)
+	p, err := newTargetDB(dsn, s.cfg.Cluster)
 	if err != nil {
 		return doc.Postgres{}, err
 	}
 	defer p.close()
 	probe := doc.First(doc.Arrival{ID: "00000000000000000000000000", Channel: "test", ReceivedAt: time.Now()})
 	probe.Result = &doc.Result{Type: "invoice", Fields: []doc.Field{{Name: "seller_name", Value: "Test", Type: doc.Name}}}
-	c, err := contentOf([]record.Revision{{Record: probe}})
+	c, err := buildBatchRows([]record.Revision{{Record: probe}})
 	if err != nil {
 		return doc.Postgres{}, err
 	}
 	err = p.transact(ctx, func(tx pgx.Tx) error {
-		if err := p.prepare(ctx, tx); err != nil {
+		if err := p.ensureSchema(ctx, tx); err != nil {
 			return err
 		}
 		if err := c.write(ctx, tx); err != nil {
 			return err
 		}
-		return errUndo
+		return errRollback
 	})
 	out := doc.Postgres{Place: p.name, State: doc.CopyWorks}
-	if !errors.Is(err, errUndo) {
-		return out, unavailable(p.explain(err))
+	if !errors.Is(err, errRollback) {
+		return out, unavailableError(p.classifyError(err))
 	}
 	return out, nil
 }
 
-// Status says how the copy is.
+// Status returns the health and lag of the copy. If the tables were dropped or their position went backwards, it
+// also restarts copying.
 func (s *Sink) Status(ctx context.Context) doc.Postgres {
-	p := s.place.Load()
+	p := s.db.Load()
 	if p == nil {
 		if _, _, on := s.cfg.State.Get(settingKind, settingKey); on && s.log.Load() != nil {
 			return doc.Postgres{On: true, State: doc.CopyAway, Behind: -1, Detail: "this member cannot use the address that is set: see that the files which it names are here, too; after a backup was restored, set it again"}
@@ -232,12 +237,12 @@ func (s *Sink) Status(ctx context.Context) doc.Postgres {
 		out.Detail = "the views of document types are not up to date: a DBA runs recto postgres sql | psql"
 	}
 	p.mu.Unlock()
-	try, cancel := context.WithTimeout(ctx, lookMost)
+	try, cancel := context.WithTimeout(ctx, statusTimeout)
 	defer cancel()
-	now, copied, err := position(try, p.pool)
+	now, copied, err := readPosition(try, p.pool)
 	if err != nil && p.lacksTables(try) {
 		if written != (record.Position{}) {
-			p.anew() // somebody dropped them: they are made again, and all is copied
+			p.restartSession() // the tables were dropped: recreate them and copy everything
 		}
 		return out
 	}
@@ -247,20 +252,20 @@ func (s *Sink) Status(ctx context.Context) doc.Postgres {
 		p.seen = now
 		p.mu.Unlock()
 		if written != (record.Position{}) && (now.Log != written.Log || now.Seq < written.Seq) {
-			p.anew() // restored from a backup, or started again without its last commits
+			p.restartSession() // restored from a backup, or restarted without its last commits
 			p.mu.Lock()
-			p.doubt = true
+			p.needsReconcile = true
 			p.mu.Unlock()
 		}
 	}
-	if k, known := kindOf(last.err); known && k != data && time.Since(last.at) < stale {
-		err = last.err // says more than a look does
+	if k, known := errorKindOf(last.err); known && k != kindBadData && time.Since(last.at) < failureTTL {
+		err = last.err // more informative than the status query
 	}
-	if err = p.orLocked(ctx, err); err != nil {
-		out.State, out.Detail = doc.CopyAway, p.explain(err).Error()
+	if err = p.diagnoseLock(ctx, err); err != nil {
+		out.State, out.Detail = doc.CopyAway, p.classifyError(err).Error()
 	}
 	if at == (record.Position{}) && err != nil {
-		return out // never seen since this member started
+		return out // the position has not been read since this node started
 	}
 	lag, err := (*log).Lag(ctx, at)
 	if err != nil {
@@ -276,12 +281,12 @@ func (s *Sink) Status(ctx context.Context) doc.Postgres {
 	return out
 }
 
-// lacksTables says whether the database answers and has no tables of Recto. Who feeds the copy makes
-// them in a moment, or says why it cannot.
-func (p *place) lacksTables(ctx context.Context) bool {
+// lacksTables reports whether the database is reachable but has no Recto tables. The feeder then creates them
+// shortly, or reports why it cannot.
+func (p *targetDB) lacksTables(ctx context.Context) bool {
 	p.mu.Lock()
-	k, failed := kindOf(p.last.err)
-	failed = failed && k != data
+	k, failed := errorKindOf(p.last.err)
+	failed = failed && k != kindBadData
 	p.mu.Unlock()
 	var none bool
 	err := p.pool.QueryRow(ctx, "SELECT to_regclass('recto.versions') IS NULL").Scan(&none)

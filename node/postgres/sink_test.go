@@ -85,11 +85,11 @@ func at(t testing.TB, dsn string) *Sink {
 	s := newSink("c1")
 	var log Log = hundred{}
 	s.log.Store(&log)
-	p, err := newPlace(dsn, "c1")
+	p, err := newTargetDB(dsn, "c1")
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.place.Store(p)
+	s.db.Store(p)
 	t.Cleanup(p.close)
 	return s
 }
@@ -321,7 +321,7 @@ func TestSink_WaitsForRights(t *testing.T) {
 	next := record.Batch{Revisions: revs(numbered(t, 2, 1)), From: record.Position{Log: "l1", Seq: 1}, To: record.Position{Log: "l1", Seq: 2}}
 
 	db.Do(t, name, "ALTER DATABASE "+name+" SET default_transaction_read_only = on")
-	s.place.Load().pool.Reset()
+	s.db.Load().pool.Reset()
 	if err := s.Write(t.Context(), next); err == nil || s.Check(t.Context()) == nil || !strings.Contains(err.Error(), "read-only") {
 		t.Errorf("read-only: %v, %v", err, s.Check(t.Context()))
 	}
@@ -360,7 +360,7 @@ func TestSQL_IsAllADBANeeds(t *testing.T) {
 	}
 	db.Do(t, name, `GRANT recto_writer TO "plain"; GRANT recto_reader TO asker`)
 	write(t, s, samples(t)...)
-	asker := at(t, strings.Replace(db.DSN(name), "user=postgres", "user=asker", 1)).place.Load().pool
+	asker := at(t, strings.Replace(db.DSN(name), "user=postgres", "user=asker", 1)).db.Load().pool
 	for sql, may := range map[string]bool{
 		"SELECT sum(gross)::text FROM recto.invoices": true, "SELECT count(*)::text FROM recto.vat_by_rate": true,
 		"SELECT count(*)::text FROM recto.records": false, "SELECT count(*)::text FROM recto.fields": false, "DELETE FROM recto.headers RETURNING name": false,
@@ -370,7 +370,7 @@ func TestSQL_IsAllADBANeeds(t *testing.T) {
 			t.Errorf("a reader asks %s: %q, %v", sql, got, err)
 		}
 	}
-	if _, err := s.place.Load().pool.Exec(t.Context(), "DROP TABLE recto.items"); err == nil {
+	if _, err := s.db.Load().pool.Exec(t.Context(), "DROP TABLE recto.items"); err == nil {
 		t.Error("the writer may drop tables")
 	}
 }
@@ -380,13 +380,13 @@ func TestSink_RefusesTablesOfOthers(t *testing.T) {
 	t.Parallel()
 	name := db.Database(t)
 	write(t, at(t, db.DSN(name)), revs(numbered(t, 1, 1))...)
-	other, err := newPlace(db.DSN(name), "c2")
+	other, err := newTargetDB(db.DSN(name), "c2")
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(other.close)
 	s := newSink("c2")
-	s.place.Store(other)
+	s.db.Store(other)
 	if _, err := s.Position(t.Context()); err == nil || !strings.Contains(err.Error(), "belong to another cluster, c1") {
 		t.Errorf("the other cluster may write: %v", err)
 	}

@@ -17,22 +17,24 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-const typesAgain = time.Hour // when the views could not be made
+const viewRetryInterval = time.Hour // after the views could not be created
 
-// typeView is what a document type's view is made from.
+// typeView describes the SQL view of a document type.
 type typeView struct {
 	Name   string       `json:"name"`
 	Fields []typeColumn `json:"fields"`
 }
 
+// typeColumn describes one column of a typeView.
 type typeColumn struct {
 	Name   string `json:"name"`
-	Kind   string `json:"kind"`   // of the column
-	Source string `json:"source"` // what of recto.fields
-	About  string `json:"about"`  // for people
+	Kind   string `json:"kind"`   // SQL type of the column
+	Source string `json:"source"` // which value of recto.fields it shows
+	About  string `json:"about"`  // column comment
 }
 
-func columnOf(f doc.FieldSpec) typeColumn {
+// viewColumnFor returns the view column for a field of a document type.
+func viewColumnFor(f doc.FieldSpec) typeColumn {
 	about := cmp.Or(f.Title, strings.ReplaceAll(f.Name, "_", " "))
 	switch {
 	case f.Type == doc.Table:
@@ -47,14 +49,14 @@ func columnOf(f doc.FieldSpec) typeColumn {
 	return typeColumn{f.Name, "text", "value", about + "."}
 }
 
-// typeViews gives the SQL that makes all that people read, with a view for each document type,
-// and its digest, which the database remembers. Names of types and fields are letters, digits and _.
-func typeViews(types []doc.Type) (sql, digest string, err error) {
+// typeViewsSQL returns the SQL that creates all views, including one per document type, and its digest, which the
+// database stores. Type and field names contain only letters, digits and _.
+func typeViewsSQL(types []doc.Type) (sql, digest string, err error) {
 	views := make([]typeView, 0, len(types))
 	for _, t := range types {
 		v := typeView{Name: t.Name, Fields: []typeColumn{}}
 		for _, f := range t.Fields {
-			v.Fields = append(v.Fields, columnOf(f))
+			v.Fields = append(v.Fields, viewColumnFor(f))
 		}
 		views = append(views, v)
 	}
@@ -62,43 +64,42 @@ func typeViews(types []doc.Type) (sql, digest string, err error) {
 	if err != nil {
 		return "", "", fmt.Errorf("describe the document types: %w", err)
 	}
-	// Titles are what people wrote: nothing of them may end the quotes in which they stand.
+	// Titles are user input and must not be able to close the enclosing SQL quotes.
 	raw = bytes.ReplaceAll(withoutNUL(raw), []byte("$"), []byte(`\u0024`))
-	text := readable() + step("types")
+	text := commonViewsSQL() + schemaFile("types")
 	sum := sha256.Sum256(append(raw, text...))
 	digest = hex.EncodeToString(sum[:8])
 	return strings.NewReplacer("{{types}}", strings.ReplaceAll(string(raw), "'", "''"), "{{digest}}", digest).Replace(text), digest, nil
 }
 
-// readable is the SQL of views, comments and rights that are the same for all sites.
-func readable() string { return step("views") + step("grants") }
+// commonViewsSQL returns the SQL for the views, comments and grants that are the same in every installation.
+func commonViewsSQL() string { return schemaFile("views") + schemaFile("grants") }
 
-// standing says whether the tables are there, and whether views and rights are as $1, their
-// digest, says: somebody may have dropped some, or made a role since.
-const standing = `SELECT to_regclass('recto.versions') IS NOT NULL,
+// viewsCurrentSQL queries whether the tables exist, and whether the views and grants match the digest $1. Views
+// may have been dropped, or roles created, since the digest was stored.
+const viewsCurrentSQL = `SELECT to_regclass('recto.versions') IS NOT NULL,
 	coalesce(obj_description(to_regnamespace('recto')::oid, 'pg_namespace') LIKE '%' || $1::text, false)
 	AND NOT EXISTS (SELECT FROM unnest($2::text[]) AS t (name) WHERE to_regclass(format('recto_types.%I', name)) IS NULL)
 	AND NOT EXISTS (SELECT FROM pg_roles WHERE rolname IN ('recto_reader', 'recto_auditor') AND NOT has_schema_privilege(oid, to_regnamespace('recto')::oid, 'USAGE'))`
 
-// showTypes keeps all that people read as this program and the document types have it, on the
-// member that feeds the copy. Where Recto may make no views, the copy goes on, and its state names
-// what a DBA does.
-func (s *Sink) showTypes(ctx context.Context) {
-	p := s.place.Load()
+// syncTypeViews keeps the views in line with this program version and the document types. It acts only on the
+// writer node. If Recto may not create views, copying continues and the status shows what a DBA must run.
+func (s *Sink) syncTypeViews(ctx context.Context) {
+	p := s.db.Load()
 	if p == nil {
 		return
 	}
 	types, err := s.cfg.Types(ctx)
 	if err != nil {
-		return // the control state is not there yet
+		return // the control state is not available yet
 	}
-	sql, digest, err := typeViews(types)
+	sql, digest, err := typeViewsSQL(types)
 	if err != nil {
 		s.cfg.Logger.Error("cannot make the views of document types", "error", err)
 		return
 	}
 	p.mu.Lock()
-	feeds, last := p.feeds, p.views
+	feeds, last := p.isWriter, p.views
 	p.mu.Unlock()
 	if !feeds {
 		return
@@ -108,21 +109,21 @@ func (s *Sink) showTypes(ctx context.Context) {
 		names = append(names, t.Name)
 	}
 	var tables, made bool
-	err = p.transact(ctx, func(tx pgx.Tx) error { return tx.QueryRow(ctx, standing, digest, names).Scan(&tables, &made) })
+	err = p.transact(ctx, func(tx pgx.Tx) error { return tx.QueryRow(ctx, viewsCurrentSQL, digest, names).Scan(&tables, &made) })
 	if err != nil || !tables {
-		return // that is said elsewhere, and mended first
+		return // reported elsewhere, and must be fixed first
 	}
 	if !made {
-		if last.digest == digest && last.err != nil && time.Since(last.at) < typesAgain {
+		if last.digest == digest && last.err != nil && time.Since(last.at) < viewRetryInterval {
 			return
 		}
-		err = p.explain(p.transact(ctx, func(tx pgx.Tx) error {
+		err = p.classifyError(p.transact(ctx, func(tx pgx.Tx) error {
 			_, err := tx.Exec(ctx, sql, pgx.QueryExecModeSimpleProtocol)
 			return err
 		}))
 	}
-	if k, known := kindOf(err); known && k != rights && k != data {
-		return // away: it is said elsewhere, and tried again soon
+	if k, known := errorKindOf(err); known && k != kindConfig && k != kindBadData {
+		return // unavailable: reported elsewhere and retried soon
 	}
 	if err != nil && !errors.Is(err, context.Canceled) {
 		s.cfg.Logger.Warn("the views of document types are not up to date: a DBA runs recto postgres sql | psql", "error", err)

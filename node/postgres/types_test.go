@@ -23,8 +23,8 @@ func TestTypes_HaveViews(t *testing.T) {
 	s.cfg.Types = func(context.Context) ([]doc.Type, error) { return types, nil }
 	write(t, s, samples(t)...)
 	write(t, s, revs(numbered(t, 1, 2))...)
-	s.showTypes(t.Context())
-	if err := s.place.Load().views.err; err != nil {
+	s.syncTypeViews(t.Context())
+	if err := s.db.Load().views.err; err != nil {
 		t.Fatal(err)
 	}
 	same(t, name, "SELECT seller_name, gross_total, invoice_date, jsonb_array_length(line_items) > 0, _checked FROM recto_types.invoice WHERE _file LIKE '%/e-invoice.pdf'", "Bei Spiel GmbH 571.04 2017-11-18 t t")
@@ -33,8 +33,8 @@ func TestTypes_HaveViews(t *testing.T) {
 
 	db.Do(t, name, "CREATE VIEW public.mine AS SELECT sum(gross_total) AS total FROM recto_types.invoice")
 	types[0].Fields = []doc.FieldSpec{{Name: "number", Type: doc.Text}, {Name: "gross_total", Type: doc.Text}, {Name: "seller_name", Type: doc.Name}}
-	s.showTypes(t.Context())
-	if err := s.place.Load().views.err; err != nil {
+	s.syncTypeViews(t.Context())
+	if err := s.db.Load().views.err; err != nil {
 		t.Fatal(err)
 	}
 	same(t, name, "SELECT string_agg(attname, ' ' ORDER BY attnum) FROM pg_attribute WHERE attrelid = 'recto_types.invoice'::regclass AND attnum > 5", "seller_name gross_total invoice_date line_items number gross_total_text")

@@ -13,40 +13,39 @@ import (
 	"github.com/recto-edge/recto/node/record"
 )
 
-// mostWait is how long anything may take. The server ends what takes longer, and only
-// when it is silent the connection is given up: a context that ends closes its connection.
+// txTimeout is the client-side limit for any operation. The server's own timeouts are shorter, so it applies only
+// if the server is silent. That matters because an expired context closes its connection.
 const (
-	mostWait   = 2 * time.Minute
-	manyAtOnce = 100 // revisions, which several connections write
-	lanes      = connections - 2
-	limits     = "SET LOCAL statement_timeout = '100s'; SET LOCAL lock_timeout = '30s'; SET LOCAL idle_in_transaction_session_timeout = '60s'; SET LOCAL synchronous_commit = off; SET LOCAL TimeZone = 'UTC'"
+	txTimeout         = 2 * time.Minute
+	parallelThreshold = 100 // revisions from which a batch is written in parallel
+	parallelWriters   = maxConns - 2
+	txSettingsSQL     = "SET LOCAL statement_timeout = '100s'; SET LOCAL lock_timeout = '30s'; SET LOCAL idle_in_transaction_session_timeout = '60s'; SET LOCAL synchronous_commit = off; SET LOCAL TimeZone = 'UTC'"
 )
 
-// transact does fn in a transaction. The server need not have a commit on its disk when it
-// answers: rows and position are lost together, and then written again.
-func (p *place) transact(ctx context.Context, fn func(pgx.Tx) error) error {
-	ctx, cancel := context.WithTimeout(ctx, mostWait)
+// transact runs fn in a transaction with asynchronous commit. If a commit is lost, rows and position are lost
+// together and are written again.
+func (p *targetDB) transact(ctx context.Context, fn func(pgx.Tx) error) error {
+	ctx, cancel := context.WithTimeout(ctx, txTimeout)
 	defer cancel()
 	return pgx.BeginFunc(ctx, p.pool, func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, limits, pgx.QueryExecModeSimpleProtocol); err != nil {
+		if _, err := tx.Exec(ctx, txSettingsSQL, pgx.QueryExecModeSimpleProtocol); err != nil {
 			return fmt.Errorf("begin: %w", err)
 		}
 		return fn(tx)
 	})
 }
 
-// write writes a batch, and puts the position where it ends. Many documents are written by
-// several connections, each its part; the position follows when all have been. What is
-// broken off in between is written again, which changes nothing.
-func (p *place) write(ctx context.Context, b record.Batch) error {
-	if len(b.Revisions) < manyAtOnce {
-		return p.writePart(ctx, b.Revisions, func(tx pgx.Tx) error { return p.move(ctx, tx, b) })
+// writeBatch writes b and advances the position to its end. A large batch is split across several connections, and
+// the position advances once all parts are written. An interrupted batch is written again, which is idempotent.
+func (p *targetDB) writeBatch(ctx context.Context, b record.Batch) error {
+	if len(b.Revisions) < parallelThreshold {
+		return p.writePart(ctx, b.Revisions, func(tx pgx.Tx) error { return p.advancePosition(ctx, tx, b) })
 	}
 	var wg sync.WaitGroup
-	errs := make([]error, lanes)
-	for i, part := range byDocument(b.Revisions, lanes) {
+	errs := make([]error, parallelWriters)
+	for i, part := range partitionByDocument(b.Revisions, parallelWriters) {
 		wg.Go(func() {
-			errs[i] = p.writePart(ctx, part, func(tx pgx.Tx) error { return p.stay(ctx, tx, b) })
+			errs[i] = p.writePart(ctx, part, func(tx pgx.Tx) error { return p.lockPosition(ctx, tx, b) })
 		})
 	}
 	wg.Wait()
@@ -55,14 +54,14 @@ func (p *place) write(ctx context.Context, b record.Batch) error {
 			return err
 		}
 	}
-	return p.transact(ctx, func(tx pgx.Tx) error { return p.move(ctx, tx, b) })
+	return p.transact(ctx, func(tx pgx.Tx) error { return p.advancePosition(ctx, tx, b) })
 }
 
-// writePart writes revisions in one transaction, which first begins.
-func (p *place) writePart(ctx context.Context, revs []record.Revision, first func(pgx.Tx) error) error {
-	c, err := contentOf(revs)
+// writePart writes revs in one transaction, calling first at its start.
+func (p *targetDB) writePart(ctx context.Context, revs []record.Revision, first func(pgx.Tx) error) error {
+	c, err := buildBatchRows(revs)
 	if err != nil {
-		return &trouble{data, err.Error()}
+		return &dbError{kindBadData, err.Error()}
 	}
 	return p.transact(ctx, func(tx pgx.Tx) error {
 		if err := first(tx); err != nil {
@@ -72,9 +71,9 @@ func (p *place) writePart(ctx context.Context, revs []record.Revision, first fun
 	})
 }
 
-// byDocument takes revisions apart into n parts of about the same size, all of a document
-// in the same one.
-func byDocument(revs []record.Revision, n int) [][]record.Revision {
+// partitionByDocument splits revs into n parts of similar size, keeping all revisions of a document in the same
+// part.
+func partitionByDocument(revs []record.Revision, n int) [][]record.Revision {
 	revs = slices.Clone(revs)
 	slices.SortStableFunc(revs, func(a, b record.Revision) int { return cmp.Compare(a.Record.ID, b.Record.ID) })
 	out := make([][]record.Revision, 0, n)
@@ -88,11 +87,11 @@ func byDocument(revs []record.Revision, n int) [][]record.Revision {
 	return out
 }
 
-// stay keeps the position where the batch begins until the transaction has ended, so that
-// whoever is not the one that writes any more writes nothing.
-func (p *place) stay(ctx context.Context, tx pgx.Tx, b record.Batch) error {
+// lockPosition locks the position at b.From until the transaction ends, so that a former writer cannot write. It
+// returns record.ErrMoved if the position differs.
+func (p *targetDB) lockPosition(ctx context.Context, tx pgx.Tx, b record.Batch) error {
 	if b.To == (record.Position{}) {
-		return p.claim(ctx, tx)
+		return p.claimTables(ctx, tx)
 	}
 	tag, err := tx.Exec(ctx, "SELECT FROM recto.position WHERE cluster = $1::text AND log = $2::text AND sequence = $3::bigint FOR SHARE", p.cluster, b.From.Log, int64(b.From.Seq))
 	if err != nil {
@@ -104,14 +103,15 @@ func (p *place) stay(ctx context.Context, tx pgx.Tx, b record.Batch) error {
 	return nil
 }
 
-// move puts the position where the batch ends, if it is where the batch begins.
-func (p *place) move(ctx context.Context, tx pgx.Tx, b record.Batch) error {
-	if b.To == (record.Position{}) { // what was missing, and only the owner matters
-		return p.claim(ctx, tx)
+// advancePosition moves the position from b.From to b.To. It returns record.ErrMoved if the position is not at
+// b.From.
+func (p *targetDB) advancePosition(ctx context.Context, tx pgx.Tx, b record.Batch) error {
+	if b.To == (record.Position{}) { // a backfill of missing rows: only ownership matters
+		return p.claimTables(ctx, tx)
 	}
 	var revised *string
 	if n := len(b.Revisions); n > 0 {
-		revised = moment(b.Revisions[n-1].Record.UpdatedAt)
+		revised = sqlTimestamp(b.Revisions[n-1].Record.UpdatedAt)
 	}
 	tag, err := tx.Exec(ctx, `UPDATE recto.position SET log = $1::text, sequence = $2::bigint, revised_at = coalesce($3::text::timestamptz, revised_at, (SELECT max(updated_at) FROM recto.headers)), written_at = now()
 		WHERE cluster = $4::text AND log = $5::text AND sequence = $6::bigint`, b.To.Log, int64(b.To.Seq), revised, p.cluster, b.From.Log, int64(b.From.Seq))
@@ -124,12 +124,12 @@ func (p *place) move(ctx context.Context, tx pgx.Tx, b record.Batch) error {
 	return nil
 }
 
-// write brings rows of documents that are newer than what is there.
-func (c content) write(ctx context.Context, tx pgx.Tx) error {
+// write upserts the documents that are newer than their stored rows, and adds the history rows of all revisions.
+func (c batchRows) write(ctx context.Context, tx pgx.Tx) error {
 	if c.headers.len() == 0 {
 		return nil
 	}
-	found, err := tx.Query(ctx, headers.insert(), c.headers.args()...)
+	found, err := tx.Query(ctx, headers.insertSQL(), c.headers.args()...)
 	if err != nil {
 		return fmt.Errorf("write headers: %w", err)
 	}
@@ -143,9 +143,9 @@ func (c content) write(ctx context.Context, tx pgx.Tx) error {
 			batch.Queue("DELETE FROM recto."+t.name+" WHERE document = ANY($1::text[])", newer)
 		}
 	}
-	for _, r := range []*rows{c.records.only(newer), c.fields.only(newer), c.items.only(newer), c.revisions} {
+	for _, r := range []*tableRows{c.records.filterDocuments(newer), c.fields.filterDocuments(newer), c.items.filterDocuments(newer), c.revisions} {
 		if r.len() > 0 {
-			batch.Queue(r.table.insert(), r.args()...)
+			batch.Queue(r.table.insertSQL(), r.args()...)
 		}
 	}
 	if err := tx.SendBatch(ctx, &batch).Close(); err != nil {
@@ -154,13 +154,13 @@ func (c content) write(ctx context.Context, tx pgx.Tx) error {
 	return nil
 }
 
-// only gives the rows of some documents.
-func (r *rows) only(documents []string) *rows {
+// filterDocuments returns the rows that belong to the given documents.
+func (r *tableRows) filterDocuments(documents []string) *tableRows {
 	wanted := make(map[string]bool, len(documents))
 	for _, d := range documents {
 		wanted[d] = true
 	}
-	out := r.table.rows()
+	out := r.table.newRows()
 	for i, id := range r.cells[0] {
 		if !wanted[*id] {
 			continue

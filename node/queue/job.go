@@ -19,13 +19,13 @@ func (w *worker) deliver(ctx context.Context, m *nats.Msg, free func()) {
 	switch {
 	case err != nil:
 		w.q.log.Warn("look at work: it comes again", "document", id, "error", err)
-		w.giveBack(ctx, m, id, w.cfg.AckWait)
+		w.requeue(ctx, m, id, w.cfg.AckWait)
 		return
 	case job == nil: // stale: a later revision made it pointless
 		w.settle(m.Ack(), id)
 		return
 	case !w.claim(id): // redelivered to the process that still works on it
-		w.giveBack(ctx, m, id, w.cfg.AckWait)
+		w.requeue(ctx, m, id, w.cfg.AckWait)
 		return
 	}
 	defer w.release(id)
@@ -71,7 +71,7 @@ func (w *worker) job(ctx context.Context, m *nats.Msg) (*Job, doc.ID, error) {
 		attempt = max(attempt, begun+1)
 	}
 	if attempt > 1 {
-		uncounted, err := w.returns(ctx, rec.ID, token.seq)
+		uncounted, err := w.totalRequeues(ctx, rec.ID, token.seq)
 		if err != nil {
 			return nil, rec.ID, err
 		}
@@ -153,12 +153,12 @@ func (w *worker) answer(ctx context.Context, m *nats.Msg, job Job, err error) {
 		w.q.unsaved.forget(id)
 		w.settle(m.Ack(), id)
 	case errors.As(err, &nap):
-		w.giveBack(ctx, m, id, nap.d)
+		w.requeue(ctx, m, id, nap.d)
 	case errors.As(err, &off):
 		w.q.log.Warn("work is cancelled", "document", id, "attempt", job.Attempt, "error", off.err)
 		w.settle(m.Ack(), id)
 	case ctx.Err() != nil:
-		w.giveBack(ctx, m, id, 0)
+		w.requeue(ctx, m, id, 0)
 	default:
 		// Also after the last attempt: a document must not be left without a state
 		// that says why, and to append that is what failed then.

@@ -71,7 +71,7 @@ type Queue struct {
 	logID string
 
 	appends chan *pending
-	unsaved unsavedReturns
+	unsaved unsavedRequeues
 	silent  atomic.Bool // the last commit was not answered
 	stop    context.CancelFunc
 	stopped context.Context
@@ -104,7 +104,7 @@ func Open(ctx context.Context, cfg Config) (*Queue, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open queue: %w", unavailable(err))
 	}
-	q := &Queue{cfg: cfg, log: cfg.Logger, nc: nc, appends: make(chan *pending, maxBatch), unsaved: unsavedReturns{of: map[doc.ID]returned{}}}
+	q := &Queue{cfg: cfg, log: cfg.Logger, nc: nc, appends: make(chan *pending, maxBatch), unsaved: unsavedRequeues{byDocument: map[doc.ID]requeueCount{}}}
 	nc.SetReconnectHandler(func(*nats.Conn) { q.silent.Store(false) })
 	if q.js, err = jetstream.New(nc); err == nil {
 		err = q.makeStreams(ctx)

@@ -13,32 +13,30 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// renewedKey is in the metadata of a log that was made anew.
+// renewedKey is the stream metadata key that marks a recreated log.
 const renewedKey = "recto_renewed"
 
-// beyond is by how much a new log begins after everything that was heard of the lost
-// one: whoever held that may have written on without being heard.
-const beyond = 1 << 30
+// renewSeqGap is how far beyond the lost log's highest known sequence number a new log starts. The lost log's
+// holder may have appended messages that no other node saw.
+const renewSeqGap = 1 << 30
 
-// RenewConfig says how to make a new log.
+// RenewConfig holds the parameters for recreating the log.
 type RenewConfig struct {
 	Broker   Broker
-	Heard    uint64 // the highest sequence of the lost log that anybody knows
+	Heard    uint64 // highest sequence number of the lost log that any node has seen
 	MaxBytes int64  // as in Config
 	Logger   *slog.Logger
 }
 
-// Renew replaces a log that nobody leads any more, because the members that have it
-// are gone, by an empty one. Its sequences go on far beyond those of the lost one, so
-// that whoever read that one reads on, and what is derived from it stays right. It
-// may be repeated, by any member; a log that somebody leads is left as it is. While the
-// brokers have no leader it waits, as long as ctx lasts.
+// Renew replaces a log that has no leader, because the nodes that hold it are gone, with an empty log. Its
+// sequence numbers start far beyond those of the lost log, so that consumers continue and derived state stays
+// valid. Renew is idempotent and may run on any node; a log that has a leader is left unchanged. While the brokers
+// have no leader, Renew waits until ctx is done.
 //
-// So are positions of readers that nobody leads: they begin at the start of the log, and
-// what they have done already ends as stale.
+// Consumers without a leader are also recreated. They start at the beginning of the log, and work that they have
+// already done is discarded as stale.
 //
-// The members that have the lost log must not meet the others' brokers again before
-// they have put it aside.
+// The nodes that hold the lost log must move it aside before their brokers reconnect to the others.
 func Renew(ctx context.Context, cfg RenewConfig) error {
 	log := cfg.Logger
 	if log == nil {
@@ -54,21 +52,22 @@ func Renew(ctx context.Context, cfg RenewConfig) error {
 	if q.js, err = jetstream.New(nc); err != nil {
 		return fmt.Errorf("renew the log: %w", err)
 	}
-	docs, state := q.streams()
-	docs.FirstSeq = cfg.Heard + beyond
+	docs, state := q.streamConfigs()
+	docs.FirstSeq = cfg.Heard + renewSeqGap
 	docs.Metadata[renewedKey] = "yes"
 	for _, stream := range []jetstream.StreamConfig{docs, state} {
-		if err := q.replace(ctx, stream); err != nil {
+		if err := q.recreateStream(ctx, stream); err != nil {
 			return fmt.Errorf("renew the log: stream %s: %w", stream.Name, err)
 		}
 	}
-	if err := q.replaceReaders(ctx); err != nil {
+	if err := q.recreateLeaderlessConsumers(ctx); err != nil {
 		return fmt.Errorf("renew the log: %w", err)
 	}
 	return nil
 }
 
-// Readers are those that the log always has: without one of them documents wait for ever.
+// Readers returns the names of the consumers that the log must always have. If one is missing, documents wait for
+// ever.
 func Readers() []string {
 	var out []string
 	for _, lane := range lanes(doc.Priorities) {
@@ -77,11 +76,11 @@ func Readers() []string {
 	return out
 }
 
-// replaceReaders makes the positions of readers anew that nobody leads. Those that the
-// log need not have come back with whoever reads.
-func (q *Queue) replaceReaders(ctx context.Context) error {
+// recreateLeaderlessConsumers deletes the consumers that have no leader and recreates the required ones. Other
+// consumers are recreated by their users.
+func (q *Queue) recreateLeaderlessConsumers(ctx context.Context) error {
 	var lost []string
-	for range ledTries {
+	for range leaderProbeAttempts {
 		var list struct {
 			Missing []string `json:"missing"`
 		}
@@ -98,7 +97,7 @@ func (q *Queue) replaceReaders(ctx context.Context) error {
 	for _, name := range lost {
 		q.log.Warn("the position of a reader that nobody leads is given up", "reader", name)
 		try, cancel := context.WithTimeout(ctx, time.Second)
-		err := q.js.DeleteConsumer(try, logStream, name) // nobody may be left to answer
+		err := q.js.DeleteConsumer(try, logStream, name) // there may be no node left to respond
 		cancel()
 		if err != nil && try.Err() == nil && !errors.Is(err, jetstream.ErrConsumerNotFound) {
 			return fmt.Errorf("give up the position of %s: %w", name, err)
@@ -107,20 +106,20 @@ func (q *Queue) replaceReaders(ctx context.Context) error {
 	return repeat(ctx, 4*q.cfg.Timeout, q.makeConsumers)
 }
 
-// replace makes a stream that is not there, or that nobody leads.
-func (q *Queue) replace(ctx context.Context, cfg jetstream.StreamConfig) error {
+// recreateStream creates a stream that does not exist, or replaces one that has no leader.
+func (q *Queue) recreateStream(ctx context.Context, cfg jetstream.StreamConfig) error {
 	return repeat(ctx, 4*q.cfg.Timeout, func(ctx context.Context) error {
-		if err := q.decides(ctx); err != nil { // during an election a stream that is led may be refused too
+		if err := q.checkMetaLeader(ctx); err != nil { // during an election, even a stream with a leader may appear unavailable
 			return err
 		}
-		led, err := q.led(ctx, cfg.Name)
+		led, err := q.streamHasLeader(ctx, cfg.Name)
 		if led {
 			return nil
 		}
 		if !errors.Is(err, jetstream.ErrStreamNotFound) {
 			q.log.Warn("a stream that nobody leads is given up", "stream", cfg.Name, "error", err)
 			try, cancel := context.WithTimeout(ctx, time.Second)
-			err := q.js.DeleteStream(try, cfg.Name) // nobody may be left to answer
+			err := q.js.DeleteStream(try, cfg.Name) // there may be no node left to respond
 			cancel()
 			if err != nil && !errors.Is(err, jetstream.ErrStreamNotFound) {
 				return err
@@ -131,20 +130,21 @@ func (q *Queue) replace(ctx context.Context, cfg jetstream.StreamConfig) error {
 	})
 }
 
-// decides gives an error unless the leader of the meta group answers: nobody else lists streams.
-func (q *Queue) decides(ctx context.Context) error {
+// checkMetaLeader returns an error unless the leader of the meta group responds. It lists the streams, which only
+// that leader does.
+func (q *Queue) checkMetaLeader(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, answerWait)
 	defer cancel()
 	return ask(ctx, q.nc, "$JS.API.STREAM.NAMES", struct{}{}, nil)
 }
 
-// ledTries is how often a stream is asked who leads it, two seconds each, before its
-// silence counts: on a busy machine a leader may be slow.
-const ledTries = 3
+// leaderProbeAttempts is how many times a stream is asked for its leader, with two seconds each, before it counts
+// as leaderless. A leader may be slow on a busy machine.
+const leaderProbeAttempts = 3
 
-// led says whether somebody leads a stream.
-func (q *Queue) led(ctx context.Context, stream string) (yes bool, err error) {
-	for range ledTries {
+// streamHasLeader reports whether a stream has a leader.
+func (q *Queue) streamHasLeader(ctx context.Context, stream string) (yes bool, err error) {
+	for range leaderProbeAttempts {
 		try, cancel := context.WithTimeout(ctx, answerWait)
 		var s jetstream.Stream
 		s, err = q.js.Stream(try, stream)
@@ -159,13 +159,13 @@ func (q *Queue) led(ctx context.Context, stream string) (yes bool, err error) {
 	return false, err
 }
 
-// Identity is what a log says of itself.
+// Identity identifies one incarnation of the log.
 type Identity struct {
 	ID      string
-	Renewed bool // it was made anew, and members bring it what they know
+	Renewed bool // the log was recreated, and nodes restore their revisions to it
 }
 
-// Identity asks the log who it is now: it may have been made anew since Open.
+// Identity returns the log's current identity, which changes if the log has been recreated since Open.
 func (q *Queue) Identity(ctx context.Context) (Identity, error) {
 	s, err := q.js.Stream(ctx, logStream)
 	if err != nil {
@@ -175,8 +175,9 @@ func (q *Queue) Identity(ctx context.Context) (Identity, error) {
 	return Identity{ID: m[logIDKey], Renewed: m[renewedKey] != ""}, nil
 }
 
-// streams gives the streams as they are first made; the log is a new one each time.
-func (q *Queue) streams() (docs, state jetstream.StreamConfig) {
+// streamConfigs returns the initial configurations of the document and state streams. Each call generates a new
+// log ID.
+func (q *Queue) streamConfigs() (docs, state jetstream.StreamConfig) {
 	maxBytes := q.cfg.MaxBytes
 	if maxBytes <= 0 {
 		maxBytes = -1
@@ -196,7 +197,8 @@ func (q *Queue) streams() (docs, state jetstream.StreamConfig) {
 	return docs, state
 }
 
-// ReadAside gives every revision of a log whose files were put aside, in its order.
+// ReadAside calls fn, in log order, for every revision of an old log whose files were moved aside and are served
+// by b.
 func ReadAside(ctx context.Context, b Broker, fn func(seq uint64, rec doc.Record) error) error {
 	user, password := b.Credentials()
 	nc, err := connect(b, user, password, "aside", slog.New(slog.DiscardHandler))
@@ -209,7 +211,7 @@ func ReadAside(ctx context.Context, b Broker, fn func(seq uint64, rec doc.Record
 		_, err = q.js.Stream(ctx, logStream)
 	}
 	if errors.Is(err, jetstream.ErrStreamNotFound) {
-		return nil // there was no copy
+		return nil // this node had no replica
 	}
 	if err != nil {
 		return fmt.Errorf("read the log put aside: %w", unavailable(err))

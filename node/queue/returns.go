@@ -13,56 +13,58 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// returned counts the deliveries of a queued revision that were no attempts. The
-// broker counts all deliveries, and a record of our own outlives the process.
-type returned struct {
+// requeueCount counts the deliveries of a queued revision that do not count as attempts. The broker counts all
+// deliveries, so this count is stored separately and survives restarts.
+type requeueCount struct {
 	Sequence uint64 `json:"seq"`
 	Count    int    `json:"count"`
 }
 
-// unsavedReturns are those that the broker could not write yet: on a full disk a
-// document comes back many times, and none of that may count against it.
-type unsavedReturns struct {
-	mu sync.Mutex
-	of map[doc.ID]returned
+// unsavedRequeues holds the requeue counts that the broker could not store yet. On a full disk a document is
+// requeued many times, and that must not use up its attempts.
+type unsavedRequeues struct {
+	mu         sync.Mutex
+	byDocument map[doc.ID]requeueCount
 }
 
-// add counts n more returns of the revision at seq and gives how many there are.
-func (u *unsavedReturns) add(id doc.ID, seq uint64, n int) int {
+// add adds n, which may be negative, to the count for the revision at seq and returns the new count.
+func (u *unsavedRequeues) add(id doc.ID, seq uint64, n int) int {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	r := u.of[id]
+	r := u.byDocument[id]
 	if r.Sequence != seq {
-		r = returned{Sequence: seq}
+		r = requeueCount{Sequence: seq}
 	}
 	if r.Count += n; r.Count <= 0 {
-		delete(u.of, id)
+		delete(u.byDocument, id)
 		return 0
 	}
-	u.of[id] = r
+	u.byDocument[id] = r
 	return r.Count
 }
 
-// forget drops what was counted of a document that is settled.
-func (u *unsavedReturns) forget(id doc.ID) {
+// forget drops the count of a document whose processing has ended.
+func (u *unsavedRequeues) forget(id doc.ID) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	delete(u.of, id)
+	delete(u.byDocument, id)
 }
 
-// giveBack lets the job come again after d without counting the attempt.
-func (w *worker) giveBack(ctx context.Context, m *nats.Msg, id doc.ID, d time.Duration) {
+// requeue schedules the job for redelivery after d without counting an attempt.
+func (w *worker) requeue(ctx context.Context, m *nats.Msg, id doc.ID, d time.Duration) {
 	if meta, err := m.Metadata(); err == nil && id != "" {
-		w.countReturn(context.WithoutCancel(ctx), id, meta.Sequence.Stream)
+		w.countRequeue(context.WithoutCancel(ctx), id, meta.Sequence.Stream)
 	}
 	w.later(m, id, d)
 }
 
-func (w *worker) countReturn(ctx context.Context, id doc.ID, seq uint64) {
+// countRequeue increments the stored requeue count of the revision at seq. If the broker cannot store it, the
+// count is kept in memory.
+func (w *worker) countRequeue(ctx context.Context, id doc.ID, seq uint64) {
 	unsaved := w.q.unsaved.add(id, seq, 1)
-	saved, err := w.savedReturns(ctx, id, seq)
+	saved, err := w.loadRequeues(ctx, id, seq)
 	if err == nil {
-		err = w.saveReturns(ctx, id, returned{Sequence: seq, Count: saved + unsaved})
+		err = w.saveRequeues(ctx, id, requeueCount{Sequence: seq, Count: saved + unsaved})
 	}
 	if err != nil {
 		w.q.log.Debug("a returned job is counted in memory for now", "document", id, "error", err)
@@ -71,13 +73,14 @@ func (w *worker) countReturn(ctx context.Context, id doc.ID, seq uint64) {
 	w.q.unsaved.add(id, seq, -unsaved)
 }
 
-// returns counts the deliveries of the revision at seq that were no attempts.
-func (w *worker) returns(ctx context.Context, id doc.ID, seq uint64) (int, error) {
-	saved, err := w.savedReturns(ctx, id, seq)
+// totalRequeues returns how many deliveries of the revision at seq do not count as attempts.
+func (w *worker) totalRequeues(ctx context.Context, id doc.ID, seq uint64) (int, error) {
+	saved, err := w.loadRequeues(ctx, id, seq)
 	return saved + w.q.unsaved.add(id, seq, 0), err
 }
 
-func (w *worker) savedReturns(ctx context.Context, id doc.ID, seq uint64) (int, error) {
+// loadRequeues returns the requeue count that the state stream holds for the revision at seq.
+func (w *worker) loadRequeues(ctx context.Context, id doc.ID, seq uint64) (int, error) {
 	e, err := w.q.get(ctx, stateStream, getRequest{Last: subjectGiven + string(id)})
 	if errors.Is(err, errNone) {
 		return 0, nil
@@ -85,14 +88,15 @@ func (w *worker) savedReturns(ctx context.Context, id doc.ID, seq uint64) (int, 
 	if err != nil {
 		return 0, fmt.Errorf("read returned jobs: %w", err)
 	}
-	var r returned
+	var r requeueCount
 	if err := json.Unmarshal(e.body, &r); err != nil || r.Sequence != seq {
-		return 0, nil // of an earlier time that the document was queued
+		return 0, nil // left from an earlier time that the document was queued
 	}
 	return r.Count, nil
 }
 
-func (w *worker) saveReturns(ctx context.Context, id doc.ID, r returned) error {
+// saveRequeues writes a document's requeue count to the state stream.
+func (w *worker) saveRequeues(ctx context.Context, id doc.ID, r requeueCount) error {
 	body, err := json.Marshal(r)
 	if err != nil {
 		return fmt.Errorf("save returned jobs: %w", err)

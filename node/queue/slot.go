@@ -12,10 +12,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// A slot is a small value that all members change one after the other. It goes when nobody has
-// changed it for a week.
-
-// Slot gives what a slot holds, and the version that SetSlot must be told; nil and 0 for one that is empty.
+// Slot returns the value of slot n and the version to pass to SetSlot, or nil and 0 if the slot is empty.
+//
+// A slot is a small value that all nodes update by compare-and-swap. It expires after a week without changes.
 func (q *Queue) Slot(ctx context.Context, n int) (value []byte, version uint64, err error) {
 	e, err := q.get(ctx, stateStream, getRequest{Last: slotSubject(n)})
 	if errors.Is(err, errNone) {
@@ -27,8 +26,8 @@ func (q *Queue) Slot(ctx context.Context, n int) (value []byte, version uint64, 
 	return e.body, e.seq, nil
 }
 
-// SetSlot changes a slot whose version is still that which Slot gave. Conflict: it is not, or an
-// earlier attempt to write it was not answered.
+// SetSlot writes slot n if its version still equals the one that Slot returned. Errors: Conflict if the version
+// differs, which may also be due to an earlier, unacknowledged write.
 func (q *Queue) SetSlot(ctx context.Context, n int, value []byte, version uint64) error {
 	m := nats.NewMsg(slotSubject(n))
 	m.Data = value

@@ -13,7 +13,7 @@ import (
 )
 
 func (q *Queue) makeStreams(ctx context.Context) error {
-	docs, state := q.streams()
+	docs, state := q.streamConfigs()
 	return q.retry(ctx, func(ctx context.Context) error {
 		for _, stream := range []jetstream.StreamConfig{docs, state} {
 			if err := q.ensure(ctx, stream); err != nil {

@@ -12,28 +12,27 @@ import (
 	"github.com/recto-edge/recto/node/extract/types"
 )
 
-// DefaultTarget is what is asked of accepted values until an admin asks for
-// something else: at most 4 wrong in 100, with a chance of 1 in 10 that the
-// promise is false. The documents that trained the shipped models prove no more
-// for a vendor never seen, though fewer were wrong: 1 in 100 takes 230 vendors
-// without a mistake. A site's own reviews prove more.
+// DefaultTarget is the accuracy target for accepted values until an admin changes it: at most 4 errors in 100,
+// with 90% confidence. The training documents of the built-in models support no tighter bound for unseen
+// suppliers, although fewer values were wrong: 1 in 100 requires 230 suppliers without an error. An organisation's
+// own reviews can support a tighter bound.
 var DefaultTarget = trust.Target{Precision: 0.96, Delta: 0.1, Apart: true}
 
-// RulesOnly names no model at all.
+// RulesOnly is the model file name that selects no model at all.
 const RulesOnly = "none"
 
-// Knowledge gives what is known without a site: the shipped models, those but
-// for the one in file, or nothing for "none".
+// Knowledge returns the models to use without a node: the built-in models, with the model in file, if given,
+// replacing the one for its document type. If file is RulesOnly, it returns no models.
 func Knowledge(file string) (extract.Knowledge, error) {
-	out := models{}
+	out := modelSet{}
 	if file == RulesOnly {
 		return out, nil
 	}
 	for name, b := range types.Models() {
-		out[name] = model{lesson.ModelDigest(name, b), sync.OnceValue(func() lesson.Knowledge {
+		out[name] = lazyModel{lesson.ModelDigest(name, b), sync.OnceValue(func() lesson.Knowledge {
 			m, err := lesson.DecodeModel(b)
 			if err != nil {
-				panic(fmt.Sprintf("reader: the shipped model for %s: %v", name, err)) // a broken build, found by the package's tests
+				panic(fmt.Sprintf("reader: the shipped model for %s: %v", name, err)) // a broken build; the package's tests catch it
 			}
 			return lesson.Know(m, nil, DefaultTarget)
 		})}
@@ -50,21 +49,21 @@ func Knowledge(file string) (extract.Knowledge, error) {
 		return nil, err
 	}
 	known := lesson.Know(m, nil, DefaultTarget)
-	out[m.Type] = model{m.Digest(), func() lesson.Knowledge { return known }}
+	out[m.Type] = lazyModel{m.Digest(), func() lesson.Knowledge { return known }}
 	return out, nil
 }
 
-// models are those of document types, by name. Each is loaded by the first document
-// that needs it.
-type models map[string]model
+// modelSet holds the models by document type name. Each model is loaded when a document first needs it.
+type modelSet map[string]lazyModel
 
-type model struct {
+// lazyModel is a model's digest and a function that loads the model.
+type lazyModel struct {
 	digest string
 	load   func() lesson.Knowledge
 }
 
 // Of implements extract.Knowledge.
-func (m models) Of(typeName string) lesson.Knowledge {
+func (m modelSet) Of(typeName string) lesson.Knowledge {
 	if one, ok := m[typeName]; ok {
 		return one.load()
 	}
@@ -72,7 +71,7 @@ func (m models) Of(typeName string) lesson.Knowledge {
 }
 
 // Models implements extract.Knowledge.
-func (m models) Models(typeName string) []string {
+func (m modelSet) Models(typeName string) []string {
 	if one, ok := m[typeName]; ok {
 		return []string{one.digest}
 	}

@@ -8,27 +8,28 @@ import (
 	"github.com/recto-edge/recto/embedded/heic"
 )
 
-// photoReader decodes the photographs of telephones. It is loaded by the first of them.
+// photoReader decodes HEIC photos from phones. It loads the decoder on first use.
 type photoReader struct {
-	dir    string // of compiled code
+	dir    string // cache directory for compiled code
 	mu     sync.Mutex
 	engine *heic.Engine
 }
 
 // DecodeHEIC implements decode.Photographs.
 func (p *photoReader) DecodeHEIC(ctx context.Context, file []byte, allow func(w, h int) error) (image.Image, error) {
-	engine, err := p.open()
+	engine, err := p.loadEngine()
 	if err != nil {
 		return nil, err
 	}
 	return engine.Decode(ctx, file, allow)
 }
 
-func (p *photoReader) open() (*heic.Engine, error) {
+// loadEngine returns the HEIC decoder, compiling it on first use.
+func (p *photoReader) loadEngine() (*heic.Engine, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.engine == nil {
-		// Not the page's context: what is compiled is for all pages.
+		// Not the page's context: the compiled decoder is shared by all pages.
 		engine, err := heic.Open(context.Background(), p.dir)
 		if err != nil {
 			return nil, err

@@ -1,8 +1,7 @@
-// Package reader owns the engines with which this process reads documents: PDFium,
-// the barcode reader and the models that recognise words. It remembers what they
-// found, under the bytes of a file and everything that had a say in the answer, so
-// that nothing is read twice and nothing outdated is handed out. It also reads files
-// without a node, for the command line, for measuring and for training.
+// Package reader manages the engines that extract text from documents: PDFium, the barcode reader and the OCR
+// models. It caches their results, keyed by the file's content and everything else that affects the result, so
+// that no file is processed twice and no stale result is returned. It also works without a node, for the command
+// line, evaluation and training.
 package reader
 
 import (
@@ -25,65 +24,64 @@ import (
 	"github.com/recto-edge/recto/node/extract/ocr"
 )
 
-// Limits bound what one file may cost.
+// Limits bounds the resources that one file may use.
 type Limits struct {
-	MaxBytes    int64         // of one file
-	MaxPages    int           // of one document
-	MaxPixels   int           // of one page
-	PageTimeout time.Duration // of work, to decode one page
-	FileTimeout time.Duration // to read one document
+	MaxBytes    int64         // per file
+	MaxPages    int           // per document
+	MaxPixels   int           // per page
+	PageTimeout time.Duration // working time to decode one page
+	FileTimeout time.Duration // time to process one document
 }
 
-// DefaultLimits hold where nobody set others.
+// DefaultLimits returns the limits that apply unless others are configured.
 func DefaultLimits() Limits {
 	return Limits{MaxBytes: 512 << 20, MaxPages: 2000, MaxPixels: 50_000_000, PageTimeout: 30 * time.Second, FileTimeout: 10 * time.Minute}
 }
 
-// scanDPI is the resolution to which finer scans in PDFs are reduced: reading
-// them as they are took twice the time and memory and found nothing more.
+// scanDPI is the resolution to which finer scans in PDFs are downsampled. At full resolution they took twice the
+// time and memory and gave no better results.
 const scanDPI = 200
 
-func (l Limits) decode() decode.Limits {
+func (l Limits) decodeLimits() decode.Limits {
 	return decode.Limits{MaxPages: l.MaxPages, MaxPixels: l.MaxPixels, PageTimeout: l.PageTimeout, FileTimeout: l.FileTimeout, MaxDPI: scanDPI}
 }
 
-// callTimeout bounds a call to PDFium by the clock. Its work is bounded by whoever
-// decodes the page: on a busy machine an ordinary page takes long.
+// callTimeout returns the wall-clock limit for a call to PDFium. It is generous, because an ordinary page is slow
+// on a busy machine; the page decoder limits the actual work.
 func callTimeout(l Limits) time.Duration { return 10 * l.PageTimeout }
 
-// Config says how a Reader reads.
+// Config holds the settings of a Reader.
 type Config struct {
-	EngineDir string   // folder for compiled code of the engines; empty: in the user's cache folder
+	EngineDir string   // directory for the engines' compiled code; empty: in the user's cache directory
 	Limits    Limits   // zero: DefaultLimits
-	Languages []string // codes of the languages that pictures are expected to hold; none: each page decides
-	Parallel  int      // PDFs that are open at the same time
-	// Cache remembers words and answers; nil: they are found anew each time.
+	Languages []string // codes of the languages expected in images; none: detected per page
+	Parallel  int      // number of PDFs open at the same time
+	// Cache stores page text and extraction results. If nil, they are recomputed each time.
 	Cache *cache.Values
-	// SavedWords is a folder that keeps the words of labelled documents; empty: none.
+	// SavedWords is a directory that stores the page text of labelled documents. If empty, none is stored.
 	SavedWords string
 	Logger     *slog.Logger // nil: silent
 }
 
-// Reader reads documents. It is safe for concurrent use.
+// Reader extracts text and fields from documents. It is safe for concurrent use.
 type Reader struct {
-	engine *extract.Reader
-	limits Limits
-	cache  *cache.Values // nil: remembers nothing
-	secret secretPages
-	saved  *savedWords // nil but where labelled folders are read again and again
-	how    string      // what of the settings changes the words; "" by default
-	log    *slog.Logger
-	close  func() error
+	engine      *extract.Reader
+	limits      Limits
+	cache       *cache.Values // nil: no caching
+	decrypted   decryptedPageCache
+	saved       *savedWords // set only where labelled documents are read repeatedly
+	settingsKey string      // cache key part for settings that affect OCR; "" by default
+	log         *slog.Logger
+	close       func() error
 }
 
-// Open prepares the engines. Libraries and models are loaded by the first document
-// that needs them.
+// Open sets up the engines. Libraries and models are loaded when a document first needs them.
 func Open(c Config) (*Reader, error) {
 	if err := ocr.CheckLanguages(c.Languages); err != nil {
 		return nil, doc.Errorf(doc.Invalid, "%w", err)
 	}
 	if c.EngineDir == "" {
-		c.EngineDir = userCache()
+		c.EngineDir = defaultEngineDir()
 	}
 	if c.Limits == (Limits{}) {
 		c.Limits = DefaultLimits()
@@ -91,7 +89,7 @@ func Open(c Config) (*Reader, error) {
 	if c.Logger == nil {
 		c.Logger = slog.New(slog.DiscardHandler)
 	}
-	r := &Reader{limits: c.Limits, cache: c.Cache, secret: secretPages{max: maxSecret}, how: languagesKey(c.Languages), log: c.Logger}
+	r := &Reader{limits: c.Limits, cache: c.Cache, decrypted: decryptedPageCache{max: maxDecryptedBytes}, settingsKey: languagesKey(c.Languages), log: c.Logger}
 	if c.SavedWords != "" {
 		var err error
 		if r.saved, err = openSavedWords(c.SavedWords); err != nil {
@@ -118,7 +116,7 @@ func Open(c Config) (*Reader, error) {
 		PDF:    pdfEngine{pdf, photos},
 		OCR:    ocr.New(ocr.Config{Detector: detector, Recogniser: recogniser, Charset: onnx.Charset(), Spelling: onnx.Spelling(), Languages: c.Languages}),
 		Codes:  codes,
-		Limits: c.Limits.decode(),
+		Limits: c.Limits.decodeLimits(),
 	})
 	return r, nil
 }
@@ -126,10 +124,10 @@ func Open(c Config) (*Reader, error) {
 // Close releases the engines.
 func (r *Reader) Close() error { return r.close() }
 
-// Models names what reads: the code and the models, with their digests.
+// Models returns the names and digests of the extraction code and models.
 func (r *Reader) Models() []string { return r.engine.Models() }
 
-// Workers gives n, or one worker a core where n is not positive.
+// Workers returns n, or the number of CPU cores if n is not positive.
 func Workers(n int) int {
 	if n > 0 {
 		return n
@@ -137,8 +135,8 @@ func Workers(n int) int {
 	return runtime.NumCPU()
 }
 
-// userCache is where compiled engines are kept between runs without a node.
-func userCache() string {
+// defaultEngineDir returns the directory that caches compiled engines between runs without a node.
+func defaultEngineDir() string {
 	dir, err := os.UserCacheDir()
 	if err != nil {
 		dir = os.TempDir()
@@ -146,7 +144,7 @@ func userCache() string {
 	return filepath.Join(dir, "recto")
 }
 
-// languagesKey names the languages that words are read with, whatever their order.
+// languagesKey returns the cache key part for the OCR languages, independent of their order.
 func languagesKey(languages []string) string {
 	if len(languages) == 0 {
 		return ""
@@ -156,12 +154,12 @@ func languagesKey(languages []string) string {
 	return "languages " + strings.Join(slices.Compact(sorted), ",") + ";"
 }
 
-// Picture gives page n (1 for the first) as JPEG; see extract.Reader.Picture.
+// Picture renders page n (1-based) as JPEG; see extract.Reader.Picture.
 func (r *Reader) Picture(ctx context.Context, in extract.Input, n, turned, width int) ([]byte, error) {
 	return r.engine.Picture(ctx, in, n, turned, width)
 }
 
-// SomePages reads some pages of a file; see extract.Reader.Pages.
+// SomePages reads the pages of a file with the given numbers; see extract.Reader.Pages.
 func (r *Reader) SomePages(ctx context.Context, in extract.Input, numbers []int) ([]doc.Page, error) {
 	return r.engine.Pages(ctx, in, numbers)
 }

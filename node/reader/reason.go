@@ -7,8 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Reason says why a document could not be read, in words for a person and without
-// what it was caused by.
+// Reason converts a processing error to a user-facing doc.Error without the wrapped cause.
 func Reason(err error) *doc.Error {
 	var e *doc.Error
 	if errors.As(err, &e) {

@@ -12,12 +12,12 @@ import (
 	"github.com/recto-edge/recto/node/extract"
 )
 
-// Read gives the answer about a file from the cache, or finds it.
+// Read returns the extraction result for a file, from the cache if possible.
 func (r *Reader) Read(ctx context.Context, in extract.Input) (extract.Output, error) {
 	keeps := r.cache != nil && r.saved == nil && in.SHA256 != "" && !in.PictureOnly
 	key := ""
 	if keeps {
-		key = r.answerKey(in)
+		key = r.resultKey(in)
 		if result, ok := r.cache.Result(key); ok {
 			result.Cached = true
 			return extract.Output{Result: result}, nil
@@ -34,7 +34,7 @@ func (r *Reader) Read(ctx context.Context, in extract.Input) (extract.Output, er
 	if len(out.Parts) == 0 && in.Progress != nil {
 		in.Progress("fields", out.Result.Pages, out.Result.Pages)
 	}
-	if keeps && in.Password == "" && len(out.Parts) == 0 { // parts are handed on each time
+	if keeps && in.Password == "" && len(out.Parts) == 0 { // not if split: the parts must be returned each time
 		if err := r.cache.PutResult(key, out.Result); err != nil {
 			r.log.Warn("answer not cached; it would have to be found again", "error", err)
 		}
@@ -42,16 +42,16 @@ func (r *Reader) Read(ctx context.Context, in extract.Input) (extract.Output, er
 	return out, nil
 }
 
-// Answer says what words mean that were read before. It opens no file.
+// Answer extracts fields from text that was read earlier. It opens no file.
 func (r *Reader) Answer(words extract.Words, q extract.Question) (extract.Output, error) {
 	return r.engine.Answer(words, q)
 }
 
-// Words gives what stands on the pages of a file, and keeps it. Pages that are known
-// are not read again; the file is opened all the same, for its exact sources.
+// Words returns the text of a file's pages and caches it. Cached pages are not read again, but the file is still
+// opened for its exact sources of values.
 func (r *Reader) Words(ctx context.Context, in extract.Input) (extract.Words, error) {
 	if r.saved != nil && in.SHA256 != "" {
-		return r.savedOrRead(ctx, in)
+		return r.loadOrSaveWords(ctx, in)
 	}
 	if in.SHA256 == "" || in.PictureOnly {
 		return r.engine.Words(ctx, in)
@@ -65,15 +65,14 @@ func (r *Reader) Words(ctx context.Context, in extract.Input) (extract.Words, er
 	switch {
 	case err != nil || in.Reading != nil || len(words.Reading.Pages) == 0:
 	case in.Password != "":
-		r.secret.put(r.WordsKey(in.SHA256), words.Reading)
+		r.decrypted.put(r.WordsKey(in.SHA256), words.Reading)
 	default:
 		r.Remember(in.SHA256, words.Reading)
 	}
 	return words, err
 }
 
-// Remembered gives the pages of a file with the given SHA-256 if they were read before and
-// are remembered.
+// Remembered returns the cached pages of the file with the given SHA-256, and whether there are any.
 func (r *Reader) Remembered(sum string) (doc.Reading, bool) {
 	key := r.WordsKey(sum)
 	if r.cache != nil {
@@ -81,10 +80,11 @@ func (r *Reader) Remembered(sum string) (doc.Reading, bool) {
 			return pages, true
 		}
 	}
-	return r.secret.get(key)
+	return r.decrypted.get(key)
 }
 
-// AnyWords gives the pages of a file as some model read them, on disk: not what a password opened.
+// AnyWords returns a file's pages from the disk cache, whichever model read them. Pages of password-protected
+// files are not included.
 func (r *Reader) AnyWords(sum string) (pages doc.Reading, known bool) {
 	if r.cache == nil {
 		return pages, false
@@ -93,8 +93,8 @@ func (r *Reader) AnyWords(sum string) (pages doc.Reading, known bool) {
 	return pages, known && json.Unmarshal(raw, &pages) == nil
 }
 
-// Remember keeps the pages of bytes that were read elsewhere, or before they became a
-// file of their own.
+// Remember caches pages under the given SHA-256. It is used for pages that were read elsewhere, or before they
+// were split into a file of their own.
 func (r *Reader) Remember(sum string, pages doc.Reading) {
 	if r.cache == nil {
 		return
@@ -104,15 +104,15 @@ func (r *Reader) Remember(sum string, pages doc.Reading) {
 	}
 }
 
-// Forget drops what only memory has of a file: pages that a password opened.
-func (r *Reader) Forget(sum string) { r.secret.forget(sum + "/") }
+// Forget drops the in-memory pages of a password-protected file.
+func (r *Reader) Forget(sum string) { r.decrypted.deletePrefix(sum + "/") }
 
-// WordsKey is where the cache has the pages of a file with the given SHA-256.
-func (r *Reader) WordsKey(sum string) string { return r.key(sum, "") }
+// WordsKey returns the cache key for the pages of the file with the given SHA-256.
+func (r *Reader) WordsKey(sum string) string { return r.cacheKey(sum, "") }
 
-// answerKey is where the cache has the answer about a file. Which of the types is
-// recognised depends on all of them.
-func (r *Reader) answerKey(in extract.Input) string {
+// resultKey returns the cache key for a file's extraction result. Unless the input names a type, the key covers
+// all document types, because classification depends on all of them.
+func (r *Reader) resultKey(in extract.Input) string {
 	known := in.Knowledge
 	if known == nil {
 		known = extract.Known(nil)
@@ -125,7 +125,7 @@ func (r *Reader) answerKey(in extract.Input) string {
 	}
 	slices.Sort(revisions)
 	if in.Whole {
-		revisions = append(revisions, "whole") // nothing was said of where it might be taken apart
+		revisions = append(revisions, "whole") // the result has no suggestions for splitting
 	}
 	for _, d := range in.Cut {
 		revisions = append(revisions, fmt.Sprint("cut ", d.Pages, d.Type))
@@ -133,11 +133,11 @@ func (r *Reader) answerKey(in extract.Input) string {
 	if d := in.Site.Digest(); d != "" {
 		revisions = append(revisions, "site "+d)
 	}
-	return r.key(in.SHA256, strings.Join(revisions, ","))
+	return r.cacheKey(in.SHA256, strings.Join(revisions, ","))
 }
 
-// key begins with the bytes' own digest, so that all that is known of them can be
-// forgotten together.
-func (r *Reader) key(sum, how string) string {
-	return sum + "/" + cache.Key(sum, r.how+how, r.engine.Models()...)
+// cacheKey returns a cache key for the file with SHA-256 sum and the variant how. The key begins with sum, so that
+// all entries of a file can be deleted together.
+func (r *Reader) cacheKey(sum, how string) string {
+	return sum + "/" + cache.Key(sum, r.settingsKey+how, r.engine.Models()...)
 }

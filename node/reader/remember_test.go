@@ -127,11 +127,11 @@ func TestSecretPages_AreBounded(t *testing.T) {
 	pages := func(text string) doc.Reading {
 		return doc.Reading{Pages: []doc.Page{{Words: []doc.Word{{Text: text}}}}}
 	}
-	packed, err := pack(pages("a"))
+	packed, err := marshalCompressed(pages("a"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := secretPages{max: 2*len(packed) + len(packed)/2}
+	s := decryptedPageCache{max: 2*len(packed) + len(packed)/2}
 	s.put("a/1", pages("a"))
 	s.put("b/1", pages("b"))
 	if _, ok := s.get("a/1"); !ok { // looked at: b is the oldest now
@@ -147,8 +147,8 @@ func TestSecretPages_AreBounded(t *testing.T) {
 	if kept != "ac" {
 		t.Errorf("kept are %q, want the two looked at last", kept)
 	}
-	s.forget("a/")
-	s.forget("c/")
+	s.deletePrefix("a/")
+	s.deletePrefix("c/")
 	if s.size != 0 || len(s.entries) != 0 {
 		t.Errorf("%d bytes in %d entries after all was forgotten", s.size, len(s.entries))
 	}

@@ -21,10 +21,9 @@ import (
 	"github.com/recto-edge/recto/node/extract"
 )
 
-// savedWords keeps the words of labelled documents as files in a folder, one a
-// document, named by its bytes and by what read it. Measuring and training read
-// the same documents over and over with the same recogniser, from several
-// processes at once, which the node's cache is not made for.
+// savedWords stores the page text of labelled documents in a directory, one file per document, named by content
+// hash and OCR model. Evaluation and training read the same documents repeatedly with the same model, from several
+// processes at once, which the node's cache does not support.
 type savedWords struct{ dir string }
 
 func openSavedWords(dir string) (*savedWords, error) {
@@ -34,24 +33,24 @@ func openSavedWords(dir string) (*savedWords, error) {
 	return &savedWords{dir}, nil
 }
 
-// savedReading is what is saved of a document.
+// savedReading is the stored page text of one document.
 type savedReading struct {
 	doc.Reading
 	Alone bool `json:"alone,omitempty"` // see extract.Words.Alone
 }
 
-// get gives what was saved; a file that cannot be read is none.
+// get returns the saved pages for key. An unreadable file counts as missing.
 func (s *savedWords) get(key string) (*savedReading, bool) {
 	b, err := os.ReadFile(filepath.Join(s.dir, key))
 	var r savedReading
-	if err != nil || unpack(b, &r) != nil {
+	if err != nil || unmarshalCompressed(b, &r) != nil {
 		return nil, false
 	}
 	return &r, true
 }
 
 func (s *savedWords) put(key string, r savedReading) error {
-	b, err := pack(r)
+	b, err := marshalCompressed(r)
 	if err != nil {
 		return fmt.Errorf("save words: %w", err)
 	}
@@ -59,25 +58,26 @@ func (s *savedWords) put(key string, r savedReading) error {
 }
 
 var (
-	packer   = sync.OnceValues(func() (*zstd.Encoder, error) { return zstd.NewWriter(nil) })
-	unpacker = sync.OnceValues(func() (*zstd.Decoder, error) { return zstd.NewReader(nil) })
+	zstdEncoder = sync.OnceValues(func() (*zstd.Encoder, error) { return zstd.NewWriter(nil) })
+	zstdDecoder = sync.OnceValues(func() (*zstd.Decoder, error) { return zstd.NewReader(nil) })
 )
 
-// pack gives v as compressed JSON.
-func pack(v any) ([]byte, error) {
+// marshalCompressed encodes v as zstd-compressed JSON.
+func marshalCompressed(v any) ([]byte, error) {
 	b, err := json.Marshal(v)
 	if err != nil {
 		return nil, fmt.Errorf("pack: %w", err)
 	}
-	enc, err := packer()
+	enc, err := zstdEncoder()
 	if err != nil {
 		return nil, fmt.Errorf("pack: %w", err)
 	}
 	return enc.EncodeAll(b, nil), nil
 }
 
-func unpack(b []byte, into any) error {
-	dec, err := unpacker()
+// unmarshalCompressed decodes zstd-compressed JSON into into.
+func unmarshalCompressed(b []byte, into any) error {
+	dec, err := zstdDecoder()
 	if err == nil {
 		b, err = dec.DecodeAll(b, nil)
 	}
@@ -90,14 +90,14 @@ func unpack(b []byte, into any) error {
 	return nil
 }
 
-// savedOrRead gives the words with the pages that were saved, or saves them. A file that is known to hold
-// nothing but its pages is not opened again, which takes longer than all that is asked of its words.
-func (r *Reader) savedOrRead(ctx context.Context, in extract.Input) (extract.Words, error) {
+// loadOrSaveWords returns a file's text using its saved pages, or reads and saves them. A file known to contain
+// nothing but its pages is not reopened, since opening takes longer than extracting its fields.
+func (r *Reader) loadOrSaveWords(ctx context.Context, in extract.Input) (extract.Words, error) {
 	how := "as sent"
-	if in.PictureOnly && isPDF(in) { // of anything else there are only pictures
+	if in.PictureOnly && isPDF(in) { // other formats contain only images
 		how = "pictures"
 	}
-	key := cache.Key(in.SHA256, r.how+how, r.engine.Recognisers()...)
+	key := cache.Key(in.SHA256, r.settingsKey+how, r.engine.Recognisers()...)
 	before, ok := r.saved.get(key)
 	if ok {
 		if before.Alone && in.Whole {
@@ -113,13 +113,14 @@ func (r *Reader) savedOrRead(ctx context.Context, in extract.Input) (extract.Wor
 }
 
 func isPDF(in extract.Input) bool {
-	head := make([]byte, 1024) // where readers look for the mark
+	head := make([]byte, 1024) // PDF readers search this far for the header
 	n, _ := in.R.ReadAt(head, 0)
 	return bytes.Contains(head[:n], []byte("%PDF-"))
 }
 
-// opened opens the file at path as the input in, under its digest.
-func opened(in extract.Input, path string) (extract.Input, *os.File, error) {
+// openInput opens the file at path and returns in with its name, reader, size and SHA-256 set. The caller must
+// close the file.
+func openInput(in extract.Input, path string) (extract.Input, *os.File, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return in, nil, doc.Errorf(doc.NotFound, "open: %w", err)
@@ -133,9 +134,9 @@ func opened(in extract.Input, path string) (extract.Input, *os.File, error) {
 	return in, f, nil
 }
 
-// FileWords gives the words of the file at path; see Words.
+// FileWords returns the text of the file at path; see Words.
 func (r *Reader) FileWords(ctx context.Context, in extract.Input, path string) (extract.Words, error) {
-	in, f, err := opened(in, path)
+	in, f, err := openInput(in, path)
 	if err != nil {
 		return extract.Words{}, err
 	}
@@ -143,10 +144,10 @@ func (r *Reader) FileWords(ctx context.Context, in extract.Input, path string) (
 	return r.Words(ctx, in)
 }
 
-// TextLayer gives the pages of a file whose text layer can be trusted, nil when there
-// is none. It is saved where words are.
+// TextLayer returns the pages of a file that have a trustworthy text layer, or nil if there are none. The result
+// is stored in Config.SavedWords, if set.
 func (r *Reader) TextLayer(ctx context.Context, path string) (*doc.Reading, error) {
-	in, f, err := opened(extract.Input{}, path)
+	in, f, err := openInput(extract.Input{}, path)
 	if err != nil {
 		return nil, err
 	}

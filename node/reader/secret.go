@@ -8,42 +8,42 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// maxSecret bounds what is kept of encrypted documents, in bytes as it is packed:
-// some 10,000 pages.
-const maxSecret = 32 << 20
+// maxDecryptedBytes limits the compressed size of the cached pages of encrypted documents. It is enough for about
+// 10,000 pages.
+const maxDecryptedBytes = 32 << 20
 
-// secretPages keeps pages that a password opened: in memory only, so that they end
-// with the process as the password does. Those looked at longest ago go first.
-type secretPages struct {
+// decryptedPageCache is an LRU cache for the pages of password-protected files. It is kept in memory only, so that
+// the pages, like the password, do not outlive the process.
+type decryptedPageCache struct {
 	max     int // bytes
 	mu      sync.Mutex
 	size    int
-	entries []secretEntry // the one looked at last is last
+	entries []decryptedEntry // most recently used last
 }
 
-type secretEntry struct {
+type decryptedEntry struct {
 	key    string
 	packed []byte
 }
 
-func (s *secretPages) put(key string, pages doc.Reading) {
-	packed, err := pack(pages) // a long document has a million words
+func (s *decryptedPageCache) put(key string, pages doc.Reading) {
+	packed, err := marshalCompressed(pages) // a long document has a million words
 	if err != nil {
-		return // it is read again then
+		return // the file will be read again
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.drop(func(e secretEntry) bool { return e.key == key })
-	s.entries, s.size = append(s.entries, secretEntry{key, packed}), s.size+len(packed)
+	s.deleteFuncLocked(func(e decryptedEntry) bool { return e.key == key })
+	s.entries, s.size = append(s.entries, decryptedEntry{key, packed}), s.size+len(packed)
 	for s.size > s.max {
 		first := s.entries[0].key
-		s.drop(func(e secretEntry) bool { return e.key == first })
+		s.deleteFuncLocked(func(e decryptedEntry) bool { return e.key == first })
 	}
 }
 
-func (s *secretPages) get(key string) (doc.Reading, bool) {
+func (s *decryptedPageCache) get(key string) (doc.Reading, bool) {
 	s.mu.Lock()
-	i := slices.IndexFunc(s.entries, func(e secretEntry) bool { return e.key == key })
+	i := slices.IndexFunc(s.entries, func(e decryptedEntry) bool { return e.key == key })
 	if i < 0 {
 		s.mu.Unlock()
 		return doc.Reading{}, false
@@ -52,18 +52,18 @@ func (s *secretPages) get(key string) (doc.Reading, bool) {
 	s.entries = append(slices.Delete(s.entries, i, i+1), found)
 	s.mu.Unlock()
 	var pages doc.Reading
-	return pages, unpack(found.packed, &pages) == nil
+	return pages, unmarshalCompressed(found.packed, &pages) == nil
 }
 
-func (s *secretPages) forget(prefix string) {
+func (s *decryptedPageCache) deletePrefix(prefix string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.drop(func(e secretEntry) bool { return strings.HasPrefix(e.key, prefix) })
+	s.deleteFuncLocked(func(e decryptedEntry) bool { return strings.HasPrefix(e.key, prefix) })
 }
 
-// drop removes entries; the caller holds the lock.
-func (s *secretPages) drop(which func(secretEntry) bool) {
-	s.entries = slices.DeleteFunc(s.entries, func(e secretEntry) bool {
+// deleteFuncLocked removes the entries that match which. The caller must hold s.mu.
+func (s *decryptedPageCache) deleteFuncLocked(which func(decryptedEntry) bool) {
+	s.entries = slices.DeleteFunc(s.entries, func(e decryptedEntry) bool {
 		if !which(e) {
 			return false
 		}

@@ -11,14 +11,14 @@ import (
 	"github.com/recto-edge/recto/node/extract/site/list"
 )
 
-// SiteFiles are where a reader without a node finds what it knows of a site.
+// SiteFiles names the files with the organisation's own companies and its suppliers, for use without a node.
 type SiteFiles struct {
-	Site      string // JSON with the companies that the site is: {"companies": [{"name": …}]}; empty: none
-	Suppliers string // list of suppliers, as a program exports it; empty: none
+	Site      string // JSON file with the organisation's companies: {"companies": [{"name": …}]}; empty: none
+	Suppliers string // supplier list as exported by other software; empty: none
 }
 
-// Open gives what the files say; nil where they are none. A supplier list from which something was left out is told to
-// note, which may be nil.
+// Open loads the files. It returns nil if they list no company or supplier. If note is not nil, it receives a
+// summary of the supplier import, including the number of skipped rows.
 func (f SiteFiles) Open(note func(string)) (*site.Site, error) {
 	var about struct {
 		Companies []site.Company `json:"companies"`

@@ -11,52 +11,54 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// A node without others that stops in order leaves word if its archive agrees with its
-// index, and of which documents it would still have looked after. Then the next start does
-// not compare all documents, which takes the longer the more there are. Other sinks may have
-// been put back meanwhile to what they were, and are always compared.
+// When a single node shuts down cleanly and its archive is consistent with its index, it writes a checkpoint that
+// lists the documents still to be verified. The next start then skips the full comparison, whose cost grows with
+// the number of documents. Other sinks may have been restored to an older state in the meantime, so they are
+// always compared.
 
 const (
-	agreedFile = "agreed.json"
-	agreedMost = 1000 // documents to look after; with more, all are compared
+	checkpointFile    = "agreed.json"
+	maxCheckpointDocs = 1000 // documents still to verify; with more, all are compared
 )
 
-type agreed struct {
-	Applied uint64   `json:"applied"` // of the index
-	Recent  []doc.ID `json:"recent"`  // documents to look after
+// shutdownCheckpoint records that archive and index were consistent at a clean shutdown.
+type shutdownCheckpoint struct {
+	Applied uint64   `json:"applied"` // last sequence number applied to the index
+	Recent  []doc.ID `json:"recent"`  // documents still to verify
 }
 
-// leaveAgreed leaves word at the end of this process, when nothing reads the log any more.
-func (l *Log) leaveAgreed() {
-	recent := l.archived.recent.due(time.Now().Add(time.Hour))
-	if !l.cfg.Members.Alone() || !l.complete() || l.archived.doubt.Load() || len(recent) > agreedMost {
+// writeCheckpoint writes the shutdown checkpoint if this is a single node whose archive is consistent with its
+// index. It is called after all log consumers have stopped.
+func (l *Log) writeCheckpoint() {
+	recent := l.archiveFeed.recent.olderThan(time.Now().Add(time.Hour))
+	if !l.cfg.Members.Alone() || !l.indexComplete() || l.archiveFeed.needsComparison.Load() || len(recent) > maxCheckpointDocs {
 		return
 	}
-	a := agreed{Applied: l.index().Applied()}
+	a := shutdownCheckpoint{Applied: l.index().Applied()}
 	for id := range recent {
 		a.Recent = append(a.Recent, id)
 	}
 	raw, err := json.Marshal(a)
 	if err == nil {
-		err = durable.WriteFile(filepath.Join(l.cfg.Dir, agreedFile), bytes.NewReader(raw))
+		err = durable.WriteFile(filepath.Join(l.cfg.Dir, checkpointFile), bytes.NewReader(raw))
 	}
 	if err != nil {
 		l.log.Warn("the next start compares all documents", "error", err)
 	}
 }
 
-// takeAgreed doubts every sink of which no word was left. Word counts once, so that a
-// process which is killed leaves none.
-func (l *Log) takeAgreed() {
-	l.suspect()
-	path := filepath.Join(l.cfg.Dir, agreedFile)
+// consumeCheckpoint schedules a full comparison of every sink, except for the archive if a valid shutdown
+// checkpoint exists. It deletes the checkpoint, so that a killed process leaves none.
+func (l *Log) consumeCheckpoint() {
+	l.scheduleFullComparison()
+	path := filepath.Join(l.cfg.Dir, checkpointFile)
 	raw, err := os.ReadFile(path)
-	var a agreed
+	var a shutdownCheckpoint
 	if err != nil || durable.Remove(path) != nil || json.Unmarshal(raw, &a) != nil || !l.cfg.Members.Alone() || a.Applied != l.index().Applied() {
 		return
 	}
-	l.archived.doubt.Store(false)
+	l.archiveFeed.needsComparison.Store(false)
 	for _, id := range a.Recent {
-		l.archived.recent.expect(id, time.Now())
+		l.archiveFeed.recent.add(id, time.Now())
 	}
 }

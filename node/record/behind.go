@@ -7,9 +7,9 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// End is the place behind the last revision of the log.
+// End returns the position after the last revision in the log.
 func (l *Log) End(ctx context.Context) (Position, error) {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return Position{}, err
 	}
@@ -17,10 +17,10 @@ func (l *Log) End(ctx context.Context) (Position, error) {
 	return Position{Log: q.LogID(), Seq: last}, err
 }
 
-// Behind gives the next revisions behind a place, none at the end of the log. When that
-// is another one by now, or was cut, they are its first, and so is the place from.
+// Behind returns the next revisions after position at, or none at the end of the log. If the log has since been
+// replaced or truncated, it reads from the start. from is the position that the returned revisions follow.
 func (l *Log) Behind(ctx context.Context, at Position) (revs []Revision, from Position, err error) {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return nil, at, err
 	}
@@ -32,7 +32,7 @@ func (l *Log) Behind(ctx context.Context, at Position) (revs []Revision, from Po
 		at.Seq = 0
 		revs, err = q.Read(ctx, 1)
 	}
-	if len(revs) > 0 { // of one that cannot be read the next call tells
+	if len(revs) > 0 { // the next call reports the unreadable revision
 		err = nil
 	}
 	return revs, at, err

@@ -55,6 +55,6 @@ func (l *Log) watchClock(ctx context.Context) {
 		background.Pause(ctx, time.Second)
 		return
 	}
-	l.suspect()
+	l.scheduleFullComparison()
 	l.log.Warn("the clock was put back: redelivered the jobs under way")
 }

@@ -10,43 +10,42 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// The log tells every member which documents there are, and every sink what to keep. It
-// may lead past a revision: a copy that lost some answers as if they had been erased, and
-// an index that is rebuilt from it hears of no loss; a broker's position may run ahead of
-// what was done. Revisions are numbered without gaps, so index and sink prove each other:
-// what one has and the other lacks was passed over.
+// The log feeds each node's index and every sink, but a revision can be skipped. A replica that lost revisions
+// reports them as erased, so an index rebuilt from it sees no loss, and a consumer's position may be ahead of the
+// work done. Revisions are numbered without gaps, so index and sink can be cross-checked: a revision that only one
+// of them has was skipped.
 
 const (
-	comparePeriod = time.Hour        // when nothing gives reason to doubt
-	comparePause  = 10 * time.Second // between two looks for a reason
-	// comparedParts are the letters that IDs begin with. Without a reason to doubt, one part
-	// is compared at a time: all of a million documents are a minute's work for a disk.
-	comparedParts = "0123456789abcdefghjkmnpqrstvwxyz"
+	comparePeriod = time.Hour        // when no inconsistency is suspected
+	comparePause  = 10 * time.Second // between checks whether a comparison is due
+	// idPrefixes lists the characters that IDs begin with. Unless an inconsistency is suspected, one prefix is
+	// compared at a time, because a million documents take a minute of disk I/O.
+	idPrefixes = "0123456789abcdefghjkmnpqrstvwxyz"
 )
 
-// suspect has the index compared with all sinks soon.
-func (l *Log) suspect() {
+// scheduleFullComparison requests that the index soon be compared in full with every sink.
+func (l *Log) scheduleFullComparison() {
 	for _, f := range l.feeds {
-		f.doubt.Store(true)
+		f.needsComparison.Store(true)
 	}
 }
 
-// keepComparing compares index and sink after whatever gives reason to doubt them, and now
-// and then.
-func (f *feed) keepComparing(ctx context.Context) {
+// compareLoop compares index and sink until ctx is done: in full when an inconsistency is suspected, and otherwise
+// one ID prefix per comparePeriod.
+func (f *feed) compareLoop(ctx context.Context) {
 	last, failed, parts := time.Now(), false, 0
 	for background.Pause(ctx, comparePause) {
-		if !f.l.complete() || !f.doubt.Load() && time.Since(last) < comparePeriod || !f.comparable(ctx) {
+		if !f.l.indexComplete() || !f.needsComparison.Load() && time.Since(last) < comparePeriod || !f.shouldCompare(ctx) {
 			continue
 		}
 		part := ""
-		if !f.doubt.Swap(false) {
-			part = comparedParts[parts%len(comparedParts):][:1]
+		if !f.needsComparison.Swap(false) {
+			part = idPrefixes[parts%len(idPrefixes):][:1]
 			parts++
 		}
-		if err := f.compare(ctx, part); err != nil {
-			f.doubt.Store(true)
-			if !failed && ctx.Err() == nil { // said once: a member that is away keeps it from ending
+		if err := f.reconcile(ctx, part); err != nil {
+			f.needsComparison.Store(true)
+			if !failed && ctx.Err() == nil { // log once: it keeps failing while a node is unreachable
 				f.l.log.Warn("cannot compare the index with what was copied; retrying", "to", f.sink.Name(), "error", err)
 			}
 			failed = true
@@ -56,20 +55,20 @@ func (f *feed) keepComparing(ctx context.Context) {
 	}
 }
 
-// compare finds documents of which the index is behind the archive, or the sink lacks
-// what the index knows, and brings them. What was appended a moment ago may look like it;
-// so each is looked at again. Only documents whose ID begins with part are compared.
-func (f *feed) compare(ctx context.Context, part string) error {
-	stale, lacking, err := f.differences(ctx, part)
+// reconcile finds the documents for which the index is behind the archive or the sink lacks revisions, and repairs
+// them. A recent append can look like a difference, so each document is rechecked. Only IDs that begin with part
+// are compared.
+func (f *feed) reconcile(ctx context.Context, part string) error {
+	stale, lacking, err := f.findDifferences(ctx, part)
 	if err != nil {
 		return err
 	}
-	var failed []error // one that cannot be read must not keep the others from being brought
-	if len(stale) > 0 && f == f.l.archived {
-		failed = append(failed, f.l.catchUp(ctx, stale))
+	var failed []error // one unreadable document must not block the others
+	if len(stale) > 0 && f == f.l.archiveFeed {
+		failed = append(failed, f.l.repairStaleIndex(ctx, stale))
 	}
 	for _, id := range lacking {
-		err := f.fill(ctx, id)
+		err := f.backfill(ctx, id)
 		failed = append(failed, err)
 		if errors.Is(err, ErrAway) {
 			break
@@ -78,11 +77,10 @@ func (f *feed) compare(ctx context.Context, part string) error {
 	return errors.Join(failed...)
 }
 
-// differences walks index and sink side by side, both in the order of documents. It
-// gives those of which the index is behind the sink, and those of which the sink lacks
-// revisions.
-func (f *feed) differences(ctx context.Context, part string) (stale, lacking []doc.ID, err error) {
-	next := inOrder(func(behind doc.ID) ([]doc.Record, error) { return f.l.index().Heads(part, behind, 1000) })
+// findDifferences walks index and sink together in ID order. It returns the documents for which the index is
+// behind the sink, and those for which the sink lacks revisions.
+func (f *feed) findDifferences(ctx context.Context, part string) (stale, lacking []doc.ID, err error) {
+	next := pagedIterator(func(behind doc.ID) ([]doc.Record, error) { return f.l.index().Heads(part, behind, 1000) })
 	now, more, err := next()
 	if err != nil {
 		return nil, nil, err
@@ -113,8 +111,8 @@ func (f *feed) differences(ctx context.Context, part string) (stale, lacking []d
 	return stale, lacking, err
 }
 
-// inOrder gives documents one after the other, of which page gives the next behind one.
-func inOrder(page func(behind doc.ID) ([]doc.Record, error)) func() (doc.Record, bool, error) {
+// pagedIterator returns an iterator over the records that page fetches. page returns the next records after an ID.
+func pagedIterator(page func(behind doc.ID) ([]doc.Record, error)) func() (doc.Record, bool, error) {
 	var some []doc.Record
 	var last doc.ID
 	return func() (doc.Record, bool, error) {
@@ -130,9 +128,9 @@ func inOrder(page func(behind doc.ID) ([]doc.Record, error)) func() (doc.Record,
 	}
 }
 
-// catchUp brings documents to the index of which it is behind the archive.
-func (l *Log) catchUp(ctx context.Context, stale []doc.ID) error {
-	q, err := l.open()
+// repairStaleIndex updates the index for documents whose archived revision is newer.
+func (l *Log) repairStaleIndex(ctx context.Context, stale []doc.ID) error {
+	q, err := l.currentQueue()
 	if err != nil {
 		return err
 	}
@@ -145,14 +143,14 @@ func (l *Log) catchUp(ctx context.Context, stale []doc.ID) error {
 	}
 	var failed []error
 	for _, id := range stale {
-		failed = append(failed, l.updateIndex(ctx, q, id))
+		failed = append(failed, l.reindexFromArchive(ctx, q, id))
 	}
 	return errors.Join(failed...)
 }
 
-// updateIndex brings the last archived revision of a document to the log, when that has
-// lost it, and what the log then has to the index.
-func (l *Log) updateIndex(ctx context.Context, q *queue.Queue, id doc.ID) error {
+// reindexFromArchive restores a document's latest archived revision to the log, if the log has lost it, and then
+// updates the index from the log.
+func (l *Log) reindexFromArchive(ctx context.Context, q *queue.Queue, id doc.ID) error {
 	revs, err := l.archive.revisions(ctx, id)
 	if err != nil || len(revs) == 0 {
 		return err
@@ -166,7 +164,7 @@ func (l *Log) updateIndex(ctx context.Context, q *queue.Queue, id doc.ID) error 
 	if err != nil {
 		return err
 	}
-	now, _, err := q.Latest(ctx, id) // the archive may be a moment behind it
+	now, _, err := q.Latest(ctx, id) // the archive may lag slightly behind the log
 	if err != nil {
 		return err
 	}
@@ -175,21 +173,21 @@ func (l *Log) updateIndex(ctx context.Context, q *queue.Queue, id doc.ID) error 
 	if err := l.index().Amend(now); err != nil {
 		return err
 	}
-	l.tell(before, now)
+	l.notifyChange(before, now)
 	return nil
 }
 
-// Compare compares index and archive now, and brings what either lacks.
+// Compare compares the index with the archive now, and adds what either lacks.
 func (l *Log) Compare(ctx context.Context) error {
-	if !l.complete() {
+	if !l.indexComplete() {
 		return errRebuilding
 	}
-	return l.archived.compare(ctx, "")
+	return l.archiveFeed.reconcile(ctx, "")
 }
 
-// After gives the last revisions of the next documents behind one, in the order of IDs.
+// After returns the latest revisions of the n documents that follow id, in ID order.
 func (l *Log) After(id doc.ID, n int) ([]doc.Record, error) {
-	if !l.complete() {
+	if !l.indexComplete() {
 		return nil, errRebuilding
 	}
 	return l.index().After(id, n)

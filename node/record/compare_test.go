@@ -81,15 +81,15 @@ func TestCompare_BringsWhatWasPassedOver(t *testing.T) {
 		if r.ID == docs[untold][0].ID && r.Revision > 1 { // as if a bad copy had answered
 			return nil
 		}
-		return l.apply([]Revision{{Seq: seq, Record: r}})
+		return l.applyToIndex([]Revision{{Seq: seq, Record: r}})
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !l.archived.doubt.Load() {
+	if !l.archiveFeed.needsComparison.Load() {
 		t.Error("messages were passed over, and nothing is doubted")
 	}
-	stale, unarchived, err := l.archived.differences(ctx, "")
+	stale, unarchived, err := l.archiveFeed.findDifferences(ctx, "")
 	want := []doc.ID{docs[lostByLog][0].ID, docs[untold][0].ID}
 	wantUnarchived := []doc.ID{docs[gap][0].ID, docs[neverArchived][0].ID}
 	slices.Sort(want)
@@ -97,7 +97,7 @@ func TestCompare_BringsWhatWasPassedOver(t *testing.T) {
 	if err != nil || !slices.Equal(stale, want) || !slices.Equal(unarchived, wantUnarchived) {
 		t.Errorf("stale %v (%v), want %v; not archived %v, want %v", stale, err, want, unarchived, wantUnarchived)
 	}
-	if err := l.archived.compare(ctx, ""); err != nil {
+	if err := l.archiveFeed.reconcile(ctx, ""); err != nil {
 		t.Fatal(err)
 	}
 	for i, revs := range docs {
@@ -113,7 +113,7 @@ func TestCompare_BringsWhatWasPassedOver(t *testing.T) {
 			t.Errorf("document %d: archived %+v (%v)", i, held, err)
 		}
 	}
-	if stale, unarchived, err := l.archived.differences(ctx, ""); err != nil || len(stale)+len(unarchived) > 0 {
+	if stale, unarchived, err := l.archiveFeed.findDifferences(ctx, ""); err != nil || len(stale)+len(unarchived) > 0 {
 		t.Errorf("afterwards: stale %v, not archived %v, %v", stale, unarchived, err)
 	}
 }
@@ -139,58 +139,58 @@ func TestArchiveDue_BringsWhatWasPassedOver(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			if err := l.apply([]Revision{{Seq: seq, Record: r}}); err != nil {
+			if err := l.applyToIndex([]Revision{{Seq: seq, Record: r}}); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
-	if l.archived.doubt.Load() {
+	if l.archiveFeed.needsComparison.Load() {
 		t.Error("nothing gave reason to doubt, and all is to be compared")
 	}
 	missing := history(t, gap)[0].ID
-	if err := l.archived.checkDue(ctx, began); err != nil {
+	if err := l.archiveFeed.verifyOlderThan(ctx, began); err != nil {
 		t.Fatal(err)
 	}
 	if held, err := l.archive.Held(ctx, missing); err != nil || len(held.Missing) == 0 {
 		t.Errorf("archived before it was due: %+v (%v)", held, err)
 	}
-	if err := l.archived.checkDue(ctx, time.Now().Add(time.Second)); err != nil {
+	if err := l.archiveFeed.verifyOlderThan(ctx, time.Now().Add(time.Second)); err != nil {
 		t.Fatal(err)
 	}
 	if held, err := l.archive.Held(ctx, missing); err != nil || held.Last != 3 || len(held.Missing) != 0 {
 		t.Errorf("archived %+v (%v), want all three", held, err)
 	}
-	if left := l.archived.recent.due(time.Now().Add(time.Hour)); len(left) > 0 {
+	if left := l.archiveFeed.recent.olderThan(time.Now().Add(time.Hour)); len(left) > 0 {
 		t.Errorf("still looked for: %v", left)
 	}
 }
 
 func TestRecentAndWaiting(t *testing.T) {
 	t.Parallel()
-	w := newWaiting()
+	w := newPendingDocs()
 	now := time.Now()
 	a, b := history(t, 1), history(t, 2)
-	w.hear(a[0], now)
-	w.hear(b[0], now.Add(time.Second))
+	w.observe(a[0], now)
+	w.observe(b[0], now.Add(time.Second))
 	if got := w.oldest(now.Add(2*time.Second), 1); len(got) != 1 || got[0] != a[0].ID {
 		t.Errorf("has not moved for longest: %v", got)
 	}
 	if got := w.oldest(now.Add(time.Second), 9); len(got) != 1 {
 		t.Errorf("not moved for a second: %v", got)
 	}
-	w.hear(a[2], now.Add(time.Second))
+	w.observe(a[2], now.Add(time.Second))
 	if got := w.oldest(now.Add(time.Hour), 9); len(got) != 1 || got[0] != b[0].ID {
 		t.Errorf("waiting: %v", got)
 	}
-	r := newRecent()
-	r.expect(a[0].ID, now)
-	r.expect(a[0].ID, now.Add(time.Second))
-	r.seen(a[0].ID, now)
-	if got := r.due(now.Add(time.Hour)); len(got) != 1 {
+	r := newUnverifiedSet()
+	r.add(a[0].ID, now)
+	r.add(a[0].ID, now.Add(time.Second))
+	r.markVerified(a[0].ID, now)
+	if got := r.olderThan(now.Add(time.Hour)); len(got) != 1 {
 		t.Error("a revision that came meanwhile is forgotten")
 	}
-	r.seen(a[0].ID, now.Add(time.Second))
-	if got := r.due(now.Add(time.Hour)); len(got) != 0 {
+	r.markVerified(a[0].ID, now.Add(time.Second))
+	if got := r.olderThan(now.Add(time.Hour)); len(got) != 0 {
 		t.Errorf("looked for after it was seen: %v", got)
 	}
 }

@@ -11,20 +11,20 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
-// errRebuilding is the answer of an index that does not know yet all that it knew.
+// errRebuilding is returned while the index is being rebuilt and is still incomplete.
 var errRebuilding = doc.Errorf(doc.Unavailable, "this member is rebuilding its index of documents: try again in a few seconds, or ask another member")
 
-// Get gives the newest revision that this member knows, or the document as it was
-// accepted when the index does not have it yet. NotFound is certain: an index that
-// is being rebuilt answers Unavailable. What the context's sight does not show is not there.
+// Get returns the latest revision of a document on this node, or the document as accepted if it is not indexed
+// yet. NotFound is definitive: while the index is being rebuilt, Get returns Unavailable. A document outside the
+// context's access scope is NotFound.
 func (l *Log) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
-	r, err := l.get(id)
+	r, err := l.getUnscoped(id)
 	if err != nil {
 		return r, err
 	}
 	scope := sight.Of(ctx)
 	if !scope.SeesRecord(r, l.index().Get) {
-		return doc.Record{}, noDocument(id)
+		return doc.Record{}, documentNotFound(id)
 	}
 	r.Name = scope.Name(r, l.index().Get)
 	return r, nil
@@ -33,17 +33,20 @@ func (l *Log) Get(ctx context.Context, id doc.ID) (doc.Record, error) {
 // unmask restores the name of a part whose record was read with a limited scope, so that the mask is never stored.
 func (l *Log) unmask(r doc.Record) doc.Record {
 	if r.Channel == sight.BatchChannel && r.Name == sight.MaskedName(r.Name) {
-		if stored, err := l.get(r.ID); err == nil {
+		if stored, err := l.getUnscoped(r.ID); err == nil {
 			r.Name = stored.Name
 		}
 	}
 	return r
 }
 
-func noDocument(id doc.ID) error { return doc.Errorf(doc.NotFound, "there is no document %s", id) }
+func documentNotFound(id doc.ID) error {
+	return doc.Errorf(doc.NotFound, "there is no document %s", id)
+}
 
-func (l *Log) get(id doc.ID) (doc.Record, error) {
-	// Before the index is asked: a document leaves accepted as soon as the index has it.
+// getUnscoped is like Get but ignores access scopes.
+func (l *Log) getUnscoped(id doc.ID) (doc.Record, error) {
+	// Check accepted first: a document is removed from it as soon as it is indexed.
 	received, accepted := l.accepted.Load(id)
 	r, ok, err := l.index().Find(id)
 	if ok && err == nil {
@@ -53,15 +56,15 @@ func (l *Log) get(id doc.ID) (doc.Record, error) {
 	if accepted {
 		return received.(doc.Record), nil
 	}
-	if err != nil || !l.complete() {
+	if err != nil || !l.indexComplete() {
 		return doc.Record{}, errRebuilding
 	}
-	return doc.Record{}, noDocument(id)
+	return doc.Record{}, documentNotFound(id)
 }
 
-// List gives a page of the documents that match q, newest first.
+// List returns a page of the documents that match q, newest first.
 func (l *Log) List(ctx context.Context, q doc.Query) (doc.List, error) {
-	if !l.complete() {
+	if !l.indexComplete() {
 		return doc.List{}, errRebuilding
 	}
 	list, err := l.index().For(sight.Of(ctx)).List(q)
@@ -71,22 +74,22 @@ func (l *Log) List(ctx context.Context, q doc.Query) (doc.List, error) {
 	return list, err
 }
 
-// Select gives the next documents behind after that match q, by ID, and how far it
-// looked: "" at the end.
+// Select returns up to limit documents with IDs greater than after that match q, in ID order. It also returns the
+// last ID scanned, or "" at the end.
 func (l *Log) Select(ctx context.Context, q doc.Query, after doc.ID, limit int) ([]doc.Record, doc.ID, error) {
-	if !l.complete() {
+	if !l.indexComplete() {
 		return nil, "", errRebuilding
 	}
 	return l.index().For(sight.Of(ctx)).Select(q, after, limit)
 }
 
-// Revisions gives all revisions of a document, oldest first.
+// Revisions returns all revisions of a document, oldest first.
 func (l *Log) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
 	now, err := l.Get(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	for limit := time.Now().Add(archivePatience); ; {
+	for limit := time.Now().Add(archiveLagTimeout); ; {
 		revs, err := l.archive.revisions(ctx, id)
 		if err != nil {
 			return nil, err
@@ -109,12 +112,12 @@ func (l *Log) Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
 	}
 }
 
-// archivePatience is how long a history waits for the archive, which is a moment behind
-// the log: of a document that was read just now it may lack more than the last revision.
-const archivePatience = 3 * time.Second
+// archiveLagTimeout is how long Revisions waits for the archive, which lags slightly behind the log and may lack
+// several revisions of a document that was just processed.
+const archiveLagTimeout = 3 * time.Second
 
-// each calls fn with every document of a state that the index knows.
-func (l *Log) each(state doc.State, fn func(doc.ID) error) error {
+// forEachInState calls fn with the ID of every indexed document in the given state.
+func (l *Log) forEachInState(state doc.State, fn func(doc.ID) error) error {
 	query := doc.Query{State: state, Limit: 500}
 	for {
 		list, err := l.index().List(query)

@@ -9,35 +9,36 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// The log needs the last revision of a document: the next one is appended behind it, and
-// an index is rebuilt from it. Older ones without values are dropped once the document has been settled
-// for a day and every sink has what it should. They would take two thirds of the log's
-// disk, and half of its memory. With other members the log keeps them: there a missing
-// message is how a damaged copy is found.
+// The log must keep the latest revision of each document: the next revision is appended after it, and the index is
+// rebuilt from it. Older revisions without values are dropped once the document has been settled for a day and
+// every sink is up to date. They would otherwise take two thirds of the log's disk space and half of its memory.
+// In a cluster the log keeps them, because missing messages are how a damaged replica is detected.
 
 const (
-	dropPeriod = time.Minute
-	dropAfter  = 24 * time.Hour
-	dropMost   = 1000 // revisions each time: a log that kept everything until now is long
-	// dropPatience is for how long more a sink is waited for that lacks a document. Then
-	// the log keeps all of it until it changes.
-	dropPatience = 7 * 24 * time.Hour
+	compactPeriod       = time.Minute
+	compactMinAge       = 24 * time.Hour
+	compactMaxRevisions = 1000 // revisions per run, since a log that was never compacted is long
+	// compactSinkTimeout is how much longer compaction waits for a sink that lacks a document. After that, the log
+	// keeps all revisions of the document until it changes.
+	compactSinkTimeout = 7 * 24 * time.Hour
 )
 
-// keepDropping drops old revisions, a few each minute.
-func (l *Log) keepDropping(ctx context.Context) {
-	for background.Pause(ctx, dropPeriod) {
-		l.dropOld(ctx)
+// compactLoop drops some old revisions from the log every minute, until ctx is done.
+func (l *Log) compactLoop(ctx context.Context) {
+	for background.Pause(ctx, compactPeriod) {
+		l.compactOnce(ctx)
 	}
 }
 
-func (l *Log) dropOld(ctx context.Context) {
-	q, err := l.open()
-	if err != nil || !l.cfg.Members.Alone() || !l.complete() {
+// compactOnce scans about compactMaxRevisions revisions and drops the superseded ones. It does nothing in a
+// cluster or while the index is incomplete.
+func (l *Log) compactOnce(ctx context.Context) {
+	q, err := l.currentQueue()
+	if err != nil || !l.cfg.Members.Alone() || !l.indexComplete() {
 		return
 	}
-	for n := 0; n < dropMost; {
-		more, err := l.dropNext(ctx, q, time.Now().Add(-dropAfter))
+	for n := 0; n < compactMaxRevisions; {
+		more, err := l.compactBatch(ctx, q, time.Now().Add(-compactMinAge))
 		if err != nil && ctx.Err() == nil {
 			l.log.Warn("cannot drop old revisions from the log; retrying", "error", err)
 		}
@@ -45,20 +46,20 @@ func (l *Log) dropOld(ctx context.Context) {
 			return
 		}
 		n += more
-		background.Pause(ctx, time.Millisecond*time.Duration(more)) // others have the log, too
+		background.Pause(ctx, time.Millisecond*time.Duration(more)) // yield to other users of the log
 	}
 }
 
-// dropNext looks at the next revisions of the log, up to the first that is younger than
-// before, and says how many it has looked at.
-func (l *Log) dropNext(ctx context.Context, q *queue.Queue, before time.Time) (looked int, err error) {
-	l.erasing.Lock() // only one changes the mark
+// compactBatch compacts the next revisions of the log, up to the first that is newer than before, and returns how
+// many it scanned.
+func (l *Log) compactBatch(ctx context.Context, q *queue.Queue, before time.Time) (looked int, err error) {
+	l.erasing.Lock() // serialises changes to the mark
 	defer l.erasing.Unlock()
 	m, err := l.readMark()
 	if err != nil {
 		return 0, err
 	}
-	now, err := markOf(ctx, q)
+	now, err := currentMark(ctx, q)
 	if err != nil {
 		return 0, err
 	}
@@ -66,25 +67,25 @@ func (l *Log) dropNext(ctx context.Context, q *queue.Queue, before time.Time) (l
 	if err != nil {
 		return 0, err
 	}
-	if m.ID != now.ID || m.Gaps != now.Gaps && !m.Dropping.explains(gone) {
+	if m.ID != now.ID || m.Gaps != now.Gaps && !m.Dropping.accountsFor(gone) {
 		return 0, nil // damaged: the next start repairs it
 	}
 	revs, err := q.Read(ctx, m.Looked+1)
 	if err != nil {
 		return 0, err
 	}
-	now.Looked, now.Dropping = m.Looked, &dropping{Gone: gone}
+	now.Looked, now.Dropping = m.Looked, &pendingCompaction{Gone: gone}
 	var last []Revision
 	for _, r := range revs {
 		if r.Record.UpdatedAt.After(before) {
 			break
 		}
-		if l.isLast(r.Record) {
-			copied, err := l.copied(ctx, r.Record)
+		if l.isCompactable(r.Record) {
+			copied, err := l.allSinksHave(ctx, r.Record)
 			if err != nil {
 				return 0, err
 			}
-			if !copied && r.Record.UpdatedAt.After(before.Add(-dropPatience)) {
+			if !copied && r.Record.UpdatedAt.After(before.Add(-compactSinkTimeout)) {
 				break
 			}
 			if copied {
@@ -98,23 +99,23 @@ func (l *Log) dropNext(ctx context.Context, q *queue.Queue, before time.Time) (l
 		return 0, nil
 	}
 	if len(last) > 0 {
-		if m, err = l.drop(ctx, q, now, last); err != nil {
+		if m, err = l.dropSuperseded(ctx, q, now, last); err != nil {
 			return 0, err
 		}
 	}
 	m.Looked = revs[looked-1].Seq
-	return looked, l.keepMark(m)
+	return looked, l.saveMark(m)
 }
 
-// isLast says whether r is the last revision of a settled document, with others before
-// it.
-func (l *Log) isLast(r doc.Record) bool {
+// isCompactable reports whether r is the latest revision of a settled document that is not erased and has earlier
+// revisions.
+func (l *Log) isCompactable(r doc.Record) bool {
 	now, known := l.index().Get(r.ID)
 	return known && r.Revision > 1 && r.Revision == now.Revision && now.State.Settled() && now.State != doc.StateErased
 }
 
-// copied says whether every sink has what it should of a document that is now at r.
-func (l *Log) copied(ctx context.Context, r doc.Record) (bool, error) {
+// allSinksHave reports whether every enabled sink is up to date with the document whose latest revision is r.
+func (l *Log) allSinksHave(ctx context.Context, r doc.Record) (bool, error) {
 	for _, f := range l.feeds {
 		_, done, on := f.on(ctx)
 		done()
@@ -122,8 +123,8 @@ func (l *Log) copied(ctx context.Context, r doc.Record) (bool, error) {
 			continue
 		}
 		held, err := f.sink.Held(ctx, r.ID)
-		if err != nil && f != l.archived && ctx.Err() == nil {
-			return false, nil // away: waited for as one that is behind, and no longer
+		if err != nil && f != l.archiveFeed && ctx.Err() == nil {
+			return false, nil // unreachable: treated like a lagging sink, with the same timeout
 		}
 		if err != nil || held.lacks(r) {
 			return false, err
@@ -132,11 +133,11 @@ func (l *Log) copied(ctx context.Context, r doc.Record) (bool, error) {
 	return true, nil
 }
 
-// drop removes what stands in the log before the last revisions of some documents. The
-// mark m says before how much may go, so that a crash between does not look like damage;
-// and damage meanwhile does not look like a drop. It gives the mark that stands afterwards.
-func (l *Log) drop(ctx context.Context, q *queue.Queue, m mark, last []Revision) (mark, error) {
-	if err := l.keepMark(m); err != nil {
+// dropSuperseded removes from the log the revisions that precede those in last, and returns the updated mark. It
+// first saves m, which records how many messages may be removed, so that a crash midway is not mistaken for
+// damage, nor concurrent damage for compaction.
+func (l *Log) dropSuperseded(ctx context.Context, q *queue.Queue, m logMark, last []Revision) (logMark, error) {
+	if err := l.saveMark(m); err != nil {
 		return m, err
 	}
 	gone := m.Dropping.Gone
@@ -157,5 +158,5 @@ func (l *Log) drop(ctx context.Context, q *queue.Queue, m mark, last []Revision)
 			return m, err
 		}
 	}
-	return m, l.keepMark(m)
+	return m, l.saveMark(m)
 }

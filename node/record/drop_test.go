@@ -26,7 +26,7 @@ func dropAll(t *testing.T, l *Log, before time.Time) {
 	t.Helper()
 	for more := 1; more > 0; {
 		var err error
-		if more, err = l.dropNext(t.Context(), l.queue.Load(), before); err != nil {
+		if more, err = l.compactBatch(t.Context(), l.queue.Load(), before); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -82,7 +82,7 @@ func TestDrop_KeepsWhatTheLogIsFor(t *testing.T) {
 	stop()
 
 	l, q = s.open(sink)
-	if why, err := l.damaged(t.Context(), q); why != "" || err != nil {
+	if why, err := l.repairReason(t.Context(), q); why != "" || err != nil {
 		t.Errorf("after dropping the log counts as damaged: %s, %v", why, err)
 	}
 	if err := l.index().Reset(); err != nil {
@@ -104,12 +104,12 @@ func TestDrop_IsToldFromDamage(t *testing.T) {
 	appendAll(t, l, 0, 10)
 	within(t, "all is archived", func() bool { return archivedAll(t, l, 10) })
 	q := l.queue.Load()
-	m, err := markOf(t.Context(), q)
+	m, err := currentMark(t.Context(), q)
 	if err != nil {
 		t.Fatal(err)
 	}
-	m.Dropping = &dropping{Most: 4}
-	if err := l.keepMark(m); err != nil {
+	m.Dropping = &pendingCompaction{Most: 4}
+	if err := l.saveMark(m); err != nil {
 		t.Fatal(err)
 	}
 	lose := func(i byte) {
@@ -123,15 +123,15 @@ func TestDrop_IsToldFromDamage(t *testing.T) {
 		}
 	}
 	lose(5)
-	if why, err := l.damaged(t.Context(), q); why != "" || err != nil {
+	if why, err := l.repairReason(t.Context(), q); why != "" || err != nil {
 		t.Errorf("half of a drop: %s, %v", why, err)
 	}
 	lose(6)
 	lose(7)
-	if why, err := l.damaged(t.Context(), q); why == "" || err != nil {
+	if why, err := l.repairReason(t.Context(), q); why == "" || err != nil {
 		t.Errorf("more is missing than was to go, and nobody sees it: %v", err)
 	}
-	if n, err := l.dropNext(t.Context(), q, time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)); n != 0 || err != nil {
+	if n, err := l.compactBatch(t.Context(), q, time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)); n != 0 || err != nil {
 		t.Errorf("a damaged log is looked at (%d, %v): its repair would be kept off", n, err)
 	}
 }

@@ -11,9 +11,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Erase removes a document for good. The tombstone goes into the log first; from
-// then on the document is erased whatever happens, and what is left of it is
-// removed here and by the archiving, which comes back to it after a crash.
+// Erase permanently deletes a document. It first appends a tombstone to the log, after which the document counts
+// as erased whatever happens. The remaining data is deleted here and by the archiver, which resumes the deletion
+// after a crash.
 func (l *Log) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error) {
 	now, err := l.Get(ctx, id)
 	if err != nil || now.State == doc.StateErased {
@@ -32,11 +32,11 @@ func (l *Log) Erase(ctx context.Context, id doc.ID, by string) (doc.Record, erro
 		return doc.Record{}, err
 	}
 	l.cfg.Listener.Erased(now)
-	return next, l.forget(ctx, seq, next)
+	return next, l.purgeErased(ctx, seq, next)
 }
 
-// tombstone is what stays of a record: which bytes it was, and when and by whom
-// it was erased.
+// tombstone returns what is kept of an erased record: the hash and arrival metadata of its file, and when and by
+// whom it was erased.
 func tombstone(r doc.Record) doc.Record {
 	return doc.Record{
 		Arrival: doc.Arrival{
@@ -46,9 +46,9 @@ func tombstone(r doc.Record) doc.Record {
 	}
 }
 
-// forget removes everything that is kept of an erased document but its tombstone,
-// which is at seq in the log. It may be repeated.
-func (l *Log) forget(ctx context.Context, seq uint64, r doc.Record) error {
+// purgeErased deletes all data of an erased document except its tombstone, which is at seq in the log. It is
+// idempotent.
+func (l *Log) purgeErased(ctx context.Context, seq uint64, r doc.Record) error {
 	original, err := blob.OriginalKeyHex(r.SHA256)
 	if err != nil {
 		return err
@@ -61,7 +61,7 @@ func (l *Log) forget(ctx context.Context, seq uint64, r doc.Record) error {
 	if err != nil {
 		return fmt.Errorf("erase document %s: %w", r.ID, err)
 	}
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return err
 	}
@@ -70,11 +70,10 @@ func (l *Log) forget(ctx context.Context, seq uint64, r doc.Record) error {
 	if err := q.Erase(ctx, r.ID, seq); err != nil {
 		return err
 	}
-	return l.writeMark(ctx, q) // these gaps are no damage
+	return l.markConsistent(ctx, q) // record that these gaps are not damage
 }
 
-// DropIfErased removes what reading a document left behind that was erased
-// meanwhile.
+// DropIfErased removes a document's cache entries if the document was erased while it was being processed.
 func (l *Log) DropIfErased(r doc.Record) {
 	if now, ok := l.index().Get(r.ID); !ok || now.State != doc.StateErased {
 		return
@@ -84,7 +83,7 @@ func (l *Log) DropIfErased(r doc.Record) {
 	}
 }
 
-// dropDerived removes what the cache holds of a document's bytes.
+// dropDerived removes the cached text, results and page images of the file with SHA-256 sum.
 func (l *Log) dropDerived(sum string) error {
 	var errs []error
 	for _, kind := range []cache.Kind{cache.Readings, cache.Results, cache.Renders} {
@@ -93,13 +92,13 @@ func (l *Log) dropDerived(sum string) error {
 	return errors.Join(errs...)
 }
 
-// forgetErased removes what a restored backup brought back of erased documents.
-func (l *Log) forgetErased(ctx context.Context) error {
-	return l.each(doc.StateErased, func(id doc.ID) error {
+// purgeAllErased deletes the data of erased documents that a restored backup brought back.
+func (l *Log) purgeAllErased(ctx context.Context) error {
+	return l.forEachInState(doc.StateErased, func(id doc.ID) error {
 		rec, seq, err := l.Latest(ctx, id)
 		if err != nil || rec.State != doc.StateErased {
 			return err
 		}
-		return l.forget(ctx, seq, rec)
+		return l.purgeErased(ctx, seq, rec)
 	})
 }

@@ -13,24 +13,24 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// feed brings revisions to one sink.
+// feed delivers revisions from the log to one sink.
 type feed struct {
-	l       *Log
-	sink    Sink
-	recent  *recent     // what the sink should have by now
-	doubt   atomic.Bool // index or sink may lack what was passed over: see compare.go
-	trouble atomic.Bool // was reported
-	most    int         // revisions at once; of keepFollowing alone
+	l               *Log
+	sink            Sink
+	recent          *unverifiedSet // documents that the sink should have by now
+	needsComparison atomic.Bool    // index or sink may have skipped revisions; see compare.go
+	unhealthy       atomic.Bool    // a problem has been reported
+	batchLimit      int            // revisions per batch; used only by followLoop
 }
 
-// start copies revisions to the sink until the readers stop.
+// start begins copying revisions to the sink in the background, until the log's readers stop.
 func (f *feed) start(q *queue.Queue) {
 	name := f.sink.Name()
 	failed := func(err error) {
 		f.l.log.Error("copying revisions stopped; starting again", "to", name, "error", err)
 	}
 	if s, ok := f.sink.(Positioned); ok {
-		f.l.readers.Go(func(ctx context.Context) { f.keepFollowing(ctx, q, s, failed) })
+		f.l.readers.Go(func(ctx context.Context) { f.followLoop(ctx, q, s, failed) })
 		return
 	}
 	f.l.readers.Retry(func(ctx context.Context) error {
@@ -40,20 +40,21 @@ func (f *feed) start(q *queue.Queue) {
 	}, failed)
 }
 
-// tend brings to the sink what was passed over or refused, until the readers stop.
-func (f *feed) tend() {
-	f.report("") // what was refused before a restart
+// startRepairTasks starts the background tasks that deliver skipped or rejected revisions to the sink. They run
+// until the log's readers stop.
+func (f *feed) startRepairTasks() {
+	f.reportHealth("") // report revisions rejected before a restart
 	f.l.readers.Every(recentPeriod, f.checkRecent)
 	f.l.readers.Every(retryPeriod, f.retryRefused)
-	f.l.readers.Go(f.keepComparing)
+	f.l.readers.Go(f.compareLoop)
 }
 
-// deliver writes a batch. A revision that the sink refuses is put aside, so that it
-// stops no other; an error means that the sink takes nothing now.
+// deliver writes a batch to the sink, bisecting it on failure. A revision that the sink rejects is set aside for
+// retry, so that it blocks no others. An error means that the sink currently accepts nothing.
 func (f *feed) deliver(ctx context.Context, b Batch) error {
-	err := f.write(ctx, b)
+	err := f.writeAndPurge(ctx, b)
 	if err == nil {
-		f.report("")
+		f.reportHealth("")
 		return nil
 	}
 	if ctx.Err() != nil || errors.Is(err, ErrMoved) {
@@ -64,7 +65,7 @@ func (f *feed) deliver(ctx context.Context, b Batch) error {
 		away = f.sink.Check(ctx)
 	}
 	if away != nil {
-		f.report("takes nothing now: " + away.Error())
+		f.reportHealth("takes nothing now: " + away.Error())
 		return fmt.Errorf("%s %w: %w", f.sink.Name(), ErrAway, away)
 	}
 	if n := len(b.Revisions); n > 1 {
@@ -82,22 +83,22 @@ func (f *feed) deliver(ctx context.Context, b Batch) error {
 	if len(b.Revisions) == 0 {
 		return err
 	}
-	if err = f.write(ctx, b); err == nil { // not the revision's fault after all
+	if err = f.writeAndPurge(ctx, b); err == nil { // not the revision's fault after all
 		return nil
 	}
 	if err := f.l.refused.add(f.sink.Name(), b.Revisions[0].Record, err, time.Now()); err != nil {
 		return err
 	}
 	f.l.log.Error("a revision was refused; it is put aside and retried", "by", f.sink.Name(), "document", b.Revisions[0].Record.ID, "revision", b.Revisions[0].Record.Revision, "error", err)
-	f.report("")
+	f.reportHealth("")
 	if b.To == (Position{}) {
 		return nil
 	}
-	return f.write(ctx, Batch{From: b.From, To: b.To})
+	return f.writeAndPurge(ctx, Batch{From: b.From, To: b.To})
 }
 
-// write is the sink's Write, after which erased documents lose what is left of them.
-func (f *feed) write(ctx context.Context, b Batch) error {
+// writeAndPurge writes b to the sink and then purges the remaining data of the erased documents in b.
+func (f *feed) writeAndPurge(ctx context.Context, b Batch) error {
 	if err := f.sink.Write(ctx, b); err != nil {
 		return err
 	}
@@ -108,21 +109,22 @@ func (f *feed) write(ctx context.Context, b Batch) error {
 		}
 		erased[string(r.Record.ID)] = true
 		forget := f.sink.Forget
-		if f == f.l.archived {
-			forget = func(ctx context.Context, tombstone doc.Record) error { return f.l.forget(ctx, r.Seq, tombstone) }
+		if f == f.l.archiveFeed {
+			forget = func(ctx context.Context, tombstone doc.Record) error { return f.l.purgeErased(ctx, r.Seq, tombstone) }
 		}
 		if err := forget(ctx, r.Record); err != nil {
 			return err
 		}
 	}
-	if len(erased) > 0 && f == f.l.archived {
+	if len(erased) > 0 && f == f.l.archiveFeed {
 		return f.l.archive.forgetRepeated(ctx, erased)
 	}
 	return nil
 }
 
-// report shows how the sink is: trouble, or what it refused.
-func (f *feed) report(trouble string) {
+// reportHealth reports the sink's readiness: trouble if it is not empty, otherwise a summary of any rejected
+// revisions.
+func (f *feed) reportHealth(trouble string) {
 	state, name := Works, f.sink.Name()
 	if trouble == "" {
 		trouble = f.l.refused.summary(name)
@@ -130,21 +132,22 @@ func (f *feed) report(trouble string) {
 	if trouble != "" {
 		state = Behind
 	}
-	if !f.trouble.Swap(trouble != "") && trouble == "" {
-		return // a sink is shown once it had trouble
+	if !f.unhealthy.Swap(trouble != "") && trouble == "" {
+		return // a sink is listed only after its first problem
 	}
 	f.l.cfg.Report(Part(name), state, trouble)
 }
 
-// fill brings the revisions of a document that the sink lacks.
-func (f *feed) fill(ctx context.Context, id doc.ID) error {
-	q, err := f.l.open()
+// backfill delivers the revisions of a document that the sink lacks, and on success clears the document's
+// rejection.
+func (f *feed) backfill(ctx context.Context, id doc.ID) error {
+	q, err := f.l.currentQueue()
 	if err != nil {
 		return err
 	}
 	name := f.sink.Name()
-	tries := f.l.refused.tries(name, id)
-	revs, err := f.missing(ctx, q, id)
+	tries := f.l.refused.attempts(name, id)
+	revs, err := f.missingRevisions(ctx, q, id)
 	if err != nil {
 		return err
 	}
@@ -155,7 +158,7 @@ func (f *feed) fill(ctx context.Context, id doc.ID) error {
 		}
 	}
 	if len(revs) > 0 || tries > 0 {
-		// Erased meanwhile: what was written now goes, too.
+		// If the document was erased in the meantime, purge what was just written.
 		now, seq, err := q.Latest(ctx, id)
 		if err == nil && now.State == doc.StateErased {
 			err = f.deliver(ctx, Batch{Revisions: []Revision{{Seq: seq, Record: now}}})
@@ -164,25 +167,25 @@ func (f *feed) fill(ctx context.Context, id doc.ID) error {
 			return err
 		}
 	}
-	if tries == 0 || f.l.refused.tries(name, id) != tries {
+	if tries == 0 || f.l.refused.attempts(name, id) != tries {
 		return nil
 	}
 	if err := f.l.refused.remove(name, id); err != nil {
 		return err
 	}
-	f.report("")
+	f.reportHealth("")
 	return nil
 }
 
-// missing gives the revisions that the sink lacks, oldest first: those that the log has
-// and, for all but the archive itself, those that only the archive has.
-func (f *feed) missing(ctx context.Context, q *queue.Queue, id doc.ID) ([]Revision, error) {
+// missingRevisions returns the revisions of a document that the sink lacks, oldest first. They come from the log
+// and, unless the sink is the archive, from the archive.
+func (f *feed) missingRevisions(ctx context.Context, q *queue.Queue, id doc.ID) ([]Revision, error) {
 	held, err := f.sink.Held(ctx, id)
 	if err != nil {
 		return nil, err
 	}
 	found := map[uint64]Revision{}
-	if f != f.l.archived {
+	if f != f.l.archiveFeed {
 		older, err := f.l.archive.revisions(ctx, id)
 		if err != nil {
 			return nil, err

@@ -13,22 +13,21 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// follow keeps the index at the end of the log until ctx ends. A log that turns
-// out to be cut is repaired from the archive and followed again. Jobs given to
-// indexPaused run while nobody writes to the index.
-func (l *Log) follow(ctx context.Context, q *queue.Queue) {
+// followLog applies the log to the index until ctx is done. A truncated log is repaired from the archive and then
+// followed again. Jobs sent to indexPaused run while the index has no writer.
+func (l *Log) followLog(ctx context.Context, q *queue.Queue) {
 	for ctx.Err() == nil {
 		inner, cancel := context.WithCancel(ctx)
 		done := make(chan error, 1)
-		go func() { done <- q.FollowBatches(inner, l.index().Applied()+1, l.apply) }()
+		go func() { done <- q.FollowBatches(inner, l.index().Applied()+1, l.applyToIndex) }()
 		select {
 		case err := <-done:
 			cancel()
-			l.followEnded(ctx, q, err)
-		case <-l.cfg.Cache.Damage(): // found by a reader: the log may be quiet for long
+			l.handleFollowError(ctx, q, err)
+		case <-l.cfg.Cache.Damage(): // detected by a query; the log may be idle for a long time
 			cancel()
 			<-done
-			l.followEnded(ctx, q, cache.ErrDamaged)
+			l.handleFollowError(ctx, q, cache.ErrDamaged)
 		case job := <-l.indexPaused:
 			cancel()
 			<-done
@@ -37,19 +36,20 @@ func (l *Log) follow(ctx context.Context, q *queue.Queue) {
 	}
 }
 
-// followEnded decides how to go on after following ended by itself.
-func (l *Log) followEnded(ctx context.Context, q *queue.Queue, err error) {
+// handleFollowError recovers after following the log failed with err: it repairs a truncated log, rebuilds a
+// damaged index, or waits a second before the retry.
+func (l *Log) handleFollowError(ctx context.Context, q *queue.Queue, err error) {
 	if ctx.Err() != nil || err == nil {
 		return
 	}
 	l.cfg.Report(PartIndex, Down, err.Error())
 	if errors.Is(err, queue.ErrCut) {
-		if !l.staysCut(ctx, q) {
+		if !l.confirmTruncated(ctx, q) {
 			l.reportIndex()
 			return
 		}
 		l.log.Warn("the log lost its end; repairing it from the archive")
-		_, err = l.repair(ctx, q, nil)
+		_, err = l.repairFromArchive(ctx, q, nil)
 	}
 	if errors.Is(err, cache.ErrDamaged) {
 		l.log.Warn("the index file is damaged; rebuilding it from the log", "error", err)
@@ -75,12 +75,12 @@ func (l *Log) resetIndex(ctx context.Context, q *queue.Queue) error {
 	return l.index().Reset()
 }
 
-// unknown is where an index that was lost is complete, before the log is up and tells.
-const unknown = math.MaxUint64
+// logEndUnknown is the value of completeAt for a lost index until the log is up and its end is known.
+const logEndUnknown = math.MaxUint64
 
-// expect has an index that was lost be complete where the log ends now.
-func (l *Log) expect(ctx context.Context, q *queue.Queue) error {
-	if l.completeAt.Load() != unknown {
+// setRebuildTarget sets completeAt to the current end of the log if the index was lost.
+func (l *Log) setRebuildTarget(ctx context.Context, q *queue.Queue) error {
+	if l.completeAt.Load() != logEndUnknown {
 		return nil
 	}
 	first, last, err := q.Bounds(ctx)
@@ -88,19 +88,19 @@ func (l *Log) expect(ctx context.Context, q *queue.Queue) error {
 		return fmt.Errorf("see where the log ends: %w", err)
 	}
 	if first > last {
-		last = 0 // it is empty, though it may go on behind an older one
+		last = 0 // the log is empty, though its numbering may continue an older log's
 	}
 	l.completeAt.Store(last)
 	return nil
 }
 
-// complete says whether the index knows all that it knew before it was reset.
-// Until then, nobody may be told that a document is not there.
-func (l *Log) complete() bool { return l.index().Applied() >= l.completeAt.Load() }
+// indexComplete reports whether the index has caught up since it was last reset. Until then, no document may be
+// reported as not found.
+func (l *Log) indexComplete() bool { return l.index().Applied() >= l.completeAt.Load() }
 
-// reportIndex reports the index as following the log.
+// reportIndex reports the index as ready, or the progress of its rebuild.
 func (l *Log) reportIndex() {
-	if l.complete() {
+	if l.indexComplete() {
 		l.cfg.Report(PartIndex, Works, "")
 		return
 	}
@@ -108,17 +108,17 @@ func (l *Log) reportIndex() {
 	l.cfg.Report(PartIndex, Starting, fmt.Sprintf("rebuilding from the log, %d %% done", done))
 }
 
-// cutFor is how long a log with several copies must look cut to be taken for it: a
-// copy that takes the lead may need a moment until it shows all that it has.
-const cutFor = 10 * time.Second
+// truncationGrace is how long a replicated log must appear truncated before it is treated as such. A new leader
+// may need a moment to expose all its messages.
+const truncationGrace = 10 * time.Second
 
-// staysCut says whether the log ends before what the index has seen, and goes on
-// to do so.
-func (l *Log) staysCut(ctx context.Context, q *queue.Queue) bool {
+// confirmTruncated reports whether the log ends before the index's position throughout truncationGrace. On a
+// single node it returns true at once.
+func (l *Log) confirmTruncated(ctx context.Context, q *queue.Queue) bool {
 	if l.cfg.Members.Alone() {
 		return true
 	}
-	for end := time.Now().Add(cutFor); time.Now().Before(end); {
+	for end := time.Now().Add(truncationGrace); time.Now().Before(end); {
 		if _, last, err := q.Bounds(ctx); err == nil && last >= l.index().Applied() {
 			return false
 		}
@@ -129,7 +129,7 @@ func (l *Log) staysCut(ctx context.Context, q *queue.Queue) bool {
 	return true
 }
 
-// withIndexPaused runs fn while nobody writes to the index, and waits for it.
+// withIndexPaused runs fn while the index has no writer, and returns fn's result.
 func (l *Log) withIndexPaused(ctx context.Context, fn func() error) error {
 	done := make(chan error, 1)
 	select {
@@ -140,21 +140,21 @@ func (l *Log) withIndexPaused(ctx context.Context, fn func() error) error {
 	}
 }
 
-// apply takes revisions into the index, all at once, and tells those who follow documents.
-func (l *Log) apply(revs []Revision) error {
-	before, next := l.before(revs), l.index().Applied()+1
+// applyToIndex writes revs to the index in one batch and notifies listeners.
+func (l *Log) applyToIndex(revs []Revision) error {
+	before, next := l.previousRecords(revs), l.index().Applied()+1
 	changes := make([]cache.Change, 0, len(revs))
 	for i, r := range revs {
 		if l.cfg.Applying != nil && r.Record.Revision >= before[i].Revision {
 			l.cfg.Applying(r.Record)
 		}
 		if r.Seq != next {
-			l.suspect() // what is missing was erased, or lost by the copies that were asked
+			l.scheduleFullComparison() // the missing messages were erased, or lost by the replicas queried
 		}
 		next = r.Seq + 1
 		changes = append(changes, cache.Change{Seq: r.Seq, Record: r.Record})
 	}
-	was := l.complete()
+	was := l.indexComplete()
 	if err := l.index().ApplyAll(changes); err != nil {
 		return err
 	}
@@ -163,17 +163,17 @@ func (l *Log) apply(revs []Revision) error {
 	}
 	for i, r := range revs {
 		for _, f := range l.feeds {
-			if !l.complete() || !f.recent.expect(r.Record.ID, time.Now()) {
-				f.doubt.Store(true) // too many to look at one by one
+			if !l.indexComplete() || !f.recent.add(r.Record.ID, time.Now()) {
+				f.needsComparison.Store(true) // too many to verify individually
 			}
 		}
-		l.tell(before[i], r.Record)
+		l.notifyChange(before[i], r.Record)
 	}
 	return nil
 }
 
-// before gives what the index knows of each document before a revision is taken in.
-func (l *Log) before(revs []Revision) []doc.Record {
+// previousRecords returns, for each of revs, the document's record before that revision is applied.
+func (l *Log) previousRecords(revs []Revision) []doc.Record {
 	out, known := make([]doc.Record, len(revs)), map[doc.ID]doc.Record{}
 	for i, r := range revs {
 		now, ok := known[r.Record.ID]
@@ -189,15 +189,15 @@ func (l *Log) before(revs []Revision) []doc.Record {
 	return out
 }
 
-// tell tells those who follow documents on this member of a revision in the index.
-func (l *Log) tell(before, r doc.Record) {
+// notifyChange notifies this node's listener and watchers of a newly indexed revision.
+func (l *Log) notifyChange(before, r doc.Record) {
 	l.cfg.Listener.Changed(before, r)
-	l.waiting.hear(r, time.Now())
+	l.waiting.observe(r, time.Now())
 	l.accepted.Delete(r.ID)
 	l.watchers.publish(doc.Event{ID: r.ID, Revision: r.Revision, State: r.State, Name: r.Name, At: r.UpdatedAt})
 }
 
-// relayEvents hands progress from all members to those who watch on this one.
+// relayEvents forwards progress events from all nodes to the watchers on this node.
 func (l *Log) relayEvents(ctx context.Context, q *queue.Queue) {
 	events, cancel, err := q.SubscribeEvents(256)
 	if err != nil {

@@ -25,10 +25,10 @@ func TestApply_TellsOfEachChange(t *testing.T) {
 	var heard told
 	l.cfg.Listener = &heard
 	a, b := history(t, 1), history(t, 2)
-	if err := l.apply([]Revision{{Seq: 1, Record: a[0]}}); err != nil {
+	if err := l.applyToIndex([]Revision{{Seq: 1, Record: a[0]}}); err != nil {
 		t.Fatal(err)
 	}
-	if err := l.apply([]Revision{{Seq: 2, Record: a[1]}, {Seq: 3, Record: b[0]}, {Seq: 4, Record: a[2]}}); err != nil {
+	if err := l.applyToIndex([]Revision{{Seq: 2, Record: a[1]}, {Seq: 3, Record: b[0]}, {Seq: 4, Record: a[2]}}); err != nil {
 		t.Fatal(err)
 	}
 	if want := []string{"1 0 to 1", "1 1 to 2", "2 0 to 1", "1 2 to 3"}; !slices.Equal(heard.changes, want) {

@@ -14,7 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/intake"
 )
 
-// intakeConfig gives intake its way to the store and to the log.
+// intakeConfig returns the intake configuration, wired to the blob store, the log and the index.
 func (l *Log) intakeConfig() intake.Config {
 	c := l.cfg.Intake
 	c.Store = intakeStore{blob.Plain{Store: l.cfg.Store}, l.cfg.Copies, l.cfg.Dir}
@@ -22,8 +22,8 @@ func (l *Log) intakeConfig() intake.Config {
 	return c
 }
 
-// Submit takes in a delivery, whatever way it came to this node, and answers when its
-// bytes are durable. The same bytes as an erased document are refused.
+// Submit accepts a document from any channel and returns once its bytes are durable. It rejects a file that is
+// identical to an erased document.
 func (l *Log) Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error) {
 	receipt, err := l.intake.Submit(ctx, r, d)
 	if err != nil {
@@ -32,13 +32,13 @@ func (l *Log) Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Rece
 	if receipt.State == doc.StateErased {
 		return doc.Receipt{}, l.refuseErased(ctx, receipt.ID)
 	}
-	l.remember(receipt, d)
+	l.trackAccepted(receipt, d)
 	return receipt, nil
 }
 
-// remember keeps a document that was accepted while the log or the index is a moment
-// behind: whoever asks for it next must not hear that it is not there.
-func (l *Log) remember(receipt doc.Receipt, d doc.Delivery) {
+// trackAccepted keeps a provisional record of an accepted document that is not indexed yet, so that an immediate
+// lookup does not return NotFound.
+func (l *Log) trackAccepted(receipt doc.Receipt, d doc.Delivery) {
 	known := func() bool { _, ok := l.index().Get(receipt.ID); return ok }
 	if known() {
 		return
@@ -51,13 +51,13 @@ func (l *Log) remember(receipt doc.Receipt, d doc.Delivery) {
 		},
 		State: doc.StateReceived, UpdatedAt: now, By: "intake",
 	})
-	if known() { // it came between the two
+	if known() { // indexed between the check and the store
 		l.accepted.Delete(receipt.ID)
 	}
 }
 
-// refuseErased says that an erased document is not taken in again, and removes what
-// its delivery left.
+// refuseErased returns the error for resubmitting an erased document, and deletes the data that the submission
+// stored.
 func (l *Log) refuseErased(ctx context.Context, id doc.ID) error {
 	refused := doc.Errorf(doc.Conflict, "these bytes were erased as document %s: they are not taken in again", id)
 	if !l.Up() {
@@ -65,21 +65,21 @@ func (l *Log) refuseErased(ctx context.Context, id doc.ID) error {
 	}
 	rec, seq, err := l.Latest(ctx, id)
 	if err == nil {
-		err = l.forget(ctx, seq, rec)
+		err = l.purgeErased(ctx, seq, rec)
 	}
 	return errors.Join(refused, err)
 }
 
-// Stored tells of an object that another member stored here. An intake record may be
-// of a member that dies before the log hears of it: the sweep looks.
+// Stored is called when another node has stored an object on this node. An intake record is passed to the sweep,
+// because its node may die before appending it to the log.
 func (l *Log) Stored(key string) {
 	if strings.HasPrefix(key, arrivalsPrefix) {
 		l.intake.Heard(key)
 	}
 }
 
-// sweep brings documents to the log that were accepted while it was away.
-func (l *Log) sweep(ctx context.Context) {
+// sweepIntake appends to the log the documents that were accepted while the log was unavailable.
+func (l *Log) sweepIntake(ctx context.Context) {
 	if found, err := l.intake.Sweep(ctx); err != nil && ctx.Err() == nil {
 		l.log.Warn("cannot compare intake records with the log; retrying", "error", err)
 	} else if found > 0 {
@@ -87,31 +87,30 @@ func (l *Log) sweep(ctx context.Context) {
 	}
 }
 
-// intakeLog is the log as intake sees it.
+// intakeLog adapts Log to the log interface of package intake.
 type intakeLog struct{ l *Log }
 
-// Append answers when the index has the revision, so that who asks for the document
-// next finds it.
+// Append appends r and waits until it is indexed, so that an immediate lookup finds the document.
 func (i intakeLog) Append(ctx context.Context, r doc.Record) (uint64, error) {
 	seq, err := i.l.Append(ctx, r)
 	if err == nil && i.l.Wait(ctx, seq) != nil {
-		return seq, nil // appended all the same; the index is behind
+		return seq, nil // appended, but the index lags
 	}
 	return seq, err
 }
 
-// Known gives the newest revision this member has heard of.
+// Known returns the latest revision of a document in this node's index.
 func (i intakeLog) Known(id doc.ID) (doc.Record, bool) { return i.l.index().Get(id) }
 
-// intakeStore is the blob store as intake sees it.
+// intakeStore adapts the blob store to the store interface of package intake.
 type intakeStore struct {
 	blob.Plain
-	copies *copies.Copies // nil: all members share the store
-	dir    string         // on the disk that bytes go through, also on their way to a bucket
+	copies *copies.Copies // nil if all nodes share the store
+	dir    string         // on the disk that buffers uploads, including those bound for a bucket
 }
 
-// Keys gives what this machine keeps, where members keep copies: each looks after
-// its own, and every record is on two of them.
+// Keys calls fn for each key with the given prefix. With replicated storage it lists only local objects: each node
+// sweeps its own, and every record is on two nodes.
 func (s intakeStore) Keys(ctx context.Context, prefix, after string, fn func(key string, stored time.Time) error) error {
 	if s.copies == nil {
 		return s.Plain.Keys(ctx, prefix, after, fn)
@@ -119,7 +118,7 @@ func (s intakeStore) Keys(ctx context.Context, prefix, after string, fn func(key
 	return s.copies.ListLocal(ctx, prefix, after, func(i blob.Info) error { return fn(i.Key, i.Modified) })
 }
 
-// Free gives the bytes left on the disk.
+// Free returns the free space on the disk in bytes.
 func (s intakeStore) Free() (int64, error) {
 	return durable.Free(s.dir)
 }

@@ -10,16 +10,16 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Inventory is what a stopped member knows of documents, and holds of them.
+// Inventory summarises the documents that a stopped node has indexed and stored.
 type Inventory struct {
-	LogSeq    uint64    // last message of the log that it knows
-	LogAt     time.Time // when that was written
+	LogSeq    uint64    // last log sequence number in the index
+	LogAt     time.Time // time of the latest revision
 	Documents int
-	Missing   int // documents without a copy of the original here
+	Missing   int // documents whose original is not on this node
 }
 
-// TakeInventory looks through the data folder of a stopped member. In a bucket that
-// members share no original is missing.
+// TakeInventory inspects the data directory of a stopped node. If bucket is true, the originals are in a shared
+// bucket and none counts as missing.
 func TakeInventory(ctx context.Context, dir string, bucket bool) (Inventory, error) {
 	var out Inventory
 	db, err := cache.Open(filepath.Join(dir, "cache.db"), cache.Options{})

@@ -14,32 +14,32 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// mark is what the node remembers of the log its index was derived from. It
-// is written when log and archive are known to agree, so that a repair that was
-// interrupted is begun again.
-type mark struct {
+// logMark identifies the log from which this node's index was derived. It is written only when log and archive are
+// known to be consistent, so that an interrupted repair starts again.
+type logMark struct {
 	ID   string `json:"id"`
-	Gaps uint64 `json:"gaps"` // messages known to be lost, and brought back as later ones
+	Gaps uint64 `json:"gaps"` // messages known to be lost and restored as later messages
 
-	Looked   uint64    `json:"looked,omitempty"`   // up to here settled documents have no old revisions: see drop.go
-	Dropping *dropping `json:"dropping,omitempty"` // was under way when this was written
+	Looked   uint64             `json:"looked,omitempty"`   // compaction has scanned up to this sequence number; see compact.go
+	Dropping *pendingCompaction `json:"dropping,omitempty"` // compaction in progress when the mark was written
 }
 
-// dropping says how many messages may have gone since the mark was written.
-type dropping struct {
-	Gone uint64 `json:"gone"` // before
-	Most uint64 `json:"most"` // that were to go
+// pendingCompaction bounds how many messages may have been removed since the mark was written.
+type pendingCompaction struct {
+	Gone uint64 `json:"gone"` // messages already removed before the compaction
+	Most uint64 `json:"most"` // maximum number that the compaction removes
 }
 
-// explains says whether what is gone now may come from an interrupted drop.
-func (d *dropping) explains(gone uint64) bool {
+// accountsFor reports whether an interrupted compaction can explain a total of gone removed messages.
+func (d *pendingCompaction) accountsFor(gone uint64) bool {
 	return d != nil && gone >= d.Gone && gone-d.Gone <= d.Most
 }
 
 const markFile = "log.json"
 
-func (l *Log) readMark() (mark, error) {
-	var m mark
+// readMark loads the mark from the data directory. A missing or corrupt file yields the zero mark.
+func (l *Log) readMark() (logMark, error) {
+	var m logMark
 	raw, err := os.ReadFile(filepath.Join(l.cfg.Dir, markFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return m, nil
@@ -48,15 +48,14 @@ func (l *Log) readMark() (mark, error) {
 		return m, fmt.Errorf("read %s: %w", markFile, err)
 	}
 	if json.Unmarshal(raw, &m) != nil {
-		m = mark{} // as if it had never been written: the log is compared with the archive
+		m = logMark{} // treated as missing: the log is compared with the archive
 	}
 	return m, nil
 }
 
-// damaged says why the log must be compared with the archive before anything is
-// appended to it, or "" when it is the log the index knows. A shorter log that
-// simply went on would use sequence numbers the index has seen already.
-func (l *Log) damaged(ctx context.Context, q *queue.Queue) (string, error) {
+// repairReason returns why the log must be repaired from the archive before anything is appended, or "" if it
+// matches the index. Appending to a truncated log would reuse sequence numbers that the index has already applied.
+func (l *Log) repairReason(ctx context.Context, q *queue.Queue) (string, error) {
 	mark, err := l.readMark()
 	if err != nil {
 		return "", err
@@ -76,17 +75,17 @@ func (l *Log) damaged(ctx context.Context, q *queue.Queue) (string, error) {
 	applied := l.index().Applied()
 	switch {
 	case mark.ID != q.LogID() && applied > 0 && first > applied:
-		return "", nil // made anew, to go on behind the old one: see refill.go
+		return "", nil // recreated to continue the old log; see refill.go
 	case mark.ID != "" && mark.ID != q.LogID():
 		return "it is another log than before", nil
 	case last < applied:
 		return fmt.Sprintf("it ends at %d, the index was at %d", last, applied), nil
-	case gaps != mark.Gaps && !mark.Dropping.explains(gone) && l.cfg.Members.Alone(): // with others, somebody else may have erased documents, and replicas are compared
+	case gaps != mark.Gaps && !mark.Dropping.accountsFor(gone) && l.cfg.Members.Alone(): // in a cluster, another node may have erased documents, and replicas are compared instead
 		return fmt.Sprintf("%d messages are missing in it", gaps), nil
-	case mark.ID != "" && applied > 0, !l.cfg.Members.Alone(): // who joins begins with the log of the others
+	case mark.ID != "" && applied > 0, !l.cfg.Members.Alone(): // a joining node starts with the cluster's log
 		return "", nil
 	}
-	// Neither mark nor index knows the past: ask the files.
+	// Neither mark nor index has any history, so check the archive.
 	none, err := l.archive.empty(ctx)
 	if err != nil || none {
 		return "", err
@@ -94,21 +93,22 @@ func (l *Log) damaged(ctx context.Context, q *queue.Queue) (string, error) {
 	return "there is an archive and no index of it", nil
 }
 
-// Known says whether this member has worked with a log before.
+// Known reports whether this node has used a log before.
 func (l *Log) Known() bool {
 	m, err := l.readMark()
 	return err != nil || m.ID != ""
 }
 
-// markOf gives the mark of a log as it is now.
-func markOf(ctx context.Context, q *queue.Queue) (mark, error) {
+// currentMark returns the mark for the present state of the log.
+func currentMark(ctx context.Context, q *queue.Queue) (logMark, error) {
 	gaps, err := q.Gaps(ctx)
-	return mark{ID: q.LogID(), Gaps: gaps}, err
+	return logMark{ID: q.LogID(), Gaps: gaps}, err
 }
 
-// writeMark remembers that log and archive agree.
-func (l *Log) writeMark(ctx context.Context, q *queue.Queue) error {
-	m, err := markOf(ctx, q)
+// markConsistent saves the current mark to record that log and archive are consistent, keeping the compaction
+// position.
+func (l *Log) markConsistent(ctx context.Context, q *queue.Queue) error {
+	m, err := currentMark(ctx, q)
 	if err != nil {
 		return err
 	}
@@ -119,10 +119,11 @@ func (l *Log) writeMark(ctx context.Context, q *queue.Queue) error {
 	if old.ID == m.ID {
 		m.Looked = old.Looked
 	}
-	return l.keepMark(m)
+	return l.saveMark(m)
 }
 
-func (l *Log) keepMark(m mark) error {
+// saveMark durably writes m to the data directory.
+func (l *Log) saveMark(m logMark) error {
 	b, err := json.MarshalIndent(m, "", "  ")
 	if err != nil {
 		return fmt.Errorf("write %s: %w", markFile, err)

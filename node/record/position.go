@@ -12,19 +12,19 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// fromArchive is how many documents a new sink is given at once.
-const fromArchive = 500
+// maxSinkBatch is the maximum number of revisions per batch for a Positioned sink.
+const maxSinkBatch = 500
 
-// keepFollowing follows until the readers stop. Who breaks off on the way goes on at once,
-// so that a line that breaks all the time does not cost a second each time.
-func (f *feed) keepFollowing(ctx context.Context, q *queue.Queue, s Positioned, failed func(error)) {
+// followLoop feeds a Positioned sink until ctx is done. After an attempt that made progress it retries at once, so
+// that a flaky connection does not cost a second per failure.
+func (f *feed) followLoop(ctx context.Context, q *queue.Queue, s Positioned, failed func(error)) {
 	said := ""
-	f.most = fromArchive
+	f.batchLimit = maxSinkBatch
 	for ctx.Err() == nil {
-		moved, err := f.follow(ctx, q, s)
+		moved, err := f.followOnce(ctx, q, s)
 		if err == nil {
 			said = ""
-		} else if ctx.Err() == nil && err.Error() != said { // once, though it is away for a weekend
+		} else if ctx.Err() == nil && err.Error() != said { // report once, even for a long outage
 			said = err.Error()
 			failed(err)
 		}
@@ -34,11 +34,10 @@ func (f *feed) keepFollowing(ctx context.Context, q *queue.Queue, s Positioned, 
 	}
 }
 
-// follow keeps a sink with a position of its own at the end of the log, while that is
-// this member's duty, and says whether it brought anything. A sink that is new, or was at
-// another log, begins with the archive and goes on with the log.
-func (f *feed) follow(ctx context.Context, q *queue.Queue, s Positioned) (moved bool, err error) {
-	ctx, done, mine := f.onDuty(ctx)
+// followOnce streams the log to a Positioned sink while this node is the leader, and reports whether it made
+// progress. A sink that is new, or whose position is in another log, is first loaded from the archive.
+func (f *feed) followOnce(ctx context.Context, q *queue.Queue, s Positioned) (moved bool, err error) {
+	ctx, done, mine := f.leadsSink(ctx)
 	defer done()
 	if !mine {
 		return false, nil
@@ -48,15 +47,15 @@ func (f *feed) follow(ctx context.Context, q *queue.Queue, s Positioned) (moved 
 		return false, nil
 	}
 	if err != nil {
-		f.report("takes nothing now: " + err.Error())
+		f.reportHealth("takes nothing now: " + err.Error())
 		return false, fmt.Errorf("ask %s for its position: %w", s.Name(), err)
 	}
 	if at.Log == q.LogID() {
 		err = q.FollowBatches(ctx, at.Seq+1, func(revs []Revision) error {
 			for len(revs) > 0 {
-				n := min(len(revs), f.most)
+				n := min(len(revs), f.batchLimit)
 				to := Position{Log: at.Log, Seq: revs[n-1].Seq}
-				if err := f.fitting(f.deliver(ctx, Batch{Revisions: revs[:n], From: at, To: to})); err != nil {
+				if err := f.adaptBatchLimit(f.deliver(ctx, Batch{Revisions: revs[:n], From: at, To: to})); err != nil {
 					return err
 				}
 				at, revs, moved = to, revs[n:], true
@@ -65,27 +64,27 @@ func (f *feed) follow(ctx context.Context, q *queue.Queue, s Positioned) (moved 
 		})
 	}
 	if at.Log != q.LogID() || errors.Is(err, queue.ErrCut) {
-		err = f.begin(ctx, q, s, at)
+		err = f.initialLoad(ctx, q, s, at)
 		moved = err == nil
 	}
 	if errors.Is(err, ErrMoved) || ctx.Err() != nil {
-		return moved, nil // to be asked for its position again
+		return moved, nil // the next attempt re-reads the position
 	}
 	return moved, err
 }
 
-// begin gives a sink the last archived revision of every document that it lacks, and then
-// its place in this log. What is not archived yet is found missing later.
-func (f *feed) begin(ctx context.Context, q *queue.Queue, s Positioned, from Position) error {
+// initialLoad writes to a sink the latest archived revision of every document that the sink lacks, and then sets
+// its position in this log. Revisions that are not archived yet are found by a later comparison.
+func (f *feed) initialLoad(ctx context.Context, q *queue.Queue, s Positioned, from Position) error {
 	_, last, err := q.Bounds(ctx)
 	if err != nil {
 		return err
 	}
 	f.l.log.Info("copying all documents from the archive", "to", s.Name())
-	there, stop := iter.Pull(func(yield func(Held) bool) { // what it does not tell is written again
+	there, stop := iter.Pull(func(yield func(Held) bool) { // if listing fails, the remaining documents are rewritten
 		_ = s.Each(ctx, "", func(h Held) error {
 			if !yield(h) {
-				return errEnough
+				return errStopIteration
 			}
 			return nil
 		})
@@ -93,7 +92,7 @@ func (f *feed) begin(ctx context.Context, q *queue.Queue, s Positioned, from Pos
 	defer stop()
 	var b Batch
 	flush := func() error {
-		err := f.insist(ctx, s, from, b)
+		err := f.deliverWithRetry(ctx, s, from, b)
 		b.Revisions = nil
 		return err
 	}
@@ -106,7 +105,7 @@ func (f *feed) begin(ctx context.Context, q *queue.Queue, s Positioned, from Pos
 			return nil
 		}
 		b.Revisions = append(b.Revisions, Revision{Record: r})
-		if len(b.Revisions) < fromArchive {
+		if len(b.Revisions) < maxSinkBatch {
 			return nil
 		}
 		return flush()
@@ -121,19 +120,19 @@ func (f *feed) begin(ctx context.Context, q *queue.Queue, s Positioned, from Pos
 	if err != nil {
 		return fmt.Errorf("begin %s: %w", s.Name(), err)
 	}
-	f.doubt.Store(true)
+	f.needsComparison.Store(true)
 	return nil
 }
 
-var errEnough = errors.New("enough")
+var errStopIteration = errors.New("enough")
 
-// insist delivers a batch however often the sink goes away meanwhile: to begin anew each
-// time might never end.
-func (f *feed) insist(ctx context.Context, s Positioned, from Position, b Batch) error {
+// deliverWithRetry delivers a batch, retrying for as long as the sink is unavailable. Restarting the initial load
+// after every outage might never finish.
+func (f *feed) deliverWithRetry(ctx context.Context, s Positioned, from Position, b Batch) error {
 	for {
 		part := b
-		part.Revisions = b.Revisions[:min(len(b.Revisions), f.most)]
-		err := f.fitting(f.deliver(ctx, part))
+		part.Revisions = b.Revisions[:min(len(b.Revisions), f.batchLimit)]
+		err := f.adaptBatchLimit(f.deliver(ctx, part))
 		if err == nil && len(part.Revisions) < len(b.Revisions) {
 			b.Revisions = b.Revisions[len(part.Revisions):]
 			continue
@@ -142,7 +141,7 @@ func (f *feed) insist(ctx context.Context, s Positioned, from Position, b Batch)
 			return err
 		}
 		for {
-			at, err := s.Position(ctx) // which waits the longer, the longer it is away
+			at, err := s.Position(ctx) // backs off while the sink is unavailable
 			if err == nil && at != from {
 				return ErrMoved
 			}
@@ -156,13 +155,13 @@ func (f *feed) insist(ctx context.Context, s Positioned, from Position, b Batch)
 	}
 }
 
-// fitting learns from how a batch ended how many revisions the next one may have: over a
-// slow line, or one that breaks all the time, only a small one arrives.
-func (f *feed) fitting(err error) error {
+// adaptBatchLimit halves the batch limit if err is ErrAway and doubles it on success, because only small batches
+// get through a slow or flaky connection. It returns err.
+func (f *feed) adaptBatchLimit(err error) error {
 	if errors.Is(err, ErrAway) {
-		f.most = max(f.most/2, 1)
+		f.batchLimit = max(f.batchLimit/2, 1)
 	} else if err == nil {
-		f.most = min(2*f.most, fromArchive)
+		f.batchLimit = min(2*f.batchLimit, maxSinkBatch)
 	}
 	return err
 }

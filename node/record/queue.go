@@ -7,30 +7,28 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// What others ask of the log itself, each Unavailable until it is up.
-
-// open gives the queue below the log.
-func (l *Log) open() (*queue.Queue, error) {
+// currentQueue returns the underlying queue, or an Unavailable error until the log is up. The methods in this file
+// delegate to that queue.
+func (l *Log) currentQueue() (*queue.Queue, error) {
 	if q := l.queue.Load(); q != nil {
 		return q, nil
 	}
 	return nil, errNotUp
 }
 
-// Up says whether the log can be asked and appended to.
+// Up reports whether the log can be read and appended to.
 func (l *Log) Up() bool { return l.queue.Load() != nil }
 
-// Work gives documents that wait to be read to handle until ctx ends.
+// Work calls handle for each queued document until ctx is done.
 func (l *Log) Work(ctx context.Context, cfg queue.WorkConfig, handle func(context.Context, queue.Job) error) error {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return err
 	}
 	return q.Work(ctx, cfg, handle)
 }
 
-// Progress tells watchers on every member how far the reading of a document is. It is
-// a courtesy and may get lost.
+// Progress publishes a document's processing progress to the watchers on all nodes. Delivery is best effort.
 func (l *Log) Progress(e doc.Event) {
 	if q := l.queue.Load(); q != nil && q.PublishEvent(e) == nil {
 		return
@@ -38,26 +36,25 @@ func (l *Log) Progress(e doc.Event) {
 	l.watchers.publish(e)
 }
 
-// Healthy says whether this member can write to the log, and what is wrong if not.
+// Healthy returns nil if this node can write to the log, and the cause otherwise.
 func (l *Log) Healthy(ctx context.Context) error {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return err
 	}
 	return q.Healthy(ctx)
 }
 
-// Depth counts the documents of each priority that wait or are being read.
+// Depth returns the number of queued and in-progress documents per priority.
 func (l *Log) Depth(ctx context.Context) (map[doc.Priority]int, error) {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return nil, err
 	}
 	return q.Depth(ctx)
 }
 
-// Reach returns when this member knows the log up to seq, or all of it when it ends
-// before.
+// Reach blocks until this node has applied the log up to seq, or to its end if that comes first.
 func (l *Log) Reach(ctx context.Context, seq uint64) error {
 	q := l.queue.Load()
 	if seq <= l.index().Applied() || q == nil {
@@ -70,19 +67,19 @@ func (l *Log) Reach(ctx context.Context, seq uint64) error {
 	return l.Wait(ctx, min(seq, last))
 }
 
-// SetMaxBytes limits the log; it must suit the smallest disk that keeps a copy.
+// SetMaxBytes limits the size of the log. The limit must fit the smallest disk that holds a replica.
 func (l *Log) SetMaxBytes(ctx context.Context, limit int64) error {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return err
 	}
 	return q.SetMaxBytes(ctx, limit)
 }
 
-// SetReplicas brings the log to n copies and waits until they are current. The last one
-// is not with a member that leaves, where another has it.
+// SetReplicas scales the log to n replicas and waits until they are current. It first moves leadership away from
+// the leaving nodes, if possible, so that none of them keeps the last replica.
 func (l *Log) SetReplicas(ctx context.Context, n int, leaving []string) error {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return err
 	}
@@ -94,13 +91,13 @@ func (l *Log) SetReplicas(ctx context.Context, n int, leaving []string) error {
 	return q.SetReplicas(ctx, n, nil)
 }
 
-// Recall hands out again all that consumers were given from seq on: a copy of the log
-// that had lost messages may have led them past what it lacked.
+// Recall redelivers everything that consumers received from seq onwards. A replica that had lost messages may have
+// caused the consumers to skip them.
 func (l *Log) Recall(ctx context.Context, seq uint64) error {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return err
 	}
-	l.suspect()
+	l.scheduleFullComparison()
 	return q.Recall(ctx, seq)
 }

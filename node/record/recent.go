@@ -8,49 +8,47 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// The broker keeps the positions of sinks in the log. When it changes hands, a position
-// may be ahead of what was done: a revision that was just being handed out then reaches
-// nobody, and nothing tells of it. So the member on duty checks whether recent revisions
-// are there after a while. Every member remembers what came, because the duty may become
-// its own.
+// The broker stores the sinks' positions in the log. After a change of leader, a position may be ahead of the work
+// done, and a revision that was in flight is silently skipped. So the leader verifies, after a delay, that recent
+// revisions have reached each sink. Every node tracks recent revisions, because any node may become the leader.
 
 const (
 	recentPeriod = 5 * time.Second
-	// writtenAfter is how long after its last revision a document should be in a sink.
-	writtenAfter = 30 * time.Second
-	// recentKept is for how long a member without the duty remembers what to look for.
-	recentKept = 10 * time.Minute
-	// recentMost is how many documents are looked for. More come only to a member that
-	// catches up; then everything is compared.
-	recentMost = 1 << 16
+	// verifyDelay is how long after its latest revision a document should be in a sink.
+	verifyDelay = 30 * time.Second
+	// recentTTL is how long a node that is not the leader tracks a recent revision.
+	recentTTL = 10 * time.Minute
+	// maxRecentDocs is the maximum number of documents tracked. Only a node that is catching up exceeds it, and
+	// then runs a full comparison.
+	maxRecentDocs = 1 << 16
 )
 
-// recent remembers when the last revision came of each document that nobody has seen in
-// a sink yet.
-type recent struct {
-	mu   sync.Mutex
-	came map[doc.ID]time.Time
+// unverifiedSet tracks the documents that have not yet been verified in a sink, with the time of each one's latest
+// revision.
+type unverifiedSet struct {
+	mu        sync.Mutex
+	revisedAt map[doc.ID]time.Time
 }
 
-func newRecent() *recent { return &recent{came: map[doc.ID]time.Time{}} }
+func newUnverifiedSet() *unverifiedSet { return &unverifiedSet{revisedAt: map[doc.ID]time.Time{}} }
 
-// expect has a document looked for, or says that there is no room.
-func (r *recent) expect(id doc.ID, now time.Time) (room bool) {
+// add schedules a document for verification. It returns false if the set is full.
+func (r *unverifiedSet) add(id doc.ID, now time.Time) (room bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if _, known := r.came[id]; !known && len(r.came) >= recentMost {
+	if _, known := r.revisedAt[id]; !known && len(r.revisedAt) >= maxRecentDocs {
 		return false
 	}
-	r.came[id] = now
+	r.revisedAt[id] = now
 	return true
 }
 
-// due gives the documents whose last revision came before a time, with that.
-func (r *recent) due(before time.Time) map[doc.ID]time.Time {
+// olderThan returns the documents whose latest revision arrived before the given time, with their arrival times.
+func (r *unverifiedSet) olderThan(before time.Time) map[doc.ID]time.Time {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	out := map[doc.ID]time.Time{}
-	for id, came := range r.came {
+	for id, came := range r.revisedAt {
 		if came.Before(before) {
 			out[id] = came
 		}
@@ -58,45 +56,46 @@ func (r *recent) due(before time.Time) map[doc.ID]time.Time {
 	return out
 }
 
-// seen drops a document, unless another revision came since.
-func (r *recent) seen(id doc.ID, came time.Time) {
+// markVerified removes a document, unless a revision has arrived since came.
+func (r *unverifiedSet) markVerified(id doc.ID, came time.Time) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.came[id].Equal(came) {
-		delete(r.came, id)
+	if r.revisedAt[id].Equal(came) {
+		delete(r.revisedAt, id)
 	}
 }
 
-// checkRecent brings to the sink what should be there by now and is not.
+// checkRecent backfills recent revisions that should have reached the sink by now. On a node that is not the
+// leader it only discards old entries.
 func (f *feed) checkRecent(ctx context.Context) {
-	ctx, done, mine := f.onDuty(ctx)
+	ctx, done, mine := f.leadsSink(ctx)
 	defer done()
 	if !mine {
-		for id, came := range f.recent.due(time.Now().Add(-recentKept)) {
-			f.recent.seen(id, came) // by whoever had the duty
+		for id, came := range f.recent.olderThan(time.Now().Add(-recentTTL)) {
+			f.recent.markVerified(id, came) // the leader has verified it
 		}
 		return
 	}
-	if err := f.checkDue(ctx, time.Now().Add(-writtenAfter)); err != nil && ctx.Err() == nil && !f.trouble.Load() { // said already
+	if err := f.verifyOlderThan(ctx, time.Now().Add(-verifyDelay)); err != nil && ctx.Err() == nil && !f.unhealthy.Load() { // already reported
 		f.l.log.Warn("cannot check whether recent revisions were copied; retrying", "to", f.sink.Name(), "error", err)
 	}
 }
 
-// checkDue looks for the documents whose last revision came before a time, and adds what
-// is missing.
-func (f *feed) checkDue(ctx context.Context, before time.Time) error {
-	for id, came := range f.recent.due(before) {
+// verifyOlderThan checks that the sink has the documents whose latest revision arrived before the given time, and
+// backfills those it lacks.
+func (f *feed) verifyOlderThan(ctx context.Context, before time.Time) error {
+	for id, came := range f.recent.olderThan(before) {
 		now, known := f.l.index().Get(id)
 		if known {
 			held, err := f.sink.Held(ctx, id)
 			if err == nil && held.lacks(now) {
-				err = f.fill(ctx, id)
+				err = f.backfill(ctx, id)
 			}
 			if err != nil {
-				return err // when the sink is away the others fail, too
+				return err // if the sink is unreachable, the rest fail too
 			}
 		}
-		f.recent.seen(id, came)
+		f.recent.markVerified(id, came)
 	}
 	return nil
 }

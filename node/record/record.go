@@ -1,10 +1,10 @@
-// Package record owns the records of documents: the document log and what follows
-// from it on this member, which are the index, the archive, and who is told of
-// changes. It guarantees that a revision is appended once and behind its
-// predecessor, that every revision is archived, that whoever watches a document sees
-// its last revision, and that what the log lost comes back from the archive. It knows
-// neither how documents are read nor who the other members are: what it needs of
-// them it declares here.
+// Package record manages document records: the document log and what this node derives from it, namely the index,
+// the archive and change notifications.
+//
+// It guarantees that each revision is appended exactly once and after its predecessor, that every revision is
+// archived, that a watcher sees a document's latest revision, and that revisions lost by the log are restored from
+// the archive. It does not depend on extraction or cluster membership, and declares the interfaces that it needs
+// from them.
 package record
 
 import (
@@ -23,99 +23,97 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// Members is what the log needs to know of the cluster.
+// Members is the view of the cluster that the log needs.
 type Members interface {
-	// Alone says that this member has no others.
+	// Alone reports whether this is the only node.
 	Alone() bool
-	// OnDuty says whether this member does now what one member does for all. The
-	// context it gives ends when that is over; done ends it before.
+	// OnDuty reports whether this node currently runs the leader tasks. The returned context is cancelled when
+	// that ends, or when done is called.
 	OnDuty(ctx context.Context) (duty context.Context, done func(), yes bool)
-	// Reading gives a function that says whether some member reads a document now.
+	// Reading returns a function that reports whether any node is processing a document.
 	Reading() func(doc.ID) bool
 }
 
-// Listener follows the documents on this member. Its methods are called one after
-// the other, in the order of the log.
+// Listener receives the document changes on this node. Its methods are called sequentially, in log order.
 type Listener interface {
-	// Waiting tells, before the log is up, of a document that waits or is being read.
+	// Waiting is called at start-up for each document that is queued or being processed.
 	Waiting(r doc.Record)
-	// Changed tells of a revision that has reached the index. What stood there before
-	// is the zero record for a new document.
+	// Changed is called when a revision has been indexed. before is the zero record for a new document.
 	Changed(before, now doc.Record)
-	// Erased tells of a document that was erased here, when the index says so.
+	// Erased is called for a document erased through this node, once the erasure is indexed.
 	Erased(before doc.Record)
 }
 
-// Part is what the log tells the state of: itself, the index, or a sink by its name.
+// Part names a component whose health the log reports: the log itself, the index or a sink.
 type Part string
 
-// The parts that there always are.
+// Components that always exist.
 const (
 	PartLog   Part = "document log"
 	PartIndex Part = "index"
 )
 
-// State is how a part is.
+// State is the health of a Part.
 type State string
 
-// The states.
+// Health states.
 const (
 	Works    State = "ok"
 	Starting State = "starting"
 	Down     State = "down"
-	Behind   State = "behind" // works, and what it holds is not all up to date
+	Behind   State = "behind" // working, but not fully up to date
 )
 
-// Config is what a Log works with.
+// Config holds the dependencies of a Log.
 type Config struct {
-	Dir      string // data folder of the node
+	Dir      string // data directory of the node
 	Cache    *cache.DB
-	Store    blob.Store     // of everything that must last
-	Copies   *copies.Copies // of this and the other members; nil: Store is one that all share
-	Intake   intake.Config  // its limits; New adds the rest
-	Sinks    []Sink         // beside the archive
+	Store    blob.Store     // durable storage
+	Copies   *copies.Copies // replication across nodes; nil if all nodes share Store
+	Intake   intake.Config  // limits only; New fills in the rest
+	Sinks    []Sink         // in addition to the archive
 	Members  Members
 	Listener Listener
 	// Applying, if set, receives each new revision just before the index shows it. It may receive one twice.
 	Applying func(doc.Record)
-	Report   func(part Part, s State, detail string) // tells how log and index are
+	Report   func(part Part, s State, detail string) // receives health changes of the log, the index and the sinks
 	Logger   *slog.Logger
-	// OpenAside serves the files of an old log, in a folder that was put aside, until done.
+	// OpenAside starts a broker on the files of an old log that were moved aside to dir. Calling done stops it.
 	OpenAside func(ctx context.Context, dir string) (b queue.Broker, done func() error, err error)
 }
 
-// Log is the document log as the rest of Recto sees it. It is there from the start:
-// what needs the broker answers Unavailable until that is up.
+// Log is the interface of the rest of Recto to the document log. It exists from start-up; methods that need the
+// broker return Unavailable until the broker is up.
 type Log struct {
 	cfg     Config
 	log     *slog.Logger
-	queue   atomic.Pointer[queue.Queue] // nil until the broker is up and the log is whole
+	queue   atomic.Pointer[queue.Queue] // nil until the broker is up and the log is repaired
 	readers *background.Group
 
-	archive  archive
-	archived *feed   // of the archive
-	feeds    []*feed // of all sinks, the archive's first
-	refused  *refused
-	intake   *intake.Intake
-	accepted sync.Map // records of documents the index does not have yet, by ID; emptied as it catches up
-	watchers *watchers
+	archive     archive
+	archiveFeed *feed   // the archive's feed
+	feeds       []*feed // one per sink, the archive's first
+	refused     *refusedList
+	intake      *intake.Intake
+	accepted    sync.Map // records of accepted documents that are not indexed yet, by ID
+	watchers    *watchers
 
-	completeAt  atomic.Uint64 // the place in the log where an index that was begun anew is complete
-	indexPaused chan func()   // jobs that run while nobody writes to the index
-	waiting     *waiting
+	completeAt  atomic.Uint64 // sequence number at which a rebuilding index is complete
+	indexPaused chan func()   // jobs that run while the index has no writer
+	waiting     *pendingDocs
 
-	made       time.Time // keeps its monotonic part
+	made       time.Time // keeps its monotonic clock reading
 	clock      clockWatch
-	redelivery redelivery // the goroutine's that looks for it
+	redelivery orphanedJobs // used only by the redelivery goroutine
 
 	erasing sync.Mutex
 }
 
-// New makes a log that is not up yet. Documents can be taken in already.
+// New returns a Log that is not up yet but can already accept documents.
 func New(cfg Config) *Log {
 	l := &Log{
 		cfg: cfg, log: cfg.Logger, archive: archive{cfg.Store}, watchers: newWatchers(), readers: background.New(), made: time.Now(),
-		indexPaused: make(chan func()), waiting: newWaiting(),
+		indexPaused: make(chan func()), waiting: newPendingDocs(),
 	}
 	l.intake = intake.New(l.intakeConfig())
 	var err error
@@ -123,48 +121,47 @@ func New(cfg Config) *Log {
 		l.log.Warn("the list of refused revisions is damaged; comparing finds them again", "error", err)
 	}
 	for _, s := range append([]Sink{l.archive}, cfg.Sinks...) {
-		l.feeds = append(l.feeds, &feed{l: l, sink: s, recent: newRecent()})
+		l.feeds = append(l.feeds, &feed{l: l, sink: s, recent: newUnverifiedSet()})
 	}
-	l.archived = l.feeds[0]
+	l.archiveFeed = l.feeds[0]
 	if l.index().Applied() == 0 && l.Known() {
-		l.completeAt.Store(unknown) // the index was lost
+		l.completeAt.Store(logEndUnknown) // the index was lost
 	}
 	return l
 }
 
-// errNotUp is the answer of a log that is not up yet.
+// errNotUp is returned until the log is up.
 var errNotUp = doc.Errorf(doc.Unavailable, "the document log is not up yet; try again in a moment")
 
-// Append appends a document's next revision and gives its place in the log when it
-// is durable. Conflict means that the document has moved on: look again. Unavailable
-// leaves open whether it was appended, and repeating is safe.
+// Append appends a document's next revision and returns its sequence number once it is durable. Conflict means
+// that the document has a newer revision and must be re-read. After Unavailable the revision may or may not have
+// been appended, and retrying is safe.
 func (l *Log) Append(ctx context.Context, r doc.Record) (seq uint64, err error) {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return 0, err
 	}
 	r = l.unmask(r)
-	if seq, err = q.Append(ctx, r); doc.CodeOf(err) == doc.Conflict && l.bringBefore(ctx, q, r) {
+	if seq, err = q.Append(ctx, r); doc.CodeOf(err) == doc.Conflict && l.restorePredecessor(ctx, q, r) {
 		seq, err = q.Append(ctx, r)
 	}
 	return seq, err
 }
 
-// Latest gives the newest revision of a document and its place in the log, as the
-// log itself knows them: for decisions that must not rest on an index that lags.
+// Latest returns a document's latest revision and its sequence number directly from the log. Use it for decisions
+// that must not rely on a lagging index.
 func (l *Log) Latest(ctx context.Context, id doc.ID) (doc.Record, uint64, error) {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return doc.Record{}, 0, err
 	}
 	return q.Latest(ctx, id)
 }
 
-// Applied is how far this member knows the log.
+// Applied returns the last sequence number that this node has indexed.
 func (l *Log) Applied() uint64 { return l.index().Applied() }
 
-// Wait returns when this member knows the log up to seq: for reading what was just
-// appended.
+// Wait blocks until this node has indexed the log up to seq, so that the caller can read its own append.
 func (l *Log) Wait(ctx context.Context, seq uint64) error { return l.index().Wait(ctx, seq) }
 
 func (l *Log) index() *cache.Index { return l.cfg.Cache.Index() }

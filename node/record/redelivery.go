@@ -8,25 +8,24 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// The broker redelivers a job that was not answered for a while, by the wall clock of the
-// member that led the consumer when the job was handed out. If that clock was ahead and
-// its member has been restarted since, nobody sees a clock go back, and the document
-// would be read only at the time to which the clock had jumped.
+// The broker redelivers an unacknowledged job after a timeout, measured by the wall clock of the node that led the
+// consumer at delivery. If that clock was ahead and its node has since restarted, no node sees a clock go
+// backwards, and the document would not be processed until the time to which the clock had jumped.
 
 const (
 	redeliveryPeriod = 5 * time.Second
-	// redeliverAfter is how long a job may be with no member: longer than the longest
-	// pause between two attempts, which is a minute.
+	// redeliverAfter is how long a job may go without a node working on it. It exceeds the longest delay between
+	// attempts, which is a minute.
 	redeliverAfter = 90 * time.Second
 )
 
-// redelivery remembers since when no member works on a job that was handed out.
-type redelivery struct{ since map[queue.HandedOut]time.Time }
+// orphanedJobs tracks since when each delivered job has had no node working on it.
+type orphanedJobs struct{ since map[queue.HandedOut]time.Time }
 
-// look takes in what is handed out now and gives the consumers of jobs that no member has
-// worked on for too long. A reader that members share answers in moments: what it was
-// given counts as a job without a member, and coming again does it no harm.
-func (d *redelivery) look(now time.Time, out []queue.HandedOut, reads func(doc.ID) bool) (late []string) {
+// overdueConsumers records the currently delivered jobs and returns the consumers of those that no node has worked
+// on for redeliverAfter. Other shared consumers acknowledge within moments, so their deliveries always count as
+// orphaned; redelivering them is harmless.
+func (d *orphanedJobs) overdueConsumers(now time.Time, out []queue.HandedOut, reads func(doc.ID) bool) (late []string) {
 	since := map[queue.HandedOut]time.Time{}
 	for _, h := range out {
 		if h.Work && reads(h.ID) {
@@ -45,9 +44,8 @@ func (d *redelivery) look(now time.Time, out []queue.HandedOut, reads func(doc.I
 	return late
 }
 
-// redeliver has jobs handed out again that no member is working on. One member does it
-// for all; done twice it does no harm.
-func (l *Log) redeliver(ctx context.Context) {
+// redeliverOrphanedJobs redelivers jobs that no node is working on. It is a leader task and is safe to run twice.
+func (l *Log) redeliverOrphanedJobs(ctx context.Context) {
 	q := l.queue.Load()
 	if q == nil {
 		return
@@ -62,9 +60,9 @@ func (l *Log) redeliver(ctx context.Context) {
 	defer cancel()
 	out, err := q.HandedOut(ctx)
 	if err != nil {
-		return // the broker does not answer, and would redeliver nothing either
+		return // the broker is unreachable, so it could not redeliver either
 	}
-	late := l.redelivery.look(time.Now(), out, l.cfg.Members.Reading())
+	late := l.redelivery.overdueConsumers(time.Now(), out, l.cfg.Members.Reading())
 	if len(late) == 0 {
 		return
 	}
@@ -72,6 +70,6 @@ func (l *Log) redeliver(ctx context.Context) {
 		l.log.Warn("cannot redeliver jobs that no member is working on; retrying", "consumers", late, "error", err)
 		return
 	}
-	l.suspect()
+	l.scheduleFullComparison()
 	l.log.Warn("redelivered jobs that no member was working on", "consumers", late)
 }

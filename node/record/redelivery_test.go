@@ -14,7 +14,7 @@ func TestRedelivery(t *testing.T) {
 	begin := time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)
 	a, b := queue.HandedOut{Consumer: "norm", Seq: 7, ID: "a", Work: true}, queue.HandedOut{Consumer: "norm", Seq: 9, ID: "b", Work: true}
 	kept := queue.HandedOut{Consumer: "archive", Seq: 9, ID: "b"}
-	var d redelivery
+	var d orphanedJobs
 	for _, step := range []struct {
 		after  time.Duration
 		out    []queue.HandedOut
@@ -32,7 +32,7 @@ func TestRedelivery(t *testing.T) {
 		{4 * redeliverAfter, []queue.HandedOut{b, kept}, "", nil},
 		{5 * redeliverAfter, []queue.HandedOut{b, kept}, "b", []string{"archive"}}, // who reads a document does not archive it
 	} {
-		if got := d.look(begin.Add(step.after), step.out, func(id doc.ID) bool { return id == step.inHand }); !slices.Equal(got, step.want) {
+		if got := d.overdueConsumers(begin.Add(step.after), step.out, func(id doc.ID) bool { return id == step.inHand }); !slices.Equal(got, step.want) {
 			t.Errorf("after %s: %v, want %v", step.after, got, step.want)
 		}
 	}

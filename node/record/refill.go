@@ -18,36 +18,35 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// A log that was made anew goes on behind the old one and is empty. Each member brings
-// it the last revision of every document in its own part of the archive and in its
-// index, which may know more: what was appended last may not have been archived. What
-// nobody had read yet comes from the intake records.
+// A recreated log is empty and continues the old log's numbering. Each node refills it with the latest revision of
+// every document in its local part of the archive and in its index, which may have revisions that were never
+// archived. Documents that had not been processed yet are restored from the intake records.
 
-// knownLogFile keeps the identity of the log that has all that this member knows.
+// knownLogFile stores the ID of the log that is known to contain all of this node's revisions.
 const knownLogFile = "known-log.json"
 
 const refillPeriod = 5 * time.Second
 
-// refill looks whether the log was made anew, and brings it what this member knows.
-func (l *Log) refill(ctx context.Context) {
+// refillIfRecreated checks whether the log has been recreated and, if so, merges this node's revisions into it.
+func (l *Log) refillIfRecreated(ctx context.Context) {
 	q := l.queue.Load()
 	if q == nil {
 		return
 	}
 	now, err := q.Identity(ctx)
 	if err != nil {
-		return // the log is away: others say so
+		return // the log is unavailable, which is reported elsewhere
 	}
 	path := filepath.Join(l.cfg.Dir, knownLogFile)
 	var known string
 	if raw, err := os.ReadFile(path); err == nil && json.Unmarshal(raw, &known) != nil {
-		known = "" // as if it had never been written
+		known = "" // treated as missing
 	}
 	if known == now.ID {
 		return
 	}
 	if now.Renewed {
-		count, err := l.bringAll(ctx, q)
+		count, err := l.mergeLocalRevisions(ctx, q)
 		if err != nil {
 			if ctx.Err() == nil {
 				l.log.Warn("the new log does not have all that this member knows yet, will be tried again", "error", err)
@@ -65,9 +64,9 @@ func (l *Log) refill(ctx context.Context) {
 	}
 }
 
-// bringBefore brings the log the revision before r, if only this member has it: the log
-// was made anew a moment ago, and nobody should have to wait until it has everything.
-func (l *Log) bringBefore(ctx context.Context, q *queue.Queue, r doc.Record) bool {
+// restorePredecessor merges the revision before r from the index into the log, and reports whether the log lacked
+// it. This lets an append succeed on a just-recreated log without waiting for the refill.
+func (l *Log) restorePredecessor(ctx context.Context, q *queue.Queue, r doc.Record) bool {
 	known, ok := l.index().Get(r.ID)
 	if !ok || known.Revision != r.Revision-1 {
 		return false
@@ -76,9 +75,9 @@ func (l *Log) bringBefore(ctx context.Context, q *queue.Queue, r doc.Record) boo
 	return lacked && err == nil
 }
 
-// bringAll brings the log what this member knows of each document, and counts what the
+// mergeLocalRevisions merges this node's latest revision of every document into the log, and returns how many the
 // log lacked.
-func (l *Log) bringAll(ctx context.Context, q *queue.Queue) (count int, err error) {
+func (l *Log) mergeLocalRevisions(ctx context.Context, q *queue.Queue) (count int, err error) {
 	bring := func(r doc.Record) error {
 		lacked, err := q.Merge(ctx, r)
 		if lacked {
@@ -88,15 +87,15 @@ func (l *Log) bringAll(ctx context.Context, q *queue.Queue) (count int, err erro
 	}
 	here := l.archive
 	if l.cfg.Copies != nil {
-		here = archive{onDisk{l.cfg.Copies}}
+		here = archive{localReplicaStore{l.cfg.Copies}}
 	}
 	if err := here.latest(ctx, bring); err != nil {
 		return count, fmt.Errorf("bring the archive to the log: %w", err)
 	}
-	if err := l.bringAside(ctx, q, &count); err != nil {
+	if err := l.mergeOldLogs(ctx, q, &count); err != nil {
 		return count, fmt.Errorf("bring what was put aside to the log: %w", err)
 	}
-	next := inOrder(func(behind doc.ID) ([]doc.Record, error) { return l.index().After(behind, 100) })
+	next := pagedIterator(func(behind doc.ID) ([]doc.Record, error) { return l.index().After(behind, 100) })
 	for r, more, err := next(); more || err != nil; r, more, err = next() {
 		if err == nil {
 			err = bring(r)
@@ -108,17 +107,17 @@ func (l *Log) bringAll(ctx context.Context, q *queue.Queue) (count int, err erro
 	return count, l.intake.Forget()
 }
 
-// bringAside brings the log, and the archive, what only the broker's files have that were
-// put aside when this member began anew, and removes them.
-func (l *Log) bringAside(ctx context.Context, q *queue.Queue, count *int) error {
+// mergeOldLogs merges into the log and the archive the revisions from the broker files that were moved aside when
+// this node's broker was reset. It then deletes those files, unless they are unreadable.
+func (l *Log) mergeOldLogs(ctx context.Context, q *queue.Queue, count *int) error {
 	dirs, err := filepath.Glob(filepath.Join(l.cfg.Dir, "broker.aside-*"))
 	if err != nil {
 		return err
 	}
 	for _, dir := range dirs {
-		var failed error // to bring something: the files are not to blame
-		err := l.readAside(ctx, dir, func(_ uint64, r doc.Record) error {
-			lacked, err := l.bringOld(ctx, q, r)
+		var failed error // a merge error, as opposed to unreadable files
+		err := l.readOldLog(ctx, dir, func(_ uint64, r doc.Record) error {
+			lacked, err := l.mergeOldRevision(ctx, q, r)
 			if lacked {
 				*count++
 			}
@@ -142,7 +141,8 @@ func (l *Log) bringAside(ctx context.Context, q *queue.Queue, count *int) error 
 	return nil
 }
 
-func (l *Log) readAside(ctx context.Context, dir string, fn func(uint64, doc.Record) error) error {
+// readOldLog calls fn for every revision of the old log in dir.
+func (l *Log) readOldLog(ctx context.Context, dir string, fn func(uint64, doc.Record) error) error {
 	files, done, err := l.cfg.OpenAside(ctx, dir)
 	if err != nil {
 		return err
@@ -150,9 +150,9 @@ func (l *Log) readAside(ctx context.Context, dir string, fn func(uint64, doc.Rec
 	return errors.Join(queue.ReadAside(ctx, files, fn), done())
 }
 
-// bringOld brings a revision of the old log to the new one and to the archive. What the
-// index has is brought from there.
-func (l *Log) bringOld(ctx context.Context, q *queue.Queue, r doc.Record) (lacked bool, err error) {
+// mergeOldRevision merges a revision of the old log into the new log and the archive, and reports whether the log
+// lacked it. Revisions that the index has are merged from the index instead.
+func (l *Log) mergeOldRevision(ctx context.Context, q *queue.Queue, r doc.Record) (lacked bool, err error) {
 	known, ok := l.index().Get(r.ID)
 	if ok && known.State == doc.StateErased {
 		return false, nil
@@ -165,7 +165,7 @@ func (l *Log) bringOld(ctx context.Context, q *queue.Queue, r doc.Record) (lacke
 	return lacked, l.archive.putMissing(ctx, r)
 }
 
-// putMissing archives a revision, if it is not there; asking takes less than writing.
+// putMissing archives a revision unless it is already archived. Checking is cheaper than writing.
 func (a archive) putMissing(ctx context.Context, r doc.Record) error {
 	have, err := a.revisions(ctx, r.ID)
 	if err != nil {
@@ -179,11 +179,11 @@ func (a archive) putMissing(ctx context.Context, r doc.Record) error {
 	return a.put(ctx, r)
 }
 
-// onDisk is the copies as this member's disk has them: others may be away, and bring
-// theirs themselves.
-type onDisk struct{ *copies.Copies }
+// localReplicaStore is a blob.Store that lists only the objects on this node's disk. Other nodes may be
+// unreachable, and each refills the log from its own disk.
+type localReplicaStore struct{ *copies.Copies }
 
 // List implements blob.Store.
-func (d onDisk) List(ctx context.Context, prefix, after string, fn func(blob.Info) error) error {
+func (d localReplicaStore) List(ctx context.Context, prefix, after string, fn func(blob.Info) error) error {
 	return d.ListLocal(ctx, prefix, after, fn)
 }

@@ -107,7 +107,7 @@ func TestRefill(t *testing.T) {
 	if _, err := l.Append(ctx, next); err != nil {
 		t.Fatalf("a change while the log is empty: %v", err)
 	}
-	l.refill(ctx)
+	l.refillIfRecreated(ctx)
 	for i, revs := range docs {
 		want := revs[len(revs)-1]
 		got, _, err := q.Latest(ctx, want.ID)

@@ -17,7 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Refused is a revision that a sink did not take although it takes others.
+// Refused describes a revision that a sink rejected while accepting others.
 type Refused struct {
 	Sink     string    `json:"sink"`
 	ID       doc.ID    `json:"document"`
@@ -26,20 +26,20 @@ type Refused struct {
 	Since    time.Time `json:"since"`
 	Tries    int       `json:"tries"`
 
-	next time.Time // when to try again; a restart tries at once
+	next time.Time // time of the next retry; a restart retries at once
 }
 
 const (
-	refusedFile = "refused.json" // in the data folder
-	// refusedMost is how many documents may be put aside. More mean that the sink itself
-	// is at fault, whatever it says.
-	refusedMost = 1000
-	retryPeriod = time.Minute
-	retryMost   = 6 * time.Hour // between two tries
+	refusedFile = "refused.json" // in the data directory
+	// maxRefusedDocs is how many documents may be set aside. More than that indicates a fault in the sink itself,
+	// whatever its health check reports.
+	maxRefusedDocs  = 1000
+	retryPeriod     = time.Minute
+	maxRetryBackoff = 6 * time.Hour // between two attempts
 )
 
-// ReadRefused gives what the node in a data folder has put aside, whether or not it
-// runs.
+// ReadRefused returns the rejected revisions recorded in the data directory dir, whether or not its node is
+// running.
 func ReadRefused(dir string) ([]Refused, error) {
 	raw, err := os.ReadFile(filepath.Join(dir, refusedFile))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -55,41 +55,43 @@ func ReadRefused(dir string) ([]Refused, error) {
 	return list, nil
 }
 
-// refused keeps what sinks refused, one entry a sink and document, over a restart.
-type refused struct {
+// refusedList is the persistent list of rejected revisions, with one entry per sink and document.
+type refusedList struct {
 	dir  string
 	mu   sync.Mutex
 	list []Refused
 }
 
-// openRefused reads what was put aside. A damaged list begins anew: comparing finds the
-// same revisions again.
-func openRefused(dir string) (*refused, error) {
+// openRefused loads the list of rejected revisions. If the file is corrupt it returns an empty list and the error;
+// a comparison finds the same revisions again.
+func openRefused(dir string) (*refusedList, error) {
 	list, err := ReadRefused(dir)
-	return &refused{dir: dir, list: list}, err
+	return &refusedList{dir: dir, list: list}, err
 }
 
-func (r *refused) find(sink string, id doc.ID) int {
+// indexOf returns the position of the entry for sink and id, or -1. The caller must hold r.mu.
+func (r *refusedList) indexOf(sink string, id doc.ID) int {
 	return slices.IndexFunc(r.list, func(x Refused) bool { return x.Sink == sink && x.ID == id })
 }
 
-// tries says how often a sink has refused a document since it last took it.
-func (r *refused) tries(sink string, id doc.ID) int {
+// attempts returns how often a sink has rejected a document since it last accepted it.
+func (r *refusedList) attempts(sink string, id doc.ID) int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if i := r.find(sink, id); i >= 0 {
+	if i := r.indexOf(sink, id); i >= 0 {
 		return r.list[i].Tries
 	}
 	return 0
 }
 
-// add puts a revision aside, with the reason.
-func (r *refused) add(sink string, rec doc.Record, reason error, now time.Time) error {
+// add records a rejection and its reason, and schedules a retry with exponential backoff. It fails if the list is
+// full.
+func (r *refusedList) add(sink string, rec doc.Record, reason error, now time.Time) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	i := r.find(sink, rec.ID)
+	i := r.indexOf(sink, rec.ID)
 	if i < 0 {
-		if len(r.list) >= refusedMost {
+		if len(r.list) >= maxRefusedDocs {
 			return fmt.Errorf("%s refuses %d documents already: %w", sink, len(r.list), reason)
 		}
 		i = len(r.list)
@@ -98,15 +100,15 @@ func (r *refused) add(sink string, rec doc.Record, reason error, now time.Time) 
 	x := &r.list[i]
 	x.Revision, x.Reason = rec.Revision, reason.Error()
 	x.Tries++
-	x.next = now.Add(min(retryPeriod<<min(x.Tries-1, 10), retryMost))
+	x.next = now.Add(min(retryPeriod<<min(x.Tries-1, 10), maxRetryBackoff))
 	return r.save()
 }
 
-// remove drops a document that the sink has taken.
-func (r *refused) remove(sink string, id doc.ID) error {
+// remove deletes the entry of a document that the sink has accepted.
+func (r *refusedList) remove(sink string, id doc.ID) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	i := r.find(sink, id)
+	i := r.indexOf(sink, id)
 	if i < 0 {
 		return nil
 	}
@@ -114,7 +116,7 @@ func (r *refused) remove(sink string, id doc.ID) error {
 	return r.save()
 }
 
-func (r *refused) save() error {
+func (r *refusedList) save() error {
 	b, err := json.MarshalIndent(r.list, "", "  ")
 	if err == nil {
 		err = durable.WriteFile(filepath.Join(r.dir, refusedFile), bytes.NewReader(append(b, '\n')))
@@ -125,8 +127,8 @@ func (r *refused) save() error {
 	return nil
 }
 
-// due gives what a sink is to be asked for again.
-func (r *refused) due(sink string, now time.Time) []Refused {
+// dueForRetry returns the entries of a sink whose retry time has come.
+func (r *refusedList) dueForRetry(sink string, now time.Time) []Refused {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	var out []Refused
@@ -138,8 +140,8 @@ func (r *refused) due(sink string, now time.Time) []Refused {
 	return out
 }
 
-// summary says in a sentence what a sink has refused; "" for nothing.
-func (r *refused) summary(sink string) string {
+// summary returns a sentence that describes a sink's rejected revisions, or "" if there are none.
+func (r *refusedList) summary(sink string) string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	n := 0
@@ -156,26 +158,27 @@ func (r *refused) summary(sink string) string {
 	return fmt.Sprintf("%d documents are refused and retried; the last is %s, revision %d: %s", n, last.ID, last.Revision, last.Reason)
 }
 
-// Refused gives the revisions that sinks did not take, for every sink that has some.
+// Refused returns the rejected revisions of all sinks.
 func (l *Log) Refused() []Refused {
 	l.refused.mu.Lock()
 	defer l.refused.mu.Unlock()
 	return slices.Clone(l.refused.list)
 }
 
-// retryRefused brings once more what the sink refused.
+// retryRefused retries the revisions that the sink rejected and that are due. If the sink is switched off, it
+// discards them.
 func (f *feed) retryRefused(ctx context.Context) {
 	ctx, done, on := f.on(ctx)
 	defer done()
-	for _, x := range f.l.refused.due(f.sink.Name(), time.Now()) {
-		if !on { // once it is on again, comparing finds what it lacks
-			f.doubt.Store(true)
+	for _, x := range f.l.refused.dueForRetry(f.sink.Name(), time.Now()) {
+		if !on { // once it is on again, a comparison finds what it lacks
+			f.needsComparison.Store(true)
 			if err := f.l.refused.remove(x.Sink, x.ID); err != nil {
 				f.l.log.Warn("cannot drop a refused revision", "by", x.Sink, "error", err)
 			}
 			continue
 		}
-		if err := f.fill(ctx, x.ID); err != nil {
+		if err := f.backfill(ctx, x.ID); err != nil {
 			if ctx.Err() == nil {
 				f.l.log.Warn("cannot retry refused revisions; retrying later", "by", x.Sink, "error", err)
 			}

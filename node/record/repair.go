@@ -9,19 +9,18 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-const restoredAtOnce = 200 // revisions, which share a sync
+const restoreBatchSize = 200 // revisions that share one fsync
 
-// Report says what a rebuild or a repair did.
+// Report summarises a rebuild or repair.
 type Report struct {
 	Documents int `json:"documents"` // in the archive
-	Restored  int `json:"restored"`  // of them, whose last revision the log had lost
+	Restored  int `json:"restored"`  // documents whose latest revision the log had lost
 }
 
-// repair brings the log to what the archive holds: the last archived revision of
-// every document the log does not know, or knows an older revision of. Then the
-// index begins anew. It may be repeated, and changes nothing when all is well.
-// Nobody follows the log while it runs.
-func (l *Log) repair(ctx context.Context, q *queue.Queue, progress func(stage string, done, of int)) (Report, error) {
+// repairFromArchive restores to the log the latest archived revision of every document that the log lacks or has
+// an older revision of, and then resets the index. It is idempotent and leaves a healthy log unchanged. Nothing
+// may follow the log while it runs.
+func (l *Log) repairFromArchive(ctx context.Context, q *queue.Queue, progress func(stage string, done, of int)) (Report, error) {
 	var rep Report
 	var some []doc.Record
 	restore := func() error {
@@ -35,7 +34,7 @@ func (l *Log) repair(ctx context.Context, q *queue.Queue, progress func(stage st
 		if progress != nil {
 			progress("documents", rep.Documents, 0)
 		}
-		if some = append(some, r); len(some) < restoredAtOnce {
+		if some = append(some, r); len(some) < restoreBatchSize {
 			return nil
 		}
 		return restore()
@@ -49,26 +48,25 @@ func (l *Log) repair(ctx context.Context, q *queue.Queue, progress func(stage st
 	if err := l.resetIndex(ctx, q); err != nil {
 		return rep, err
 	}
-	if err := l.intake.Forget(); err != nil { // what never was archived comes back from the intake records
+	if err := l.intake.Forget(); err != nil { // documents never archived are restored from the intake records
 		return rep, fmt.Errorf("begin the sweep anew: %w", err)
 	}
-	m, err := markOf(ctx, q)
+	m, err := currentMark(ctx, q)
 	if err != nil {
 		return rep, err
 	}
-	return rep, l.keepMark(m)
+	return rep, l.saveMark(m)
 }
 
-// Rebuild takes over the log that was opened and brings it and the index to what the
-// archive holds, whether or not they look damaged: documents with an archived revision
-// come back with it, those with only an intake record are queued to be read. On an
-// error, too, Stop is to be called.
+// Rebuild takes ownership of q and rebuilds the log and the index from the archive, whether or not they appear
+// damaged. Documents with an archived revision are restored at that revision; those with only an intake record are
+// queued for processing. The caller must call Stop even if Rebuild fails.
 func (l *Log) Rebuild(ctx context.Context, q *queue.Queue, progress func(stage string, done, of int)) (Report, error) {
-	rep, err := l.repair(ctx, q, progress)
+	rep, err := l.repairFromArchive(ctx, q, progress)
 	if err != nil {
 		return rep, errors.Join(err, q.Close())
 	}
-	if err := l.read(ctx, q); err != nil {
+	if err := l.startConsumers(ctx, q); err != nil {
 		return rep, err
 	}
 	found, err := l.intake.Sweep(ctx)
@@ -77,16 +75,15 @@ func (l *Log) Rebuild(ctx context.Context, q *queue.Queue, progress func(stage s
 	return rep, err
 }
 
-// Reload takes up what was brought into the archive from outside, such as a backup: the
-// log gets what it lacks and the index is rebuilt. Documents that were erased here, or
-// were erased in the backup, stay so.
+// Reload picks up records that were added to the archive externally, such as from a backup: it restores what the
+// log lacks and rebuilds the index. Documents that were erased, here or in the backup, stay erased.
 func (l *Log) Reload(ctx context.Context) (rep Report, err error) {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return rep, err
 	}
 	err = l.withIndexPaused(ctx, func() (err error) {
-		rep, err = l.repair(ctx, q, nil)
+		rep, err = l.repairFromArchive(ctx, q, nil)
 		return err
 	})
 	if err != nil {
@@ -97,7 +94,7 @@ func (l *Log) Reload(ctx context.Context) (rep Report, err error) {
 		err = l.Wait(ctx, last)
 	}
 	if err == nil {
-		err = l.forgetErased(ctx)
+		err = l.purgeAllErased(ctx)
 	}
 	return rep, err
 }

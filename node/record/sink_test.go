@@ -345,7 +345,7 @@ func TestArchive_RefusesOneDocument(t *testing.T) {
 		got := l.Refused()
 		return len(got) == 1 && got[0].ID == bad && got[0].Sink == "archive"
 	})
-	if err := l.archived.compare(t.Context(), ""); err != nil {
+	if err := l.archiveFeed.reconcile(t.Context(), ""); err != nil {
 		t.Errorf("comparing ends with %v", err)
 	}
 	if _, err := l.Erase(t.Context(), bad, "somebody"); err != nil {
@@ -354,7 +354,7 @@ func TestArchive_RefusesOneDocument(t *testing.T) {
 	store.mu.Lock()
 	store.bad = ""
 	store.mu.Unlock()
-	if err := l.archived.fill(t.Context(), bad); err != nil {
+	if err := l.archiveFeed.backfill(t.Context(), bad); err != nil {
 		t.Fatal(err)
 	}
 	held, err := l.archive.Held(t.Context(), bad)

@@ -6,28 +6,28 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Slot is queue.Queue's.
+// Slot returns the value and version of a shared slot; see queue.Queue.Slot.
 func (l *Log) Slot(ctx context.Context, n int) (value []byte, version uint64, err error) {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return nil, 0, err
 	}
 	return q.Slot(ctx, n)
 }
 
-// SetSlot is queue.Queue's.
+// SetSlot writes a shared slot if its version is unchanged; see queue.Queue.SetSlot.
 func (l *Log) SetSlot(ctx context.Context, n int, value []byte, version uint64) error {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return err
 	}
 	return q.SetSlot(ctx, n, value, version)
 }
 
-// Alike gives documents that may be the same paper as one with the facts f, as far as this member
-// knows the log. Unavailable while it rebuilds its index.
+// Alike returns the documents in this node's index that may be duplicates of a document with the facts f. It
+// returns Unavailable while the index is being rebuilt.
 func (l *Log) Alike(f doc.Facts) ([]doc.Summary, error) {
-	if !l.complete() {
+	if !l.indexComplete() {
 		return nil, errRebuilding
 	}
 	return l.index().Alike(f)

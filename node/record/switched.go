@@ -5,16 +5,16 @@ import (
 	"time"
 )
 
-// Switched is a Sink that a person switches on and off, or moves elsewhere, while Recto
-// runs.
+// Switched is a Sink that a user can enable, disable or point elsewhere at run time.
 type Switched interface {
 	Sink
-	// On says whether the sink takes anything at all. The context it gives ends when that
-	// changes, or when the sink is to be asked for its position again; done ends it before.
+	// On reports whether the sink is enabled. The returned context is cancelled when that changes, when the sink's
+	// position must be re-read, or when done is called.
 	On(ctx context.Context) (on context.Context, done func(), yes bool)
 }
 
-// on says whether the sink is switched on.
+// on reports whether the sink is enabled, with a context as described at Switched.On. Sinks that are not Switched
+// are always enabled.
 func (f *feed) on(ctx context.Context) (on context.Context, done func(), yes bool) {
 	if s, ok := f.sink.(Switched); ok {
 		return s.On(ctx)
@@ -22,8 +22,9 @@ func (f *feed) on(ctx context.Context) (on context.Context, done func(), yes boo
 	return ctx, func() {}, true
 }
 
-// onDuty says whether the sink is on, and this member does for it what one does for all.
-func (f *feed) onDuty(ctx context.Context) (duty context.Context, done func(), mine bool) {
+// leadsSink reports whether the sink is enabled and this node is the leader. The returned context is cancelled
+// when either ceases to hold, or when done is called.
+func (f *feed) leadsSink(ctx context.Context) (duty context.Context, done func(), mine bool) {
 	ctx, off, yes := f.on(ctx)
 	if !yes {
 		return ctx, off, false
@@ -32,14 +33,14 @@ func (f *feed) onDuty(ctx context.Context) (duty context.Context, done func(), m
 	return ctx, func() { end(); off() }, mine
 }
 
-// comparable says whether this member has to compare the sink with its index: always, but
-// for one that is off, fed by another member, or still being given everything.
-func (f *feed) comparable(ctx context.Context) bool {
+// shouldCompare reports whether this node should compare the sink with its index. It is false only for a
+// Positioned sink that is disabled, fed by another node, or still in its initial load.
+func (f *feed) shouldCompare(ctx context.Context) bool {
 	s, ok := f.sink.(Positioned)
 	if !ok {
 		return true
 	}
-	ctx, done, mine := f.onDuty(ctx)
+	ctx, done, mine := f.leadsSink(ctx)
 	defer done()
 	if !mine {
 		return false
@@ -48,15 +49,15 @@ func (f *feed) comparable(ctx context.Context) bool {
 	return err == nil && at != Position{}
 }
 
-// Lag is how much of the log a sink does not have yet.
+// Lag describes how far a sink is behind the log.
 type Lag struct {
 	Revisions uint64
-	Oldest    time.Time // when the first of them was made
+	Oldest    time.Time // when the oldest pending revision was made
 }
 
-// Lag says how much of the log comes after a position.
+// Lag returns how much of the log follows position at.
 func (l *Log) Lag(ctx context.Context, at Position) (Lag, error) {
-	q, err := l.open()
+	q, err := l.currentQueue()
 	if err != nil {
 		return Lag{}, err
 	}
@@ -68,7 +69,7 @@ func (l *Log) Lag(ctx context.Context, at Position) (Lag, error) {
 		return Lag{}, err
 	}
 	revs, err := q.Read(ctx, at.Seq+1)
-	if err != nil || len(revs) == 0 { // none: the rest was erased
+	if err != nil || len(revs) == 0 { // none: the remaining revisions were erased
 		return Lag{}, err
 	}
 	return Lag{Revisions: last - at.Seq, Oldest: revs[0].Record.UpdatedAt}, nil

@@ -34,7 +34,7 @@ func TestSink_SwitchedWhileTheLogRuns(t *testing.T) {
 	appendAll(t, l, 0, 5)
 	within(t, "the archive has all", func() bool { return archivedAll(t, l, 5) })
 	r, known := l.index().Get(history(t, 1)[0].ID)
-	if copied, err := l.copied(t.Context(), r); !known || !copied || err != nil {
+	if copied, err := l.allSinksHave(t.Context(), r); !known || !copied || err != nil {
 		t.Errorf("the log waits for a sink that is off: %v, %v", copied, err)
 	}
 	turn := func() {

@@ -9,27 +9,25 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// The broker keeps the positions of the workers, too, and may pass over a document that
-// was just being handed out when it changed hands. So the member on duty checks whether
-// documents that wait for long are still with their consumer.
+// The broker also stores the workers' positions, and after a change of leader it may skip a document that was in
+// flight. So the leader checks that documents that have waited a long time are still pending with their consumer.
 
 const (
-	offerPeriod = 30 * time.Second
-	// offerMost is how many waiting documents are looked at each time, those that have
-	// not moved for longest.
-	offerMost = 16
+	stalledCheckPeriod = 30 * time.Second
+	// maxStalledPerCheck is how many waiting documents are checked each time, longest stalled first.
+	maxStalledPerCheck = 16
 )
 
-// waiting remembers since when each document that waits or is being read has not moved.
-type waiting struct {
+// pendingDocs tracks the time of the last change of each document that is queued or being processed.
+type pendingDocs struct {
 	mu    sync.Mutex
 	since map[doc.ID]time.Time
 }
 
-func newWaiting() *waiting { return &waiting{since: map[doc.ID]time.Time{}} }
+func newPendingDocs() *pendingDocs { return &pendingDocs{since: map[doc.ID]time.Time{}} }
 
-// hear takes in a revision.
-func (w *waiting) hear(r doc.Record, now time.Time) {
+// observe records a revision: it removes a settled document and resets the time of any other.
+func (w *pendingDocs) observe(r doc.Record, now time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if r.State.Settled() {
@@ -39,9 +37,8 @@ func (w *waiting) hear(r doc.Record, now time.Time) {
 	}
 }
 
-// oldest gives at most n documents that have not moved since a time, those that have not
-// for longest.
-func (w *waiting) oldest(before time.Time, n int) []doc.ID {
+// oldest returns up to n documents that have not changed since before, longest unchanged first.
+func (w *pendingDocs) oldest(before time.Time, n int) []doc.ID {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	var out []doc.ID
@@ -54,10 +51,10 @@ func (w *waiting) oldest(before time.Time, n int) []doc.ID {
 	return out[:min(n, len(out))]
 }
 
-// offerAgain has documents handed out again that wait and that no member works on.
-func (l *Log) offerAgain(ctx context.Context) {
+// requeueStalled redelivers waiting documents that no node is working on. It is a leader task.
+func (l *Log) requeueStalled(ctx context.Context) {
 	q := l.queue.Load()
-	waiting := l.waiting.oldest(time.Now().Add(-redeliverAfter), offerMost)
+	waiting := l.waiting.oldest(time.Now().Add(-redeliverAfter), maxStalledPerCheck)
 	if q == nil || len(waiting) == 0 {
 		return
 	}
@@ -66,7 +63,7 @@ func (l *Log) offerAgain(ctx context.Context) {
 		return
 	}
 	defer done()
-	ctx, cancel := context.WithTimeout(ctx, offerPeriod)
+	ctx, cancel := context.WithTimeout(ctx, stalledCheckPeriod)
 	defer cancel()
 	again, err := q.Reoffer(ctx, waiting)
 	if err != nil {

@@ -8,27 +8,26 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
-// watchers are those who are told of changes: the event stream of the API, and
-// whoever waits for one document. Revisions come from the log, which every member
-// follows, so that a watcher on any member sees them.
+// watchers fans out document changes to subscribers: the API's event stream and callers that wait for one
+// document. Revisions come from the log, which every node follows, so a subscriber on any node sees them.
 type watchers struct {
 	mu    sync.Mutex
 	subs  map[*subscriber]struct{}
 	ended context.Context
 	end   context.CancelFunc
-	told  sync.WaitGroup
+	wg    sync.WaitGroup
 }
 
-// subscriber is one watcher. Revisions of a document replace each other while
-// they wait, so that a slow watcher misses steps between but never the last one.
+// subscriber is one subscription. Pending events of the same document are coalesced, so a slow subscriber may miss
+// intermediate revisions but never the latest.
 type subscriber struct {
-	only    doc.ID
-	sees    func(*doc.Event) bool // applies the access scope to an event; nil: unlimited
-	wake    chan struct{}
-	pending []doc.Event
+	only       doc.ID
+	applyScope func(*doc.Event) bool // applies the access scope to an event; nil: unlimited
+	wake       chan struct{}
+	pending    []doc.Event
 }
 
-// maxPending bounds what a watcher may be behind; progress is dropped first.
+// maxPending is the number of pending events from which a subscriber's new progress events are dropped.
 const maxPending = 512
 
 func newWatchers() *watchers {
@@ -40,10 +39,10 @@ func newWatchers() *watchers {
 // stop ends all subscriptions and waits for them.
 func (w *watchers) stop() {
 	w.end()
-	w.told.Wait()
+	w.wg.Wait()
 }
 
-// publish never blocks.
+// publish queues e for every matching subscriber. It never blocks.
 func (w *watchers) publish(e doc.Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -51,7 +50,7 @@ func (w *watchers) publish(e doc.Event) {
 		if s.only != "" && s.only != e.ID {
 			continue
 		}
-		s.add(e)
+		s.enqueue(e)
 		select {
 		case s.wake <- struct{}{}:
 		default:
@@ -59,7 +58,8 @@ func (w *watchers) publish(e doc.Event) {
 	}
 }
 
-func (s *subscriber) add(e doc.Event) {
+// enqueue adds e to the pending events, replacing a pending event of the same document.
+func (s *subscriber) enqueue(e doc.Event) {
 	for i := range s.pending {
 		if s.pending[i].ID != e.ID {
 			continue
@@ -76,17 +76,17 @@ func (s *subscriber) add(e doc.Event) {
 	s.pending = append(s.pending, e)
 }
 
-// subscribe delivers events of one document, or of all when only is empty, until
-// ctx ends; then the channel is closed.
+// subscribe returns a channel of the events of one document, or of all documents if only is empty. The channel is
+// closed when ctx is done.
 func (w *watchers) subscribe(ctx context.Context, only doc.ID, sees func(*doc.Event) bool) <-chan doc.Event {
-	s := &subscriber{only: only, sees: sees, wake: make(chan struct{}, 1)}
+	s := &subscriber{only: only, applyScope: sees, wake: make(chan struct{}, 1)}
 	out := make(chan doc.Event)
 	w.mu.Lock()
 	w.subs[s] = struct{}{}
 	w.mu.Unlock()
 	ctx, cancel := context.WithCancel(ctx)
 	ended := context.AfterFunc(w.ended, cancel)
-	w.told.Go(func() {
+	w.wg.Go(func() {
 		defer close(out)
 		defer func() {
 			ended()
@@ -95,7 +95,7 @@ func (w *watchers) subscribe(ctx context.Context, only doc.ID, sees func(*doc.Ev
 			delete(w.subs, s)
 			w.mu.Unlock()
 		}()
-		for w.deliver(ctx, s, out) {
+		for w.flushPending(ctx, s, out) {
 			select {
 			case <-ctx.Done():
 				return
@@ -106,8 +106,8 @@ func (w *watchers) subscribe(ctx context.Context, only doc.ID, sees func(*doc.Ev
 	return out
 }
 
-// deliver gives a subscriber what waits for it, and says whether ctx is still alive.
-func (w *watchers) deliver(ctx context.Context, s *subscriber, out chan<- doc.Event) bool {
+// flushPending sends a subscriber's pending events to out. It returns false if ctx is done first.
+func (w *watchers) flushPending(ctx context.Context, s *subscriber, out chan<- doc.Event) bool {
 	for {
 		w.mu.Lock()
 		if len(s.pending) == 0 {
@@ -117,7 +117,7 @@ func (w *watchers) deliver(ctx context.Context, s *subscriber, out chan<- doc.Ev
 		e := s.pending[0]
 		s.pending = s.pending[1:]
 		w.mu.Unlock()
-		if s.sees != nil && !s.sees(&e) {
+		if s.applyScope != nil && !s.applyScope(&e) {
 			continue
 		}
 		select {
@@ -128,9 +128,9 @@ func (w *watchers) deliver(ctx context.Context, s *subscriber, out chan<- doc.Ev
 	}
 }
 
-// Subscribe delivers changes of one document, or of all when id is empty, until ctx
-// ends; then the channel is closed. Who is too slow misses progress and steps between,
-// never the last revision of a document.
+// Subscribe returns a channel of the changes of one document, or of all documents if id is empty. The channel is
+// closed when ctx is done. A slow receiver may miss progress events and intermediate revisions, but never a
+// document's latest revision.
 func (l *Log) Subscribe(ctx context.Context, id doc.ID) (<-chan doc.Event, error) {
 	var sees func(*doc.Event) bool
 	if sight.Of(ctx).Limited() {
@@ -143,18 +143,18 @@ func (l *Log) Subscribe(ctx context.Context, id doc.ID) (<-chan doc.Event, error
 	return l.watchers.subscribe(ctx, id, sees), nil
 }
 
-// Settled answers with a document's record as soon as it is settled. When ctx ends
-// before, it gives the record as it stands.
+// Settled waits until a document's processing has ended and returns its record. If ctx is done first, it returns
+// the current record.
 func (l *Log) Settled(ctx context.Context, id doc.ID) (doc.Record, error) {
 	inner, cancel := context.WithCancel(ctx)
 	defer cancel()
-	changes := l.watchers.subscribe(inner, id, nil) // before looking, so that nothing is missed between
+	changes := l.watchers.subscribe(inner, id, nil) // subscribe first, so that no change is missed
 	for {
 		r, err := l.Get(ctx, id)
 		if err == nil && r.State.Settled() {
 			return r, nil
 		}
-		if _, there := l.get(id); err != nil && there == nil { // it came before, from somebody else, and is not for who asks
+		if _, there := l.getUnscoped(id); err != nil && there == nil { // it exists, from another sender, but is outside the caller's access scope
 			return r, err
 		}
 		if _, open := <-changes; !open {

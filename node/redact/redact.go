@@ -1,11 +1,10 @@
-// Package redact keeps identifiers from leaving with a text. It finds account, card, tax and telephone
-// numbers, addresses for e-mail, dates of birth, long numbers of any kind and names behind a title, and
-// puts placeholders such as [IBAN_1] in the place of texts, the same one wherever a text stands. A
-// placeholder in an answer is made the text again that stood there.
+// Package redact removes identifiers from text before it is sent elsewhere. It detects account, card, tax and
+// telephone numbers, e-mail addresses, dates of birth, long numbers of any kind and names after a title. It
+// replaces texts with placeholders such as [IBAN_1], the same placeholder for every occurrence of a text, and
+// restores the placeholders in a response.
 //
-// It guarantees that nothing is restored by its position. It finds identifiers by their form, by their
-// check digits and by the words before them, and cannot find all: who sends a text decides what may be
-// seen of it, not what must not.
+// It guarantees that nothing is restored by position. Detection relies on format, check digits and preceding
+// labels, and cannot find everything: callers must choose what may be sent, rather than what must be hidden.
 package redact
 
 import (
@@ -18,42 +17,42 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Kind is a kind of identifier, as placeholders name it.
+// Kind is a type of identifier, as it appears in placeholders.
 type Kind string
 
-// The kinds.
+// Kinds of identifier.
 const (
 	Email   Kind = "EMAIL"
 	IBAN    Kind = "IBAN"
 	Card    Kind = "CARD"
-	Tax     Kind = "TAX" // VAT and other numbers of tax payers
+	Tax     Kind = "TAX" // VAT and other taxpayer numbers
 	Phone   Kind = "PHONE"
 	Birth   Kind = "BIRTH"
-	Number  Kind = "NUMBER" // long numbers: of customers, insurances, contracts
+	Number  Kind = "NUMBER" // long numbers, such as customer, insurance or contract numbers
 	Name    Kind = "NAME"
 	Address Kind = "ADDRESS"
-	Date    Kind = "DATE"   // any other
-	Amount  Kind = "AMOUNT" // of money
+	Date    Kind = "DATE"   // any other date
+	Amount  Kind = "AMOUNT" // monetary amount
 	Text    Kind = "TEXT"   // any other words
 )
 
-// Found is an identifier in a text, from byte From to To.
+// Found is an identifier in a text, at byte offsets From to To.
 type Found struct {
 	Kind     Kind
 	From, To int
 }
 
-// Find gives the identifiers of a line, the surest first; none is a part of another.
+// Find returns the identifiers in line, the most reliable first. Matches do not overlap.
 func Find(line string) []Found {
 	var out []Found
-	for _, f := range forms {
-		for _, m := range f.form.FindAllStringSubmatchIndex(line, -1) {
+	for _, f := range identifierPatterns {
+		for _, m := range f.re.FindAllStringSubmatchIndex(line, -1) {
 			from, to := m[0], m[1]
 			if len(m) > 2 && m[len(m)-2] >= 0 {
 				from, to = m[len(m)-2], m[len(m)-1]
 			}
 			taken := slices.ContainsFunc(out, func(o Found) bool { return from < o.To && to > o.From })
-			if !taken && f.is(line, from, to) {
+			if !taken && f.valid(line, from, to) {
 				out = append(out, Found{f.kind, from, to})
 			}
 		}
@@ -61,32 +60,32 @@ func Find(line string) []Found {
 	return out
 }
 
-// Book knows what was replaced in the texts of one question. It is not safe for concurrent use.
-type Book struct {
-	by    map[string]string // placeholder to text
-	of    map[string]string // kind and text as compared, to placeholder
-	count map[Kind]int
+// Redactor maps texts to placeholders and back for one LLM request. It is not safe for concurrent use.
+type Redactor struct {
+	texts        map[string]string // placeholder to text
+	placeholders map[string]string // kind and normalised text to placeholder
+	count        map[Kind]int
 }
 
-// New makes an empty Book.
-func New() *Book {
-	return &Book{by: map[string]string{}, of: map[string]string{}, count: map[Kind]int{}}
+// New returns an empty Redactor.
+func New() *Redactor {
+	return &Redactor{texts: map[string]string{}, placeholders: map[string]string{}, count: map[Kind]int{}}
 }
 
-// Hide gives the placeholder that stands for a text.
-func (b *Book) Hide(kind Kind, text string) string {
+// Hide returns the placeholder for text, allocating one on first use.
+func (b *Redactor) Hide(kind Kind, text string) string {
 	key := string(kind) + value.Squash(text)
-	if p, ok := b.of[key]; ok {
+	if p, ok := b.placeholders[key]; ok {
 		return p
 	}
 	b.count[kind]++
 	p := fmt.Sprintf("[%s_%d]", kind, b.count[kind])
-	b.of[key], b.by[p] = p, text
+	b.placeholders[key], b.texts[p] = p, text
 	return p
 }
 
-// Counts says how many identifiers were replaced, by kind in lower case.
-func (b *Book) Counts() map[string]int {
+// Counts returns the number of distinct identifiers replaced, by lower-case kind.
+func (b *Redactor) Counts() map[string]int {
 	out := map[string]int{}
 	for k, n := range b.count {
 		out[strings.ToLower(string(k))] = n
@@ -94,24 +93,24 @@ func (b *Book) Counts() map[string]int {
 	return out
 }
 
-var placeholderForm = regexp.MustCompile(`\[?([A-Z]+)[_ ](\d+)\]?`)
+var placeholderPattern = regexp.MustCompile(`\[?([A-Z]+)[_ ](\d+)\]?`)
 
-// Restore puts the text back in the place of placeholders in what a model answered about a
-// line with placeholders. One that came back changed counts where the line has only one of its
-// kind. False where a placeholder stands for nothing on that line.
-func (b *Book) Restore(answer, line string) (string, bool) {
+// Restore replaces the placeholders in answer, a model's response about the redacted line, with the original text.
+// An altered placeholder is accepted if line has only one placeholder of its kind. It returns false if a
+// placeholder matches nothing on that line.
+func (b *Redactor) Restore(answer, line string) (string, bool) {
 	ok := true
-	out := placeholderForm.ReplaceAllStringFunc(answer, func(p string) string {
-		m := placeholderForm.FindStringSubmatch(p)
+	out := placeholderPattern.ReplaceAllStringFunc(answer, func(p string) string {
+		m := placeholderPattern.FindStringSubmatch(p)
 		if b.count[Kind(m[1])] == 0 {
-			return p // letters of the document that look like one
+			return p // document text that only resembles a placeholder
 		}
 		exact := "[" + m[1] + "_" + m[2] + "]"
-		if text, known := b.by[exact]; known && strings.Contains(line, exact) {
+		if text, known := b.texts[exact]; known && strings.Contains(line, exact) {
 			return text
 		}
 		var same []string
-		for _, on := range placeholderForm.FindAllString(line, -1) {
+		for _, on := range placeholderPattern.FindAllString(line, -1) {
 			if strings.HasPrefix(on, "["+m[1]+"_") && !slices.Contains(same, on) {
 				same = append(same, on)
 			}
@@ -120,13 +119,13 @@ func (b *Book) Restore(answer, line string) (string, bool) {
 			ok = false
 			return p
 		}
-		return b.by[same[0]]
+		return b.texts[same[0]]
 	})
 	return out, ok
 }
 
-// Clean drops what no eye sees and what would end a line: control signs, marks that turn the
-// direction of writing, and tags that spell text nobody is shown.
+// Clean replaces tabs and line breaks with spaces, and removes invisible characters: control characters, direction
+// marks, and tag characters that can spell hidden text.
 func Clean(line string) string {
 	return strings.Map(func(r rune) rune {
 		switch {

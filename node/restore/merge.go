@@ -152,11 +152,11 @@ func (m *merger) report(label, name string, chosen, theirs setting) {
 // stricterMFA returns the policy that requires a second factor of more users.
 func stricterMFA(present, backup []byte) ([]byte, error) {
 	rank := func(raw []byte) int {
-		var d auth.Demand
+		var d auth.MFAPolicy
 		if json.Unmarshal(raw, &d) != nil {
-			d = auth.DemandAll // as auth reads a damaged value
+			d = auth.MFAForAll // as auth reads a damaged value
 		}
-		return slices.Index([]auth.Demand{auth.DemandNobody, auth.DemandAdmins, auth.DemandAll}, d)
+		return slices.Index([]auth.MFAPolicy{auth.MFAOptional, auth.MFAForAdmins, auth.MFAForAll}, d)
 	}
 	if rank(backup) > rank(present) {
 		return backup, nil

@@ -7,22 +7,23 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Books knows what came before, and which accounts are right.
+// Books is the register of earlier documents, for duplicate detection, and of verified bank accounts.
 type Books interface {
-	// TakenBack tells that a person's answer does not hold any more: now follows before.
+	// TakenBack is called when a reviewer's decision is revoked. now is the revision that follows before.
 	TakenBack(ctx context.Context, before, now doc.Record) error
 }
 
-// takenBack is Books.TakenBack, where there are books.
-func (s *Service) takenBack(ctx context.Context, before, now doc.Record) error {
+// notifyRevoked calls Books.TakenBack if Books is set.
+func (s *Service) notifyRevoked(ctx context.Context, before, now doc.Record) error {
 	if s.Books == nil {
 		return nil
 	}
 	return s.Books.TakenBack(ctx, before, now)
 }
 
-// unanswer takes back what a person said of a document as a whole: they are asked again.
-func unanswer(r *doc.Record) {
+// clearDecisions removes a reviewer's document-level decisions from r (payment account, approvals, acknowledged
+// safeguards and duplicates), so that they are requested again.
+func clearDecisions(r *doc.Record) {
 	r.Paid, r.Looks, r.Twins = nil, nil, slices.Clone(r.Twins)
 	if r.Safeguards != nil {
 		kept := *r.Safeguards
@@ -31,7 +32,7 @@ func unanswer(r *doc.Record) {
 	}
 	for i := range r.Twins {
 		if r.Twins[i].Answer == doc.TwinBeside {
-			continue // nobody said that
+			continue // not a reviewer's decision
 		}
 		r.Twins[i].Answer, r.Twins[i].By, r.Twins[i].At = "", "", nil
 	}

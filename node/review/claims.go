@@ -17,17 +17,17 @@ type State interface {
 	Delete(ctx context.Context, kind, key string) error
 }
 
-// kindClaim is how the control state names claims, each under the document's ID.
+// kindClaim is the control state kind for claims, which are keyed by document ID.
 const kindClaim = "claim"
 
-// ClaimFor is how long a document is somebody's who does nothing with it.
-const ClaimFor = 5 * time.Minute
+// ClaimTTL is how long a claim lasts without activity.
+const ClaimTTL = 5 * time.Minute
 
-// patience bounds how long a claim may take to be written. Claims are a courtesy: without them work
-// goes on, and the revision decides.
-const patience = 2 * time.Second
+// claimWriteTimeout limits how long writing a claim may take. Claims are advisory: review continues without them,
+// and the revision check resolves conflicts.
+const claimWriteTimeout = 2 * time.Second
 
-// Claim says who works on a document.
+// Claim is an advisory lock that shows who is reviewing a document.
 type Claim struct {
 	ID       doc.ID    `json:"id"`
 	Revision uint64    `json:"revision,omitempty"`
@@ -35,33 +35,34 @@ type Claim struct {
 	Until    time.Time `json:"until"`
 }
 
-// Next claims up to n documents for a person, the next ones in the queue that nobody else works on.
-func (d *Desk) Next(ctx context.Context, who Who, w Wish, n int) ([]Claim, error) {
+// Next claims for a reviewer up to n of the next documents in the queue that no other reviewer has claimed.
+func (d *Dispatcher) Next(ctx context.Context, who Reviewer, w QueueFilter, n int) ([]Claim, error) {
 	first := w
 	first.Skip, first.Later = slices.Concat(w.Skip, w.Later), nil
-	out, err := d.next(ctx, who, first, n)
+	out, err := d.claimFromQueue(ctx, who, first, n)
 	if err != nil || len(out) > 0 || len(w.Later) == 0 {
 		return out, err
 	}
-	return d.next(ctx, who, w, n) // what was put off is all that is left
+	return d.claimFromQueue(ctx, who, w, n) // only postponed documents are left
 }
 
-func (d *Desk) next(ctx context.Context, who Who, w Wish, n int) ([]Claim, error) {
-	q, err := d.queue(ctx, who, w, stale)
+// claimFromQueue claims up to n unclaimed documents that match w, in queue order.
+func (d *Dispatcher) claimFromQueue(ctx context.Context, who Reviewer, w QueueFilter, n int) ([]Claim, error) {
+	q, err := d.queueWithMaxAge(ctx, who, w, queueMaxAge)
 	if err != nil {
 		return nil, err
 	}
-	d.tidy(ctx)
+	d.pruneClaims(ctx)
 	out := []Claim{}
 	for _, s := range q.Waiting {
 		if len(out) == n {
 			break
 		}
 		now, err := d.Records.Get(ctx, s.ID)
-		if err != nil || !w.waits(now) {
-			continue // somebody was faster
+		if err != nil || !w.stillPending(now) {
+			continue // another reviewer was faster
 		}
-		c, err := d.Hold(ctx, s.ID, who)
+		c, err := d.ClaimDocument(ctx, s.ID, who)
 		if doc.CodeOf(err) == doc.Conflict {
 			continue
 		}
@@ -74,59 +75,61 @@ func (d *Desk) next(ctx context.Context, who Who, w Wish, n int) ([]Claim, error
 	return out, nil
 }
 
-// many is how many claims may lie about before those that ran out are removed.
-const many = 32
+// pruneClaimsAbove is the number of stored claims above which expired claims are deleted.
+const pruneClaimsAbove = 32
 
-// tidy removes claims that ran out: who approves a document does not give it back.
-func (d *Desk) tidy(ctx context.Context) {
+// pruneClaims deletes expired claims. They accumulate because approving a document does not release its claim.
+func (d *Dispatcher) pruneClaims(ctx context.Context) {
 	all := d.State.List(kindClaim)
-	if len(all) <= many {
+	if len(all) <= pruneClaimsAbove {
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, claimWriteTimeout)
 	defer cancel()
 	for key, raw := range all {
 		var c Claim
 		if json.Unmarshal(raw, &c) != nil || time.Now().After(c.Until) {
-			_ = d.State.Delete(ctx, kindClaim, key) // else at the next time
+			_ = d.State.Delete(ctx, kindClaim, key) // on failure, retried next time
 		}
 	}
 }
 
-// Hold makes a document a person's for a while, or for a while longer. Conflict names who has it.
-func (d *Desk) Hold(ctx context.Context, id doc.ID, who Who) (Claim, error) {
-	held, version := d.claim(id)
+// ClaimDocument claims a document for a reviewer, or extends the claim. It returns Conflict, naming the holder, if
+// another reviewer has it.
+func (d *Dispatcher) ClaimDocument(ctx context.Context, id doc.ID, who Reviewer) (Claim, error) {
+	held, version := d.storedClaim(id)
 	if held.By != "" && held.By != who.By && held.Until.After(time.Now()) {
 		return held, &doc.Error{Code: doc.Conflict, Detail: "claimed", Message: held.By + " works on this document until " + held.Until.Format(time.RFC3339)}
 	}
-	next := Claim{ID: id, By: who.By, Until: time.Now().UTC().Add(ClaimFor).Truncate(time.Second)}
-	if held.By == who.By && next.Until.Sub(held.Until) < ClaimFor/10 {
-		return held, nil // said a moment ago
+	next := Claim{ID: id, By: who.By, Until: time.Now().UTC().Add(ClaimTTL).Truncate(time.Second)}
+	if held.By == who.By && next.Until.Sub(held.Until) < ClaimTTL/10 {
+		return held, nil // renewed only a moment ago
 	}
 	raw, err := json.Marshal(next)
 	if err != nil {
 		return Claim{}, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, claimWriteTimeout)
 	defer cancel()
 	if err := d.State.Put(ctx, kindClaim, string(id), raw, version); doc.CodeOf(err) == doc.Conflict {
-		if now, _ := d.claim(id); now.By != who.By {
+		if now, _ := d.storedClaim(id); now.By != who.By {
 			return now, err
 		}
 	}
 	return next, nil
 }
 
-// Holder gives who works on a document; nobody: "".
-func (d *Desk) Holder(id doc.ID) Claim {
-	c, _ := d.claim(id)
+// Holder returns the unexpired claim on a document, or the zero Claim if there is none.
+func (d *Dispatcher) Holder(id doc.ID) Claim {
+	c, _ := d.storedClaim(id)
 	if !c.Until.After(time.Now()) {
 		return Claim{}
 	}
 	return c
 }
 
-func (d *Desk) claim(id doc.ID) (c Claim, version uint64) {
+// storedClaim returns the stored claim on a document, even if expired, and its version.
+func (d *Dispatcher) storedClaim(id doc.ID) (c Claim, version uint64) {
 	raw, version, ok := d.State.Get(kindClaim, string(id))
 	if !ok || json.Unmarshal(raw, &c) != nil {
 		return Claim{}, version
@@ -134,12 +137,12 @@ func (d *Desk) claim(id doc.ID) (c Claim, version uint64) {
 	return c, version
 }
 
-// Free gives up a claim of a person.
-func (d *Desk) Free(ctx context.Context, id doc.ID, who Who) {
-	d.decided(ctx, id)
-	ctx, cancel := context.WithTimeout(ctx, patience)
+// Free releases a reviewer's claim on a document.
+func (d *Dispatcher) Free(ctx context.Context, id doc.ID, who Reviewer) {
+	d.updateCachedLists(ctx, id)
+	ctx, cancel := context.WithTimeout(ctx, claimWriteTimeout)
 	defer cancel()
-	if c, _ := d.claim(id); c.By == who.By {
-		_ = d.State.Delete(ctx, kindClaim, string(id)) // else it runs out by itself
+	if c, _ := d.storedClaim(id); c.By == who.By {
+		_ = d.State.Delete(ctx, kindClaim, string(id)) // on failure, the claim expires anyway
 	}
 }

@@ -7,11 +7,11 @@ import (
 	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
-// maxCompared bounds how many models one comparison may name.
+// maxCompared is the maximum number of models in one comparison.
 const maxCompared = 8
 
-// Compare reads a document with each of models and keeps nothing of it. Vendor
-// memory is left out: it may hold this very document.
+// Compare extracts a document with each of models and returns the results without storing them. Supplier memory is
+// not used, because it may contain this very document.
 func (s *Service) Compare(ctx context.Context, id doc.ID, models []string) (doc.Comparison, error) {
 	now, err := s.Records.Get(ctx, id)
 	if err != nil {
@@ -42,10 +42,11 @@ func (s *Service) Compare(ctx context.Context, id doc.ID, models []string) (doc.
 	if err != nil {
 		return out, err
 	}
-	out.Fields = sideBySide(results, now.Review)
+	out.Fields = groupByField(results, now.Review)
 	return out, nil
 }
 
+// modelName returns the digest of m, or doc.AsRules if m is nil.
 func modelName(m *lesson.Model) string {
 	if m == nil {
 		return doc.AsRules
@@ -53,8 +54,9 @@ func modelName(m *lesson.Model) string {
 	return m.Digest()
 }
 
-// sideBySide puts what several models read side by side, field by field.
-func sideBySide(results []doc.Result, review *doc.Review) []doc.ComparedField {
+// groupByField arranges the results of several models side by side, one entry per field, with the reviewed value
+// if there is one. Tables are skipped.
+func groupByField(results []doc.Result, review *doc.Review) []doc.ComparedField {
 	out := []doc.ComparedField{}
 	at := map[string]int{}
 	for i, r := range results {
@@ -67,7 +69,7 @@ func sideBySide(results []doc.Result, review *doc.Review) []doc.ComparedField {
 				k = len(out)
 				at[f.Name] = k
 				out = append(out, doc.ComparedField{Name: f.Name, Values: make([]doc.Answer, len(results))})
-				if label, ok := labelOf(review, r.Type, f.Name); ok {
+				if label, ok := reviewedValue(review, r.Type, f.Name); ok {
 					out[k].Label = &label
 				}
 			}
@@ -81,7 +83,8 @@ func sideBySide(results []doc.Result, review *doc.Review) []doc.ComparedField {
 	return out
 }
 
-func labelOf(review *doc.Review, typeName, field string) (string, bool) {
+// reviewedValue returns the value that a review of type typeName recorded for a field, if any.
+func reviewedValue(review *doc.Review, typeName, field string) (string, bool) {
 	if review == nil || review.Type != typeName {
 		return "", false
 	}

@@ -33,7 +33,7 @@ func (a approved) confirm(r doc.Result, t doc.Type, labels map[string]string, fi
 			out.Fields = put(out.Fields, t, name, a.standing(out.Fields, name)...)
 		}
 	}
-	check.ForgetSums(out.Fields)
+	check.ResetSumChecks(out.Fields)
 	for _, name := range slices.Sorted(maps.Keys(labels)) {
 		spec, _ := specOf(r, t, name)
 		out.Fields = put(out.Fields, t, name, confirm(out.Fields, t, spec, labels[name], finder)...)

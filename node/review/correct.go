@@ -25,7 +25,7 @@ const checkVendor = "vendor"
 // than the one the person saw), Invalid (unknown field, a value of another form).
 func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, by string, at time.Time) (doc.Record, error) {
 	if rec.Result == nil || rec.State != doc.StateReview && rec.State != doc.StateDone && !rec.Reason.Answering() {
-		return doc.Record{}, notReadYet(rec)
+		return doc.Record{}, notProcessedError(rec)
 	}
 	finder := fields.NewFinder(reading, t)
 	labels, err := labelsOf(*rec.Result, t, c, finder.Hints())
@@ -42,7 +42,7 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 	}
 	review.By, review.At = by, at
 	result := Confirm(*rec.Result, t, review.Labels, finder)
-	pointed(result.Fields, reading, c.Places)
+	applyLocations(result.Fields, reading, c.Places)
 	for _, table := range tables {
 		result.Fields = put(result.Fields, t, table.Name, table)
 	}
@@ -61,7 +61,7 @@ func Correct(rec doc.Record, t doc.Type, reading doc.Reading, c doc.Correction, 
 	}
 	next.Result, next.Review, next.Once = &result, &review, c.Once
 	if c.Whole {
-		keepWhole(&next, by)
+		markSingleDocument(&next, by)
 	}
 	return next, nil
 }
@@ -93,7 +93,7 @@ func reviewOf(rec doc.Record, t doc.Type, c doc.Correction, labels map[string]st
 	} else {
 		out.Read = append(picked(rec.Result.Fields), asked(*rec.Result)...)
 	}
-	out.Places = placesOf(rec.Review, out, labels, c.Places)
+	out.Places = mergeLocations(rec.Review, out, labels, c.Places)
 	maps.DeleteFunc(out.Approved, func(name, _ string) bool {
 		_, looked := out.Labels[name]
 		return looked
@@ -179,7 +179,7 @@ func keep(r *doc.Record, t doc.Type, reading doc.Reading, before []doc.Field) {
 			result.Fields = put(result.Fields, t, f.Name, f)
 		}
 	}
-	pointed(result.Fields, reading, r.Review.Places)
+	applyLocations(result.Fields, reading, r.Review.Places)
 	result.Warnings = warnings(result)
 	r.Result = &result
 }

@@ -14,26 +14,27 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
-// replaced is the reason of a document that is not one any more, since its file was cut otherwise. It is
-// kept, and comes back when the file is cut as before.
-const replaced = "its pages belong to other documents now"
+// replacedMessage is the failure reason of a part that was superseded by a different split of its file. The part
+// is kept, and is restored if the file is split the same way again.
+const replacedMessage = "its pages belong to other documents now"
 
-// isReplaced says whether a document is none any more. Records of earlier versions say it by their reason alone.
+// isReplaced reports whether r is a part superseded by a different split. Records from earlier versions show this
+// only in their reason.
 func isReplaced(r doc.Record) bool {
-	return r.Replaced || r.State == doc.StateFailed && r.Reason != nil && r.Reason.Detail == doc.DetailRejected && r.Reason.Message == replaced
+	return r.Replaced || r.State == doc.StateFailed && r.Reason != nil && r.Reason.Detail == doc.DetailRejected && r.Reason.Message == replacedMessage
 }
 
-// Cut says into which documents the pages of a file fall: it is read again, and each becomes a
-// document of its own; one with all pages is the file itself. What was cut out of it before, and is
-// not any more, is kept until it is again. A file that was one document, and is said to be one, stays as it
-// was read. Errors: NotFound, Conflict, Invalid.
-func (s *Service) Cut(ctx context.Context, id doc.ID, m Move, documents []doc.SplitDocument) (doc.Record, error) {
+// Cut divides the pages of a file into the given documents. The file is processed again and each part becomes a
+// document; a part with all pages is the file itself. Parts of an earlier split that no longer apply are kept as
+// replaced. A single document that is confirmed as one is not processed again. Errors: NotFound, Conflict,
+// Invalid.
+func (s *Service) Cut(ctx context.Context, id doc.ID, m ActionRequest, documents []doc.SplitDocument) (doc.Record, error) {
 	if len(documents) == 1 && documents[0].Type == "" {
-		if whole, err := s.whole(ctx, id, m, documents); whole.ID != "" || err != nil {
+		if whole, err := s.confirmSingle(ctx, id, m, documents); whole.ID != "" || err != nil {
 			return whole, err
 		}
 	}
-	return s.cut(ctx, id, m, func(now doc.Record) (*doc.Cut, error) {
+	return s.applySplit(ctx, id, m, func(now doc.Record) (*doc.Cut, error) {
 		for _, d := range documents {
 			if d.Type != "" {
 				if _, err := s.reviewedType(ctx, now, d.Type); err != nil {
@@ -41,22 +42,22 @@ func (s *Service) Cut(ctx context.Context, id doc.ID, m Move, documents []doc.Sp
 				}
 			}
 		}
-		return &doc.Cut{Documents: documents, By: m.By}, checkCut(now, documents)
+		return &doc.Cut{Documents: documents, By: m.By}, validateSplit(now, documents)
 	})
 }
 
-// Uncut has a file fall into documents as it did before it was cut last. Errors: NotFound, Conflict.
-func (s *Service) Uncut(ctx context.Context, id doc.ID, m Move) (doc.Record, error) {
-	if err := s.untilRead(ctx, id); err != nil {
+// UndoSplit reverts a file to how it was split before its last manual split. Errors: NotFound, Conflict.
+func (s *Service) UndoSplit(ctx context.Context, id doc.ID, m ActionRequest) (doc.Record, error) {
+	if err := s.waitUntilProcessed(ctx, id); err != nil {
 		return doc.Record{}, err
 	}
-	return s.cut(ctx, id, m, func(now doc.Record) (*doc.Cut, error) {
+	return s.applySplit(ctx, id, m, func(now doc.Record) (*doc.Cut, error) {
 		revisions, err := s.Records.Revisions(ctx, id)
 		if err != nil {
 			return nil, err
 		}
 		for _, r := range slices.Backward(revisions) {
-			if r.Result == nil || sameCut(r.Cut, now.Cut) {
+			if r.Result == nil || sameSplit(r.Cut, now.Cut) {
 				continue
 			}
 			if r.Cut == nil && r.Result.Split != nil && len(r.Result.Split.Documents) > 0 {
@@ -68,32 +69,33 @@ func (s *Service) Uncut(ctx context.Context, id doc.ID, m Move) (doc.Record, err
 	})
 }
 
-// whole takes the answer that a file is one document, where it stands as one: nothing has to be read again. It
-// gives no record where the file is to be cut.
-func (s *Service) whole(ctx context.Context, id doc.ID, m Move, documents []doc.SplitDocument) (doc.Record, error) {
+// confirmSingle records that a file with a proposed split is a single document, without processing it again. It
+// returns a zero record if the file needs a real split.
+func (s *Service) confirmSingle(ctx context.Context, id doc.ID, m ActionRequest, documents []doc.SplitDocument) (doc.Record, error) {
 	now, err := s.Records.Get(ctx, id)
 	if err != nil || now.Result == nil || now.Result.Split == nil || len(now.Result.Split.Proposed) == 0 || now.State != doc.StateReview && now.State != doc.StateDone {
 		return doc.Record{}, err
 	}
-	return s.move(ctx, id, m, func(now doc.Record) (doc.Record, error) {
-		if err := checkCut(now, documents); err != nil {
+	return s.applyAction(ctx, id, m, func(now doc.Record) (doc.Record, error) {
+		if err := validateSplit(now, documents); err != nil {
 			return now, err
 		}
 		next, err := now.Next(now.State, m.By, time.Now().UTC())
 		if err != nil {
 			return now, err
 		}
-		keepWhole(&next, m.By)
+		markSingleDocument(&next, m.By)
 		err = s.Decider.Decide(ctx, now, &next, decision.Request{Reopen: true})
 		return next, err
 	})
 }
 
-// suspicion begins the warning that another document may begin in a file.
-const suspicion = "another document may begin on page "
+// splitWarningPrefix begins the warning that a file may contain another document.
+const splitWarningPrefix = "another document may begin on page "
 
-// keepWhole notes that a file in which other documents may begin is a single one.
-func keepWhole(r *doc.Record, by string) {
+// markSingleDocument records in r that a file with a proposed split is one document, and removes the proposal and
+// its warnings.
+func markSingleDocument(r *doc.Record, by string) {
 	if r.Result.Split == nil || len(r.Result.Split.Documents) > 0 || len(r.Result.Split.Proposed) == 0 {
 		return
 	}
@@ -104,23 +106,24 @@ func keepWhole(r *doc.Record, by string) {
 	r.Cut = &doc.Cut{Documents: []doc.SplitDocument{all}, By: by}
 	result := *r.Result
 	result.Split = nil
-	result.Warnings = slices.DeleteFunc(slices.Clone(result.Warnings), func(w string) bool { return strings.HasPrefix(w, suspicion) })
+	result.Warnings = slices.DeleteFunc(slices.Clone(result.Warnings), func(w string) bool { return strings.HasPrefix(w, splitWarningPrefix) })
 	r.Result = &result
 }
 
-func sameCut(a, b *doc.Cut) bool {
+// sameSplit reports whether a and b divide a file into the same pages and types.
+func sameSplit(a, b *doc.Cut) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
 	return slices.EqualFunc(a.Documents, b.Documents, func(x, y doc.SplitDocument) bool { return x.Type == y.Type && slices.Equal(x.Pages, y.Pages) })
 }
 
-// readPatience bounds the wait for a file that is being read.
-const readPatience = 20 * time.Second
+// processingWaitTimeout limits the wait for a file that is being processed.
+const processingWaitTimeout = 20 * time.Second
 
-// untilRead waits while a file is being read.
-func (s *Service) untilRead(ctx context.Context, id doc.ID) error {
-	ctx, cancel := context.WithTimeout(ctx, readPatience)
+// waitUntilProcessed waits up to processingWaitTimeout for a file's processing to end.
+func (s *Service) waitUntilProcessed(ctx context.Context, id doc.ID) error {
+	ctx, cancel := context.WithTimeout(ctx, processingWaitTimeout)
 	defer cancel()
 	tick := time.NewTicker(100 * time.Millisecond)
 	defer tick.Stop()
@@ -131,14 +134,15 @@ func (s *Service) untilRead(ctx context.Context, id doc.ID) error {
 		}
 		select {
 		case <-ctx.Done():
-			return notReadYet(now)
+			return notProcessedError(now)
 		case <-tick.C:
 		}
 	}
 }
 
-// checkCut says whether documents are a way to cut a file: no page is lost, and none is in two of them.
-func checkCut(now doc.Record, documents []doc.SplitDocument) error {
+// validateSplit returns an error unless documents is a valid split of the file: every page except separator sheets
+// is in exactly one document.
+func validateSplit(now doc.Record, documents []doc.SplitDocument) error {
 	if now.Result == nil || now.Result.Pages < 2 {
 		return doc.Errorf(doc.Conflict, "document %s has no pages that could be cut apart", now.ID)
 	}
@@ -168,17 +172,18 @@ func checkCut(now doc.Record, documents []doc.SplitDocument) error {
 	return nil
 }
 
-// cut has a file read again as how says. Sent again, the request ends what it began.
-func (s *Service) cut(ctx context.Context, id doc.ID, m Move, how func(now doc.Record) (*doc.Cut, error)) (doc.Record, error) {
-	now, first, err := s.current(ctx, id, m.Revision, m.Once)
+// applySplit queues a file for processing with the split that how returns, and updates its earlier parts. A
+// repeated request completes what the first one began.
+func (s *Service) applySplit(ctx context.Context, id doc.ID, m ActionRequest, how func(now doc.Record) (*doc.Cut, error)) (doc.Record, error) {
+	now, first, err := s.loadForUpdate(ctx, id, m.Revision, m.Once)
 	if err != nil {
 		return doc.Record{}, err
 	}
 	if first != nil {
-		return *first, s.replace(ctx, *first)
+		return *first, s.syncParts(ctx, *first)
 	}
 	if !now.State.Settled() {
-		return doc.Record{}, notReadYet(now)
+		return doc.Record{}, notProcessedError(now)
 	}
 	cut, err := how(now)
 	if err != nil {
@@ -194,22 +199,22 @@ func (s *Service) cut(ctx context.Context, id doc.ID, m Move, how func(now doc.R
 	}
 	seq, err := s.Records.Append(ctx, next)
 	if err != nil {
-		return s.first(ctx, id, m.Once, err)
+		return s.resolveAppendConflict(ctx, id, m.Once, err)
 	}
-	return next, errors.Join(s.replace(ctx, next), s.Records.Wait(ctx, seq))
+	return next, errors.Join(s.syncParts(ctx, next), s.Records.Wait(ctx, seq))
 }
 
-// replace ends what was cut out of a file and is no document any more, and brings back what is one
-// again. made has the new cut, with the result and the documents of the one before.
-func (s *Service) replace(ctx context.Context, made doc.Record) error {
-	ctx = sight.Whole(ctx) // its documents may be of types that who cuts it does not see
+// syncParts marks the parts that the new split no longer includes as replaced, and restores those that it includes
+// again. made has the new split, but still the previous result and children.
+func (s *Service) syncParts(ctx context.Context, made doc.Record) error {
+	ctx = sight.Whole(ctx) // parts may be of types outside the caller's access scope
 	parts, err := s.partsOf(ctx, made)
 	if err != nil {
 		return err
 	}
 	var errs []error
 	for id, wanted := range parts {
-		errs = append(errs, s.turn(ctx, id, made, wanted))
+		errs = append(errs, s.syncPart(ctx, id, made, wanted))
 	}
 	return errors.Join(errs...)
 }
@@ -284,8 +289,8 @@ func changesPart(part, parent doc.Record, wanted bool) bool {
 	return part.State != doc.StateErased && gone == wanted && part.Parent == parent.ID && (part.State != doc.StateFailed || gone)
 }
 
-// turn ends a document that was cut out of a file, or brings it back.
-func (s *Service) turn(ctx context.Context, id doc.ID, parent doc.Record, wanted bool) error {
+// syncPart restores a part of parent if wanted is true, and otherwise marks it as replaced.
+func (s *Service) syncPart(ctx context.Context, id doc.ID, parent doc.Record, wanted bool) error {
 	now, err := s.Records.Get(ctx, id)
 	if err != nil {
 		if doc.CodeOf(err) == doc.NotFound {
@@ -301,7 +306,7 @@ func (s *Service) turn(ctx context.Context, id doc.ID, parent doc.Record, wanted
 		next, err = s.restorePart(ctx, now, parent.By)
 	} else if err = s.checkHold(id); err == nil { // a hold may have been placed since checkRemovals
 		next, err = now.Next(doc.StateFailed, parent.By, time.Now().UTC())
-		next.Replaced, next.Reason = true, &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: replaced}
+		next.Replaced, next.Reason = true, &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: replacedMessage}
 	}
 	if err != nil {
 		return err
@@ -313,8 +318,8 @@ func (s *Service) turn(ctx context.Context, id doc.ID, parent doc.Record, wanted
 	return s.Records.Wait(ctx, seq)
 }
 
-// restorePart returns the revision that brings back a replaced part. The part is done again only if it was
-// done before it was replaced and nothing speaks against it today.
+// restorePart returns the revision that restores a replaced part. The part is done again only if it was done
+// before it was replaced and still qualifies for approval.
 func (s *Service) restorePart(ctx context.Context, now doc.Record, by string) (doc.Record, error) {
 	if now.Result == nil {
 		return now.Next(doc.StateQueued, by, time.Now().UTC())

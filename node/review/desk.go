@@ -10,14 +10,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Move is what a person does with a document beside saying what its values are.
-type Move struct {
-	Revision uint64 // that the person looked at; 0: whichever is newest
-	Once     string // names the request: sent again, it changes nothing
+// ActionRequest identifies a reviewer's action on a document other than correcting its values.
+type ActionRequest struct {
+	Revision uint64 // revision that the reviewer saw; 0: the latest
+	Once     string // idempotency key: a repeated request changes nothing
 	By       string
 }
 
-// Reasons are why a person rejects a document, with the sentence that its sender reads.
+// Reasons maps each rejection reason code to the message shown to the document's sender.
 var Reasons = map[string]string{
 	"unreadable": "it cannot be read",
 	"incomplete": "a part of it is missing",
@@ -26,12 +26,12 @@ var Reasons = map[string]string{
 	"other":      "a person rejected it",
 }
 
-// maxNote bounds a note in bytes.
+// maxNote is the maximum length of a note in bytes.
 const maxNote = 1000
 
-// Reject ends the work on a document that is of no use, with a reason and perhaps a note. Errors:
-// NotFound, Conflict, Invalid.
-func (s *Service) Reject(ctx context.Context, id doc.ID, m Move, reason, note string) (doc.Record, error) {
+// Reject marks a document as failed, with one of Reasons and an optional note. Errors: NotFound, Conflict,
+// Invalid.
+func (s *Service) Reject(ctx context.Context, id doc.ID, m ActionRequest, reason, note string) (doc.Record, error) {
 	why, ok := Reasons[reason]
 	if !ok {
 		return doc.Record{}, doc.Errorf(doc.Invalid, "reason %q: use unreadable, incomplete, duplicate, not_ours or other", reason)
@@ -42,21 +42,21 @@ func (s *Service) Reject(ctx context.Context, id doc.ID, m Move, reason, note st
 	if note != "" {
 		why += ": " + note
 	}
-	return s.move(ctx, id, m, func(now doc.Record) (doc.Record, error) {
+	return s.applyAction(ctx, id, m, func(now doc.Record) (doc.Record, error) {
 		next, err := now.Next(doc.StateFailed, m.By, time.Now().UTC())
 		next.Reason = &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: why}
 		return next, err
 	})
 }
 
-// Assign hands a document that waits for a look on to a user or a role, with a note; to nobody: it is
-// everybody's again. Errors: NotFound, Conflict (it does not wait for a look), Invalid.
-func (s *Service) Assign(ctx context.Context, id doc.ID, m Move, to, note string) (doc.Record, error) {
+// Assign assigns a document in review to a user or role, with a note. An empty to removes the assignment. Errors:
+// NotFound, Conflict (the document is not in review), Invalid.
+func (s *Service) Assign(ctx context.Context, id doc.ID, m ActionRequest, to, note string) (doc.Record, error) {
 	to, note = strings.TrimSpace(to), strings.TrimSpace(note)
 	if len(to) > 63 || len(note) > maxNote {
 		return doc.Record{}, doc.Errorf(doc.Invalid, "a name has at most 63 bytes, a note %d", maxNote)
 	}
-	return s.move(ctx, id, m, func(now doc.Record) (doc.Record, error) {
+	return s.applyAction(ctx, id, m, func(now doc.Record) (doc.Record, error) {
 		if now.State != doc.StateReview {
 			return now, doc.Errorf(doc.Conflict, "document %s is %s: only one that waits for a look can be handed on", id, now.State)
 		}
@@ -69,14 +69,14 @@ func (s *Service) Assign(ctx context.Context, id doc.ID, m Move, to, note string
 	})
 }
 
-// Reopen takes back what a person said last: the document is again as it was before, with its values, rows and
-// state, and what was learned from it is forgotten. One that no person settled waits for a look as it is.
+// Reopen undoes the last reviewer decision: it restores the document's previous values, rows and state, and
+// discards what was learned from the decision. A document with no reviewer decision goes to review unchanged.
 // Errors: NotFound, Conflict.
-func (s *Service) Reopen(ctx context.Context, id doc.ID, m Move) (doc.Record, error) {
+func (s *Service) Reopen(ctx context.Context, id doc.ID, m ActionRequest) (doc.Record, error) {
 	var before doc.Record
-	next, err := s.move(ctx, id, m, func(now doc.Record) (doc.Record, error) {
+	next, err := s.applyAction(ctx, id, m, func(now doc.Record) (doc.Record, error) {
 		if now.Result == nil {
-			return now, notReadYet(now)
+			return now, notProcessedError(now)
 		}
 		before = now
 		revisions, err := s.Records.Revisions(ctx, id)
@@ -87,13 +87,13 @@ func (s *Service) Reopen(ctx context.Context, id doc.ID, m Move) (doc.Record, er
 		if err != nil {
 			return now, err
 		}
-		unanswer(&next)
-		old := beforeDecision(revisions, now)
+		clearDecisions(&next)
+		old := revisionBeforeDecision(revisions, now)
 		if old != nil {
 			next.Type, next.Result, next.Review, next.Cut, next.Assigned = old.Type, old.Result, old.Review, old.Cut, old.Assigned
 			next.Twins, next.Paid, next.Looks, next.Safeguards = old.Twins, old.Paid, old.Looks, old.Safeguards
 		}
-		// A document that was done before is done again only if nothing speaks against it today.
+		// A document that was done before is done again only if it still qualifies for approval.
 		err = s.Decider.Decide(ctx, next, &next, decision.Request{Reopen: old == nil || old.State != doc.StateDone})
 		return next, err
 	})
@@ -101,19 +101,19 @@ func (s *Service) Reopen(ctx context.Context, id doc.ID, m Move) (doc.Record, er
 		s.Learner.TakenBack(before)
 	}
 	if err == nil && before.Result != nil {
-		err = s.takenBack(ctx, before, next)
+		err = s.notifyRevoked(ctx, before, next)
 	}
 	return next, err
 }
 
-// beforeDecision gives the revision that a person decided on last, to make a document what it is now: nil where
-// nobody did, or where it was read again since.
-func beforeDecision(revisions []doc.Record, now doc.Record) *doc.Record {
+// revisionBeforeDecision returns the revision that preceded the last reviewer decision. It returns nil if there
+// was no decision, or if the document has been processed again since.
+func revisionBeforeDecision(revisions []doc.Record, now doc.Record) *doc.Record {
 	first := len(revisions)
 	for first > 0 && revisions[first-1].Result != nil && revisions[first-1].State.Settled() {
 		first--
 	}
-	// What stands since the document was read last, the newest at the end.
+	// The revisions since the document was last processed, oldest first.
 	since := slices.DeleteFunc(slices.Clone(revisions[first:]), func(r doc.Record) bool { return r.Revision >= now.Revision })
 	if now.State != doc.StateFailed {
 		since = slices.DeleteFunc(since, func(r doc.Record) bool { return r.State == doc.StateFailed })
@@ -124,10 +124,10 @@ func beforeDecision(revisions []doc.Record, now doc.Record) *doc.Record {
 		for i > 0 && since[i-1].State == doc.StateFailed {
 			i--
 		}
-	case now.Assigned != nil && now.Assigned.At.Equal(now.UpdatedAt): // it was handed on
+	case now.Assigned != nil && now.Assigned.At.Equal(now.UpdatedAt): // the last action was an assignment
 	case now.Review == nil:
 		return nil
-	default: // this word may have been put back already, after another one
+	default: // this review may already have been restored after a later one was undone
 		i = slices.IndexFunc(since, func(r doc.Record) bool { return sameReview(r.Review, now.Review) })
 		if i < 0 {
 			i = len(since)
@@ -139,7 +139,7 @@ func beforeDecision(revisions []doc.Record, now doc.Record) *doc.Record {
 	return &since[i-1]
 }
 
-// sameReview says whether two revisions stand on the same word of a person.
+// sameReview reports whether a and b are the same review.
 func sameReview(a, b *doc.Review) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -147,11 +147,12 @@ func sameReview(a, b *doc.Review) bool {
 	return a.At.Equal(b.At)
 }
 
-// move makes the next revision of a document and waits until this member's list knows it.
-func (s *Service) move(ctx context.Context, id doc.ID, m Move, next func(doc.Record) (doc.Record, error)) (doc.Record, error) {
-	now, first, err := s.current(ctx, id, m.Revision, m.Once)
+// applyAction appends the revision that next builds from the current one, and waits until this node has indexed
+// it. A repeated request returns the revision that it created the first time.
+func (s *Service) applyAction(ctx context.Context, id doc.ID, m ActionRequest, next func(doc.Record) (doc.Record, error)) (doc.Record, error) {
+	now, first, err := s.loadForUpdate(ctx, id, m.Revision, m.Once)
 	if err != nil || first != nil {
-		return given(first), err
+		return recordOrZero(first), err
 	}
 	rec, err := next(now)
 	if err != nil {
@@ -161,7 +162,7 @@ func (s *Service) move(ctx context.Context, id doc.ID, m Move, next func(doc.Rec
 	defer s.Learner.Reviewing(id)()
 	seq, err := s.Records.Append(ctx, rec)
 	if err != nil {
-		return s.first(ctx, id, m.Once, err)
+		return s.resolveAppendConflict(ctx, id, m.Once, err)
 	}
 	return rec, s.Records.Wait(ctx, seq)
 }

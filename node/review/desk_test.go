@@ -127,7 +127,7 @@ func (m claims) Delete(_ context.Context, kind, key string) error {
 }
 
 // openDesk makes a desk on which n documents wait, the first the newest.
-func openDesk(n int) (*Desk, *memory, []doc.ID) {
+func openDesk(n int) (*Dispatcher, *memory, []doc.ID) {
 	m := &memory{revisions: map[doc.ID][]doc.Record{}, values: map[string][]byte{}}
 	var ids []doc.ID
 	for i := range n {
@@ -137,7 +137,7 @@ func openDesk(n int) (*Desk, *memory, []doc.ID) {
 		m.words, m.revisions[rec.ID] = words, []doc.Record{rec}
 		ids = append(ids, rec.ID)
 	}
-	return &Desk{Service: &Service{Records: m, Reader: m, Types: slips{}, Learner: m, Decider: &decision.Decider{Types: slips{}, Records: m}}, State: claims{m}}, m, ids
+	return &Dispatcher{Service: &Service{Records: m, Reader: m, Types: slips{}, Learner: m, Decider: &decision.Decider{Types: slips{}, Records: m}}, State: claims{m}}, m, ids
 }
 
 // TestReview_OnlyWhatWasSeenTeaches: what was approved unseen stands, also when the document is read
@@ -217,18 +217,18 @@ func TestReopen_TakesBackWhatWasSaidAndTaught(t *testing.T) {
 	if _, err := d.Review(t.Context(), ids[0], doc.Correction{Approve: true, Fields: map[string]*string{"amount": pointer("9")}}, "anna"); err != nil {
 		t.Fatal(err)
 	}
-	got, err := d.Reopen(t.Context(), ids[0], Move{By: "anna", Revision: 2})
+	got, err := d.Reopen(t.Context(), ids[0], ActionRequest{By: "anna", Revision: 2})
 	if err != nil || got.State != doc.StateReview || got.Review != nil || got.Result.Field("amount").Value != before.Result.Field("amount").Value || !slices.Equal(m.forgot, ids) {
 		t.Errorf("%v: %s %+v, forgot %v", err, got.State, got.Review, m.forgot)
 	}
-	rejected, err := d.Reject(t.Context(), ids[0], Move{By: "anna"}, "not_ours", " ask Ben ")
+	rejected, err := d.Reject(t.Context(), ids[0], ActionRequest{By: "anna"}, "not_ours", " ask Ben ")
 	if err != nil || rejected.State != doc.StateFailed || rejected.Reason.Detail != doc.DetailRejected || rejected.Reason.Message != "it is not meant for us: ask Ben" {
 		t.Errorf("%v: %s %+v", err, rejected.State, rejected.Reason)
 	}
-	if got, err = d.Reopen(t.Context(), ids[0], Move{By: "anna"}); err != nil || got.State != doc.StateReview || got.Reason != nil {
+	if got, err = d.Reopen(t.Context(), ids[0], ActionRequest{By: "anna"}); err != nil || got.State != doc.StateReview || got.Reason != nil {
 		t.Errorf("%v: %s %v", err, got.State, got.Reason)
 	}
-	if _, err := d.Reject(t.Context(), ids[0], Move{By: "anna"}, "ugly", ""); doc.CodeOf(err) != doc.Invalid {
+	if _, err := d.Reject(t.Context(), ids[0], ActionRequest{By: "anna"}, "ugly", ""); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("a reason that is none: %v", err)
 	}
 }
@@ -249,7 +249,7 @@ func TestReopen_AFinishedDocumentIsFinishedAgain(t *testing.T) {
 	}
 	undo := func(state doc.State, amount string, rows int, reviewed bool) {
 		t.Helper()
-		got, err := d.Reopen(t.Context(), id, Move{By: "anna"})
+		got, err := d.Reopen(t.Context(), id, ActionRequest{By: "anna"})
 		if err != nil || got.State != state || got.Result.Field("amount").Value != amount || len(got.Result.Field("items").Rows) != rows || (got.Review != nil) != reviewed {
 			t.Fatalf("%v: %s %v, %d rows, review %+v", err, got.State, got.Result.Field("amount"), len(got.Result.Field("items").Rows), got.Review)
 		}
@@ -259,10 +259,10 @@ func TestReopen_AFinishedDocumentIsFinishedAgain(t *testing.T) {
 	undo(doc.StateDone, "9.00", 12, true)
 	undo(doc.StateDone, "12.50", 12, false)
 	undo(doc.StateReview, "12.50", 12, false)
-	if _, err := d.Assign(t.Context(), id, Move{By: "anna"}, "ben", ""); err != nil {
+	if _, err := d.Assign(t.Context(), id, ActionRequest{By: "anna"}, "ben", ""); err != nil {
 		t.Fatal(err)
 	}
-	if got, err := d.Reopen(t.Context(), id, Move{By: "anna"}); err != nil || got.Assigned != nil {
+	if got, err := d.Reopen(t.Context(), id, ActionRequest{By: "anna"}); err != nil || got.Assigned != nil {
 		t.Errorf("%v: still assigned to %+v", err, got.Assigned)
 	}
 }
@@ -271,13 +271,13 @@ func TestReopen_AFinishedDocumentIsFinishedAgain(t *testing.T) {
 func TestQueue_IsNeverOld(t *testing.T) {
 	t.Parallel()
 	d, _, ids := openDesk(3)
-	who := Who{Name: "anna", Role: "reviewer", By: "user:anna"}
+	who := Reviewer{Name: "anna", Role: "reviewer", By: "user:anna"}
 	for left := 3; left > 0; left-- {
-		q, err := d.Queue(t.Context(), who, Wish{})
+		q, err := d.Queue(t.Context(), who, QueueFilter{})
 		if err != nil || len(q.Waiting) != left {
 			t.Fatalf("%v: %d wait, not %d", err, len(q.Waiting), left)
 		}
-		if _, err := d.Reject(t.Context(), ids[left-1], Move{By: "user:anna"}, "duplicate", ""); err != nil {
+		if _, err := d.Reject(t.Context(), ids[left-1], ActionRequest{By: "user:anna"}, "duplicate", ""); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -288,12 +288,12 @@ func TestQueue_MostUrgentThenOldest(t *testing.T) {
 	t.Parallel()
 	d, m, ids := openDesk(4)
 	m.revisions[ids[1]][0].Priority = doc.High
-	anna, ben := Who{Name: "anna", Role: "reviewer", By: "user:anna"}, Who{Name: "ben", Role: "reviewer", By: "user:ben"}
-	if _, err := d.Assign(t.Context(), ids[0], Move{By: "user:anna"}, "Ben", "who is this?"); err != nil {
+	anna, ben := Reviewer{Name: "anna", Role: "reviewer", By: "user:anna"}, Reviewer{Name: "ben", Role: "reviewer", By: "user:ben"}
+	if _, err := d.Assign(t.Context(), ids[0], ActionRequest{By: "user:anna"}, "Ben", "who is this?"); err != nil {
 		t.Fatal(err)
 	}
-	order := func(who Who) []doc.ID {
-		q, err := d.Queue(t.Context(), who, Wish{})
+	order := func(who Reviewer) []doc.ID {
+		q, err := d.Queue(t.Context(), who, QueueFilter{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -309,19 +309,19 @@ func TestQueue_MostUrgentThenOldest(t *testing.T) {
 	if got := order(ben); !slices.Equal(got, []doc.ID{ids[0], ids[1], ids[3], ids[2]}) {
 		t.Errorf("ben has %v", got)
 	}
-	hers, err := d.Next(t.Context(), anna, Wish{}, 2)
+	hers, err := d.Next(t.Context(), anna, QueueFilter{}, 2)
 	if err != nil || len(hers) != 2 || hers[0].ID != ids[1] {
 		t.Fatalf("%v: %v", err, hers)
 	}
-	his, err := d.Next(t.Context(), ben, Wish{}, 3)
+	his, err := d.Next(t.Context(), ben, QueueFilter{}, 3)
 	if err != nil || len(his) != 2 || his[0].ID != ids[0] || his[1].ID != ids[2] {
 		t.Errorf("%v: ben gets %v", err, his)
 	}
-	if _, err := d.Hold(t.Context(), ids[1], ben); doc.CodeOf(err) != doc.Conflict {
+	if _, err := d.ClaimDocument(t.Context(), ids[1], ben); doc.CodeOf(err) != doc.Conflict {
 		t.Errorf("two people have one document: %v", err)
 	}
 	d.Free(t.Context(), ids[1], anna)
-	if _, err := d.Hold(t.Context(), ids[1], ben); err != nil {
+	if _, err := d.ClaimDocument(t.Context(), ids[1], ben); err != nil {
 		t.Errorf("a document that was given back: %v", err)
 	}
 }

@@ -8,23 +8,23 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// listing is a list of documents that takes long to make and is asked for often. One at a time makes it anew;
-// who may have the one before does not wait for that.
-type listing struct {
-	mu    sync.Mutex // never held while anything is waited for
+// listCache caches a document list that is expensive to build and requested often. Only one caller rebuilds it at
+// a time; callers that accept a stale list do not wait for the rebuild.
+type listCache struct {
+	mu    sync.Mutex // never held while blocking
 	all   []doc.Summary
-	begun time.Time     // when all was begun; zero: it is to be made
-	at    uint64        // what was known of the log then
-	busy  chan struct{} // closed when it has been made anew; nil: nobody makes it
-	since []amendment   // what happened since somebody began to make it
+	begun time.Time     // when the build of all began; zero: a rebuild is needed
+	at    uint64        // applied log sequence number at that time
+	busy  chan struct{} // closed when the rebuild ends; nil: no rebuild is running
+	since []listPatch   // patches made since the rebuild began
 }
 
-// amendment changes a list by what one document became. False: it cannot say how.
-type amendment func([]doc.Summary) ([]doc.Summary, bool)
+// listPatch updates a cached list for a change to one document. It returns false if it cannot.
+type listPatch func([]doc.Summary) ([]doc.Summary, bool)
 
-// get gives the list as it is, or as it was at most so long ago. applied says how much of the log is known:
-// while that stays the same, so does the list; nil: it may change all the time.
-func (l *listing) get(ctx context.Context, age time.Duration, applied func() uint64, find func(context.Context) ([]doc.Summary, error)) ([]doc.Summary, error) {
+// get returns the list, rebuilding it with find if it is older than age. applied returns the applied log sequence
+// number, and the list stays valid while that is unchanged. If applied is nil, only age counts.
+func (l *listCache) get(ctx context.Context, age time.Duration, applied func() uint64, find func(context.Context) ([]doc.Summary, error)) ([]doc.Summary, error) {
 	asked := time.Now()
 	for {
 		var at uint64
@@ -33,7 +33,7 @@ func (l *listing) get(ctx context.Context, age time.Duration, applied func() uin
 		}
 		l.mu.Lock()
 		all, busy := l.all, l.busy
-		// What was begun after somebody asked is new, whatever has happened since.
+		// A list whose build began after this call is fresh, whatever has happened since.
 		fresh := asked.Sub(l.begun) < age || applied != nil && at == l.at
 		if !l.begun.IsZero() && (fresh || busy != nil && age > 0) {
 			l.mu.Unlock()
@@ -42,7 +42,7 @@ func (l *listing) get(ctx context.Context, age time.Duration, applied func() uin
 		if busy == nil {
 			l.busy, l.since = make(chan struct{}), nil
 			l.mu.Unlock()
-			return l.renew(ctx, at, find)
+			return l.rebuild(ctx, at, find)
 		}
 		l.mu.Unlock()
 		select {
@@ -53,8 +53,8 @@ func (l *listing) get(ctx context.Context, age time.Duration, applied func() uin
 	}
 }
 
-// renew makes the list for a caller who has announced it in busy.
-func (l *listing) renew(ctx context.Context, at uint64, find func(context.Context) ([]doc.Summary, error)) ([]doc.Summary, error) {
+// rebuild builds the list with find and applies the patches made in the meantime. The caller must have set l.busy.
+func (l *listCache) rebuild(ctx context.Context, at uint64, find func(context.Context) ([]doc.Summary, error)) ([]doc.Summary, error) {
 	begun := time.Now()
 	all, err := find(ctx)
 	l.mu.Lock()
@@ -72,8 +72,8 @@ func (l *listing) renew(ctx context.Context, at uint64, find func(context.Contex
 	return all, err
 }
 
-// amend changes the list; where that is not possible, it is made anew when somebody asks.
-func (l *listing) amend(how amendment) {
+// patch applies how to the cached list. If that fails, the list is rebuilt on the next request.
+func (l *listCache) patch(how listPatch) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.busy != nil {

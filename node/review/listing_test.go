@@ -13,7 +13,7 @@ import (
 // asks for it as it is now waits, and can give up.
 func TestListing_NobodyWaitsForAnothersList(t *testing.T) {
 	t.Parallel()
-	var l listing
+	var l listCache
 	at := uint64(1)
 	applied := func() uint64 { return at }
 	made := func(ids ...doc.ID) func(context.Context) ([]doc.Summary, error) {
@@ -51,7 +51,7 @@ func TestListing_NobodyWaitsForAnothersList(t *testing.T) {
 	if _, err := l.get(short, 0, applied, made()); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("who wants it as it is now and cannot wait: %v", err)
 	}
-	l.amend(func(all []doc.Summary) ([]doc.Summary, bool) { return all[1:], true }) // a is decided meanwhile
+	l.patch(func(all []doc.Summary) ([]doc.Summary, bool) { return all[1:], true }) // a is decided meanwhile
 	close(end)
 	if all := <-slow; len(all) != 2 || all[0].ID != "b" {
 		t.Errorf("what was decided while the list was made is in it: %v", all)

@@ -6,16 +6,16 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// current gives the newest revision of a document, for a change by somebody who looked at revision
-// seen (0: whichever is newest). A request that came before gives what it made: first. Errors:
-// NotFound, Conflict (somebody else was faster).
-func (s *Service) current(ctx context.Context, id doc.ID, seen uint64, once string) (now doc.Record, first *doc.Record, err error) {
+// loadForUpdate returns a document's latest revision for a change by a caller who saw revision seen (0: any). If a
+// request with the idempotency key once was already applied, first is the revision that it created. Errors:
+// NotFound, Conflict (the document has changed).
+func (s *Service) loadForUpdate(ctx context.Context, id doc.ID, seen uint64, once string) (now doc.Record, first *doc.Record, err error) {
 	now, err = s.Records.Get(ctx, id)
 	if err != nil {
 		return now, nil, err
 	}
 	if once != "" && (now.Once == once || seen != now.Revision) {
-		if first, err = s.made(ctx, now, once); first != nil || err != nil {
+		if first, err = s.revisionByKey(ctx, now, once); first != nil || err != nil {
 			return now, first, err
 		}
 	}
@@ -25,8 +25,8 @@ func (s *Service) current(ctx context.Context, id doc.ID, seen uint64, once stri
 	return now, nil, nil
 }
 
-// made gives the revision that a request made, or nil.
-func (s *Service) made(ctx context.Context, now doc.Record, once string) (*doc.Record, error) {
+// revisionByKey returns the revision created by the request with the idempotency key once, or nil.
+func (s *Service) revisionByKey(ctx context.Context, now doc.Record, once string) (*doc.Record, error) {
 	if now.Once == once {
 		return &now, nil
 	}
@@ -42,9 +42,9 @@ func (s *Service) made(ctx context.Context, now doc.Record, once string) (*doc.R
 	return nil, nil
 }
 
-// first answers a request that could not be written: where the same one, sent twice, was faster, with
-// what that made.
-func (s *Service) first(ctx context.Context, id doc.ID, once string, failed error) (doc.Record, error) {
+// resolveAppendConflict handles a failed append. If a concurrent request with the same idempotency key succeeded,
+// it returns that request's revision; otherwise it returns failed.
+func (s *Service) resolveAppendConflict(ctx context.Context, id doc.ID, once string, failed error) (doc.Record, error) {
 	if once == "" || doc.CodeOf(failed) != doc.Conflict {
 		return doc.Record{}, failed
 	}
@@ -52,13 +52,14 @@ func (s *Service) first(ctx context.Context, id doc.ID, once string, failed erro
 	if err != nil {
 		return doc.Record{}, failed
 	}
-	if r, err := s.made(ctx, now, once); err == nil && r != nil {
+	if r, err := s.revisionByKey(ctx, now, once); err == nil && r != nil {
 		return *r, nil
 	}
 	return doc.Record{}, failed
 }
 
-func given(r *doc.Record) doc.Record {
+// recordOrZero returns *r, or the zero record if r is nil.
+func recordOrZero(r *doc.Record) doc.Record {
 	if r == nil {
 		return doc.Record{}
 	}

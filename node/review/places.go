@@ -8,13 +8,13 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// checkPointed is the check of a value whose place a person showed.
+// checkPointed is the check recorded for a value whose location a reviewer selected on the page.
 const checkPointed = "found-on-page"
 
-// pointed sets where values stand that a person pointed at: of three equal amounts on a page, the one
-// that was meant. A value of several pieces on one page has the box around them; of a repeated field,
-// each value has its own place, in their order.
-func pointed(fs []doc.Field, reading doc.Reading, places map[string][]doc.Place) {
+// applyLocations sets the page, box and raw text of the fields whose location a reviewer selected, which tells
+// apart equal amounts on a page. A value made of several pieces on one page gets their bounding box. The values of
+// a repeated field take the locations in order.
+func applyLocations(fs []doc.Field, reading doc.Reading, places map[string][]doc.Place) {
 	nth := map[string]int{}
 	for i := range fs {
 		f := &fs[i]
@@ -22,23 +22,23 @@ func pointed(fs []doc.Field, reading doc.Reading, places map[string][]doc.Place)
 		if len(at) == 0 || f.Type == doc.Table {
 			continue
 		}
-		if several := count(fs, f.Name); several > 1 {
+		if several := countFieldsNamed(fs, f.Name); several > 1 {
 			k := nth[f.Name]
 			if nth[f.Name]++; k >= len(at) {
 				continue
 			}
 			at = at[k : k+1]
 		}
-		if box, raw := around(reading, at); raw != "" {
+		if box, raw := wordsAtLocations(reading, at); raw != "" {
 			f.Page, f.Box, f.Raw = at[0].Page, &box, raw
 			f.Checks = slices.DeleteFunc(with(f.Checks, checkPointed), func(s string) bool { return s == checkUnfound })
 		}
 	}
 }
 
-// placesOf gives where the values of labels stand that somebody pointed at: now, or in the review before
-// unless another value was named since.
-func placesOf(before *doc.Review, now doc.Review, named map[string]string, places map[string][]doc.Place) map[string][]doc.Place {
+// mergeLocations returns the selected locations of the values in the review now: those in places, plus those of
+// the previous review for fields that were not corrected again.
+func mergeLocations(before *doc.Review, now doc.Review, named map[string]string, places map[string][]doc.Place) map[string][]doc.Place {
 	out := map[string][]doc.Place{}
 	if before != nil && before.Type == now.Type {
 		maps.Copy(out, before.Places)
@@ -52,7 +52,7 @@ func placesOf(before *doc.Review, now doc.Review, named map[string]string, place
 	return out
 }
 
-func count(fs []doc.Field, name string) int {
+func countFieldsNamed(fs []doc.Field, name string) int {
 	n := 0
 	for _, f := range fs {
 		if f.Name == name {
@@ -62,9 +62,9 @@ func count(fs []doc.Field, name string) int {
 	return n
 }
 
-// around gives the box around the places on the first one's page, and the words whose middle lies in
-// one of them. Without words there is nothing to point at.
-func around(reading doc.Reading, places []doc.Place) (box doc.Box, raw string) {
+// wordsAtLocations returns the bounding box and text of the words whose centre lies in one of places, on the first
+// place's page. raw is empty if there are no such words.
+func wordsAtLocations(reading doc.Reading, places []doc.Place) (box doc.Box, raw string) {
 	var words []string
 	for n, p := range reading.Pages {
 		if p.Number != places[0].Page && (p.Number != 0 || n+1 != places[0].Page) {

@@ -11,63 +11,63 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
-// Who is a person who works through the queue.
-type Who struct {
-	Name string // as documents are handed on to
+// Reviewer identifies a user who works through the review queue.
+type Reviewer struct {
+	Name string // name used in assignments
 	Role string
-	By   string // as records name who made them
+	By   string // name recorded as the author of revisions
 }
 
-// Wish says which documents a person wants to look at.
-type Wish struct {
+// QueueFilter selects the documents that a reviewer is offered.
+type QueueFilter struct {
 	Type string // empty: any
-	Mine bool   // only those that were handed on to this person or role
-	// Sample asks for documents of the random sample that were accepted without a look: only these say
-	// how good accepted values are.
+	Mine bool   // only documents assigned to this reviewer or role
+	// Sample selects documents of the random sample that were accepted without review. Only those measure the
+	// accuracy of accepted values.
 	Sample bool
-	Skip   []doc.ID // that this person has done with, though the node may not have heard of it yet
-	Later  []doc.ID // that this person put off until the others are done
+	Skip   []doc.ID // finished by this reviewer, though perhaps not yet indexed
+	Later  []doc.ID // postponed by this reviewer until the rest are done
 }
 
-// Queue is what waits for a look.
+// Queue is the review queue of one reviewer.
 type Queue struct {
-	Waiting []doc.Summary // for this person: what was handed on to them first, then the most urgent, then the oldest
-	Mine    int           // of these, handed on to this person or role
-	Others  int           // handed on to somebody else
+	Waiting []doc.Summary // assigned documents first, then by urgency, then oldest first
+	Mine    int           // how many of Waiting are assigned to this reviewer or role
+	Others  int           // documents assigned to, or awaiting approval by, another reviewer
 }
 
-// Desk hands out documents that wait for a look. Its methods may be called from any goroutine.
-type Desk struct {
+// Dispatcher hands out the documents that await review and manages claims on them. It is safe for concurrent use.
+type Dispatcher struct {
 	*Service
-	State State // where claims are kept
+	State State // stores the claims
 
-	waiting listing // what waits for a look
-	samples listing // see Samples
+	waiting listCache // documents that await review
+	samples listCache // see Samples
 }
 
-// stale is for how long the order of the queue is used again while documents come and go: what happened
-// meanwhile to a document that is handed out is looked up.
-const stale = 2 * time.Second
+// queueMaxAge is how long the cached queue order is reused while documents change. Each document's current state
+// is checked when it is handed out.
+const queueMaxAge = 2 * time.Second
 
-// Queue gives what waits, as a person should go through it.
-func (d *Desk) Queue(ctx context.Context, who Who, w Wish) (Queue, error) {
-	return d.queue(ctx, who, w, 0)
+// Queue returns the documents that await a reviewer, in working order.
+func (d *Dispatcher) Queue(ctx context.Context, who Reviewer, w QueueFilter) (Queue, error) {
+	return d.queueWithMaxAge(ctx, who, w, 0)
 }
 
-// Left counts what waits for a person, a moment ago perhaps.
-func (d *Desk) Left(ctx context.Context, who Who, w Wish) (int, error) {
-	q, err := d.queue(ctx, who, w, stale)
+// Left returns the number of documents that await a reviewer. It may be slightly out of date.
+func (d *Dispatcher) Left(ctx context.Context, who Reviewer, w QueueFilter) (int, error) {
+	q, err := d.queueWithMaxAge(ctx, who, w, queueMaxAge)
 	return len(q.Waiting), err
 }
 
-// queue is Queue as it was at most so long ago.
-func (d *Desk) queue(ctx context.Context, who Who, w Wish, age time.Duration) (Queue, error) {
+// queueWithMaxAge is like Queue but accepts a cached list up to age old.
+func (d *Dispatcher) queueWithMaxAge(ctx context.Context, who Reviewer, w QueueFilter, age time.Duration) (Queue, error) {
 	var all []doc.Summary
 	var err error
 	switch {
 	case w.Sample:
 		all, err = d.Samples(ctx)
-	case sight.Of(ctx).Limited(): // the list that is kept is for who sees all
+	case sight.Of(ctx).Limited(): // the cached list is only for unrestricted access scopes
 		all, err = d.listWaiting(ctx)
 	default:
 		all, err = d.waiting.get(ctx, age, d.Records.Applied, d.listWaiting)
@@ -80,7 +80,7 @@ func (d *Desk) queue(ctx context.Context, who Who, w Wish, age time.Duration) (Q
 		mine := s.Assigned != "" && (strings.EqualFold(s.Assigned, who.Name) || s.Assigned == who.Role)
 		switch {
 		case w.Type != "" && s.Type != w.Type || slices.Contains(w.Skip, s.ID):
-		case slices.Contains(s.Looks, who.By): // somebody else has to look
+		case slices.Contains(s.Looks, who.By): // needs approval by a second person
 			q.Others++
 		case mine:
 			q.Waiting = slices.Insert(q.Waiting, q.Mine, s)
@@ -94,17 +94,17 @@ func (d *Desk) queue(ctx context.Context, who Who, w Wish, age time.Duration) (Q
 	return q, nil
 }
 
-// listWaiting gives all documents that wait for a look: the most urgent first, then the oldest.
-func (d *Desk) listWaiting(ctx context.Context) ([]doc.Summary, error) {
-	all, err := d.list(ctx, doc.Query{State: doc.StateReview, Limit: 500}, func(doc.Summary) bool { return true })
+// listWaiting returns all documents that await review, most urgent first, then oldest first.
+func (d *Dispatcher) listWaiting(ctx context.Context) ([]doc.Summary, error) {
+	all, err := d.listMatching(ctx, doc.Query{State: doc.StateReview, Limit: 500}, func(doc.Summary) bool { return true })
 	slices.SortStableFunc(all, func(a, b doc.Summary) int {
-		return cmp.Or(cmp.Compare(urgency(a), urgency(b)), a.ReceivedAt.Compare(b.ReceivedAt), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(cmp.Compare(priorityRank(a), priorityRank(b)), a.ReceivedAt.Compare(b.ReceivedAt), cmp.Compare(a.ID, b.ID))
 	})
 	return all, err
 }
 
-// list gives those of all documents that match q which are to be kept.
-func (d *Desk) list(ctx context.Context, q doc.Query, keep func(doc.Summary) bool) ([]doc.Summary, error) {
+// listMatching returns all documents that match q and for which keep returns true.
+func (d *Dispatcher) listMatching(ctx context.Context, q doc.Query, keep func(doc.Summary) bool) ([]doc.Summary, error) {
 	var all []doc.Summary
 	for {
 		list, err := d.Records.List(ctx, q)
@@ -122,18 +122,19 @@ func (d *Desk) list(ctx context.Context, q doc.Query, keep func(doc.Summary) boo
 	}
 }
 
-func urgency(s doc.Summary) int {
+// priorityRank returns the sort position of a document's priority. An unknown priority ranks as normal.
+func priorityRank(s doc.Summary) int {
 	if i := slices.Index(doc.Priorities, s.Priority); i >= 0 {
 		return i
 	}
 	return slices.Index(doc.Priorities, doc.Normal)
 }
 
-// decided tells the lists what a person on this member did with a document, so that the next one need not wait
-// until all is listed again.
-func (d *Desk) decided(ctx context.Context, id doc.ID) {
+// updateCachedLists patches the cached lists after a reviewer on this node has acted on a document, so that the
+// next request need not wait for a rebuild.
+func (d *Dispatcher) updateCachedLists(ctx context.Context, id doc.ID) {
 	now, err := d.Records.Get(sight.Whole(ctx), id)
-	d.waiting.amend(func(all []doc.Summary) ([]doc.Summary, bool) {
+	d.waiting.patch(func(all []doc.Summary) ([]doc.Summary, bool) {
 		i := slices.IndexFunc(all, func(s doc.Summary) bool { return s.ID == id })
 		waits := err != nil || now.State == doc.StateReview
 		switch {
@@ -145,7 +146,7 @@ func (d *Desk) decided(ctx context.Context, id doc.ID) {
 		return slices.Delete(slices.Clone(all), i, i+1), true
 	})
 	if err == nil && now.Review != nil {
-		d.samples.amend(func(all []doc.Summary) ([]doc.Summary, bool) {
+		d.samples.patch(func(all []doc.Summary) ([]doc.Summary, bool) {
 			return slices.DeleteFunc(slices.Clone(all), func(s doc.Summary) bool { return s.ID == id }), true
 		})
 	}

@@ -1,8 +1,9 @@
-// Package review owns what people say about documents: corrections, approvals, and
-// the comparison of what several models read. It guarantees that a correction takes
-// every value in its canonical form or changes nothing, that nobody overwrites a
-// revision that they have not seen, and that a document which is read again keeps
-// what a person said. It teaches nothing itself: whoever learns is told.
+// Package review implements human review of documents: corrections, approvals and the comparison of several
+// models' results.
+//
+// It guarantees that a correction either stores every value in canonical form or changes nothing, that no reviewer
+// overwrites a revision they have not seen, and that a reprocessed document keeps its corrections. It does no
+// learning itself, but notifies a Learner.
 package review
 
 import (
@@ -14,53 +15,53 @@ import (
 	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
-// Records is the way to documents' records.
+// Records provides access to document records.
 type Records interface {
-	// Get gives the newest revision of a document. Errors: NotFound, Unavailable.
+	// Get returns the latest revision of a document. Errors: NotFound, Unavailable.
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
-	// Revisions gives all revisions of a document, oldest first.
+	// Revisions returns all revisions of a document, oldest first.
 	Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
-	// List gives a page of the documents that match q, newest first.
+	// List returns a page of the documents that match q, newest first.
 	List(ctx context.Context, q doc.Query) (doc.List, error)
-	// Append makes r the newest revision of its document and gives its place in the log.
+	// Append makes r the latest revision of its document and returns its sequence number in the log.
 	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
-	// Wait returns when this member's list of documents knows the log up to seq.
+	// Wait blocks until this node has indexed the log up to seq.
 	Wait(ctx context.Context, seq uint64) error
-	// Applied is the place up to which the list knows the log.
+	// Applied returns the last sequence number that this node has indexed.
 	Applied() uint64
 }
 
-// Reader is the way to what documents say.
+// Reader extracts text and fields from stored documents.
 type Reader interface {
-	// Words gives the words of a document's pages.
+	// Words returns the text of a document's pages.
 	Words(ctx context.Context, r doc.Record) (doc.Reading, error)
-	// Answer reads a document as its record says: as r.Type, with r.Model.
+	// Answer extracts a document's fields as type r.Type, with model r.Model.
 	Answer(ctx context.Context, r doc.Record) (doc.Result, error)
-	// Answers reads the words of a document as r.Type, once with each of known.
+	// Answers extracts fields from words as type r.Type, once with each of known.
 	Answers(ctx context.Context, r doc.Record, words doc.Reading, known []lesson.Knowledge) ([]doc.Result, error)
 }
 
-// Types is the way to document types.
+// Types provides access to document types.
 type Types interface {
-	// Get gives a type or NotFound.
+	// Get returns the named type, or NotFound.
 	Get(ctx context.Context, name string) (doc.Type, error)
 	List(ctx context.Context) ([]doc.Type, error)
 }
 
-// Learner is who learns from reviews.
+// Learner learns from reviews.
 type Learner interface {
-	// Reviewing says that a document is being reviewed here, until done is called.
+	// Reviewing marks a document as under review on this node until done is called.
 	Reviewing(id doc.ID) (done func())
-	// Reviewed tells what was said of it, and gives what that taught.
+	// Reviewed learns from a completed review and returns what was learned.
 	Reviewed(ctx context.Context, before, now doc.Record, t doc.Type, words doc.Reading) lesson.Learned
-	// TakenBack tells that what was said of a document before does not hold.
+	// TakenBack discards what was learned from a review that has been undone.
 	TakenBack(before doc.Record)
-	// With gives what documents of a type would be read with by another model, with
-	// the memory of vendors or without.
+	// With returns the knowledge for extracting documents of a type with another model. remember selects whether
+	// it includes supplier memory.
 	With(ctx context.Context, typeName, model string, remember bool) (lesson.Knowledge, error)
 }
 
-// Service takes reviews. Its methods may be called from any goroutine.
+// Service applies reviewers' corrections and decisions. It is safe for concurrent use.
 type Service struct {
 	Records Records
 	Reader  Reader
@@ -72,31 +73,31 @@ type Service struct {
 	// CheckHold returns a Conflict if a document is under legal hold. It may be nil.
 	CheckHold func(doc.ID) error
 
-	taught taught
+	learned learnedCache
 }
 
-// Review takes a correction or an approval and gives the new revision. Errors:
-// NotFound, Conflict (not read yet, or changed since the reviewer looked), Invalid
-// (unknown field, a value that the field cannot hold).
+// Review applies a correction or an approval and returns the new revision. Errors: NotFound, Conflict (not
+// processed yet, or changed since the reviewer saw it), Invalid (unknown field, or a value that the field cannot
+// hold).
 func (s *Service) Review(ctx context.Context, id doc.ID, c doc.Correction, by string) (doc.Record, error) {
 	return s.review(ctx, id, c, by, nil)
 }
 
 // review implements Review. If refuse is not nil and returns an error for the decided revision, nothing is stored.
 func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by string, refuse func(next doc.Record) error) (doc.Record, error) {
-	now, first, err := s.current(ctx, id, c.Revision, c.Once)
+	now, first, err := s.loadForUpdate(ctx, id, c.Revision, c.Once)
 	if err != nil || first != nil {
-		return given(first), err
+		return recordOrZero(first), err
 	}
 	if now.Result == nil {
-		return doc.Record{}, notReadYet(now)
+		return doc.Record{}, notProcessedError(now)
 	}
 	t, err := s.reviewedType(ctx, now, c.Type)
 	if err != nil {
 		return doc.Record{}, err
 	}
 	words, err := s.Reader.Words(ctx, now)
-	if err != nil && doc.DetailOf(err) != doc.DetailPassword { // encrypted, and its password is forgotten by now: values get no place
+	if err != nil && doc.DetailOf(err) != doc.DetailPassword { // encrypted and the password is no longer known: values get no location
 		return doc.Record{}, err
 	}
 	prev := now
@@ -107,7 +108,7 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 			return doc.Record{}, err
 		}
 		now.Result = &result
-		c.Approve = false // nobody has seen yet what that type reads
+		c.Approve = false // the reviewer has not yet seen the values for the new type
 	}
 	next, err := Correct(now, t, words, c, by, time.Now().UTC())
 	if err != nil {
@@ -124,19 +125,20 @@ func (s *Service) review(ctx context.Context, id doc.ID, c doc.Correction, by st
 	defer s.Learner.Reviewing(id)()
 	seq, err := s.Records.Append(ctx, next)
 	if err != nil {
-		return s.first(ctx, id, c.Once, err)
+		return s.resolveAppendConflict(ctx, id, c.Once, err)
 	}
-	// First the list: whoever compares it with what was learned must not miss this.
+	// Index first: code that compares the index with what was learned must not miss this revision.
 	err = s.Records.Wait(ctx, seq)
-	s.taught.put(id, s.Learner.Reviewed(context.WithoutCancel(ctx), now, next, t, words))
+	s.learned.put(id, s.Learner.Reviewed(context.WithoutCancel(ctx), now, next, t, words))
 	return next, err
 }
 
-func notReadYet(r doc.Record) error {
+// notProcessedError returns the Conflict error for a document that has not been processed yet.
+func notProcessedError(r doc.Record) error {
 	return doc.Errorf(doc.Conflict, "document %s is %s: it can be reviewed once it has been read", r.ID, r.State)
 }
 
-// reviewedType gives the type that a reviewer says the document has.
+// reviewedType returns the document type that a reviewer named, or the document's current type if name is empty.
 func (s *Service) reviewedType(ctx context.Context, r doc.Record, name string) (doc.Type, error) {
 	if name == "" {
 		name = r.Result.Type
@@ -148,17 +150,17 @@ func (s *Service) reviewedType(ctx context.Context, r doc.Record, name string) (
 	return t, nil
 }
 
-// KeepReview puts what a person said of a document over what was read again as the
-// same type: a machine does not overrule a person.
+// KeepReview reapplies a document's earlier review to the result in next if it was reprocessed as the same type,
+// so that extraction never overrides a reviewer.
 func (s *Service) KeepReview(ctx context.Context, before doc.Record, next *doc.Record) {
 	if before.Review == nil || next.Result == nil || before.Review.Type != next.Result.Type {
 		return
 	}
 	t, err := s.Types.Get(ctx, next.Result.Type)
 	if err != nil {
-		return // the type was removed: what was read stands
+		return // the type was deleted: keep the extracted values
 	}
-	words, _ := s.Reader.Words(ctx, *next) // without them values get no place
+	words, _ := s.Reader.Words(ctx, *next) // without the words, values get no location
 	var tables []doc.Field
 	if before.Result != nil {
 		tables = before.Result.Fields

@@ -9,30 +9,30 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
-// Samples are drawn from the documents of two weeks, and anew after a minute.
+// Samples are drawn from the last two weeks of documents, and the list is cached for a minute.
 const (
-	sampledFor = 14 * 24 * time.Hour
-	sampleAge  = time.Minute
+	sampleWindow = 14 * 24 * time.Hour
+	sampleMaxAge = time.Minute
 )
 
-// Samples gives the documents of the random sample that were accepted without a look and that nobody
-// has looked at since, the oldest first.
-func (d *Desk) Samples(ctx context.Context) ([]doc.Summary, error) {
+// Samples returns the documents of the random sample that were accepted without review and have not been reviewed
+// since, oldest first.
+func (d *Dispatcher) Samples(ctx context.Context) ([]doc.Summary, error) {
 	find := func(ctx context.Context) ([]doc.Summary, error) {
-		all, err := d.list(ctx, doc.Query{State: doc.StateDone, Since: time.Now().Add(-sampledFor), Limit: 500}, func(s doc.Summary) bool {
+		all, err := d.listMatching(ctx, doc.Query{State: doc.StateDone, Since: time.Now().Add(-sampleWindow), Limit: 500}, func(s doc.Summary) bool {
 			return s.ID.Sampled() && !s.Reviewed && s.Type != "" && s.Pages > 0
 		})
 		slices.Reverse(all)
 		return all, err
 	}
-	if sight.Of(ctx).Limited() { // the list that is kept is for who sees all
+	if sight.Of(ctx).Limited() { // the cached list is only for unrestricted access scopes
 		return find(ctx)
 	}
-	return d.samples.get(ctx, sampleAge, nil, find)
+	return d.samples.get(ctx, sampleMaxAge, nil, find)
 }
 
-// waits says whether a document still waits for what a person wishes to do.
-func (w Wish) waits(r doc.Record) bool {
+// stillPending reports whether r still awaits the kind of review that w selects.
+func (w QueueFilter) stillPending(r doc.Record) bool {
 	if w.Sample {
 		return r.State == doc.StateDone && r.Review == nil
 	}

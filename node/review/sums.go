@@ -8,25 +8,25 @@ import (
 	"github.com/recto-edge/recto/node/extract/check"
 )
 
-// Sum is one that a type checks, as it comes out on a document.
+// Sum is the result of one of a document type's arithmetic checks on a document.
 type Sum struct {
 	Terms []Term
-	Total Term   // what they should come to
-	Comes string // what they do come to
-	Wrong bool   // false also where a part is missing, or the difference says nothing
-	Paid  bool   // nothing is due any more, and the document does not say what was paid: that it does not add up is no fault
-	Cash  bool   // may be rounded to the coins of a till; signs do not count
+	Total Term   // the expected total
+	Comes string // the calculated total
+	Wrong bool   // false also if a term is missing or the difference is inconclusive
+	Paid  bool   // nothing is due and the amount paid is not stated, so a mismatch is not an error
+	Cash  bool   // cash rounding is allowed and signs are ignored
 }
 
-// Term is one amount of a sum.
+// Term is one amount in a Sum.
 type Term struct {
 	Field    doc.FieldSpec
-	Value    string // canonical; "" where the document has none
-	Minus    bool   // it is taken off
-	Optional bool   // the sum holds without it
+	Value    string // canonical form; "" if the document has none
+	Minus    bool   // the amount is subtracted
+	Optional bool   // the sum is valid without it
 }
 
-// Sums gives the sums of a type on a document.
+// Sums evaluates the arithmetic checks of type t on the result r.
 func Sums(t doc.Type, r doc.Result) []Sum {
 	var out []Sum
 	for _, c := range t.Checks {
@@ -34,7 +34,7 @@ func Sums(t doc.Type, r doc.Result) []Sum {
 		if !ok {
 			continue
 		}
-		now, found := check.AddUp(t, c, r.Fields)
+		now, found := check.EvaluateSum(t, c, r.Fields)
 		sum := Sum{Wrong: found && !now.Holds() && !now.Open, Cash: now.Cash, Comes: big.NewRat(now.Left, 100).FloatString(2)}
 		for _, x := range terms {
 			term := Term{Field: t.Fields[x.Field], Minus: x.Sign < 0, Optional: x.Optional}

@@ -10,22 +10,22 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// A document has at most so many tags of at most so many letters.
+// Limits on the number of tags per document and the characters per tag.
 const (
-	mostTags = 20
-	longTag  = 40
+	maxTags      = 20
+	maxTagLength = 40
 )
 
 // maxRequestTags bounds the tags that one request adds or removes, including repeated and empty ones.
 const maxRequestTags = 200
 
-// Tag gives a document that was read some tags and takes others away. Errors: NotFound, Conflict, Invalid.
-func (s *Service) Tag(ctx context.Context, id doc.ID, m Move, add, remove []string) (doc.Record, error) {
-	return s.move(ctx, id, m, func(now doc.Record) (doc.Record, error) {
+// Tag adds and removes tags on a processed document. Errors: NotFound, Conflict, Invalid.
+func (s *Service) Tag(ctx context.Context, id doc.ID, m ActionRequest, add, remove []string) (doc.Record, error) {
+	return s.applyAction(ctx, id, m, func(now doc.Record) (doc.Record, error) {
 		if now.State != doc.StateReview && now.State != doc.StateDone {
 			return now, doc.Errorf(doc.Conflict, "document %s is %s: it can be tagged once it was read", id, now.State)
 		}
-		tags, err := tagged(now.Tags, add, remove)
+		tags, err := editTags(now.Tags, add, remove)
 		if err != nil {
 			return now, err
 		}
@@ -36,10 +36,11 @@ func (s *Service) Tag(ctx context.Context, id doc.ID, m Move, add, remove []stri
 	})
 }
 
-// tagged gives the tags in the order in which they came; upper and lower case are alike.
-func tagged(tags, add, remove []string) ([]string, error) {
+// editTags returns tags plus add, minus remove, in their original order and without duplicates, ignoring case. It
+// returns Invalid for a malformed tag or too many tags.
+func editTags(tags, add, remove []string) ([]string, error) {
 	if len(add) > maxRequestTags || len(remove) > maxRequestTags { // before the loop, whose cost is quadratic
-		return nil, doc.Errorf(doc.Invalid, "a document has at most %d tags", mostTags)
+		return nil, doc.Errorf(doc.Invalid, "a document has at most %d tags", maxTags)
 	}
 	same := func(a string) func(string) bool { return func(b string) bool { return strings.EqualFold(a, b) } }
 	var out []string
@@ -48,13 +49,13 @@ func tagged(tags, add, remove []string) ([]string, error) {
 		switch {
 		case tag == "" || slices.ContainsFunc(remove, same(tag)) || slices.ContainsFunc(out, same(tag)):
 			continue
-		case len([]rune(tag)) > longTag || strings.ContainsFunc(tag, func(r rune) bool { return r == ',' || !unicode.IsPrint(r) }):
-			return nil, doc.Errorf(doc.Invalid, "%q is not a valid tag: use up to %d letters, without a comma", tag, longTag)
+		case len([]rune(tag)) > maxTagLength || strings.ContainsFunc(tag, func(r rune) bool { return r == ',' || !unicode.IsPrint(r) }):
+			return nil, doc.Errorf(doc.Invalid, "%q is not a valid tag: use up to %d letters, without a comma", tag, maxTagLength)
 		}
 		out = append(out, tag)
 	}
-	if len(out) > mostTags {
-		return nil, doc.Errorf(doc.Invalid, "a document has at most %d tags", mostTags)
+	if len(out) > maxTags {
+		return nil, doc.Errorf(doc.Invalid, "a document has at most %d tags", maxTags)
 	}
 	return out, nil
 }

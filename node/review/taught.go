@@ -7,28 +7,28 @@ import (
 	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
-// maxTaught is of how many documents it is remembered what their last review taught: who reviewed
-// one asks at once.
-const maxTaught = 256
+// maxLearnedEntries is the number of documents for which the outcome of learning is cached. It can be small,
+// because reviewers request it immediately.
+const maxLearnedEntries = 256
 
-// taught is what the last reviews on this member taught.
-type taught struct {
+// learnedCache holds what was learned from the most recent reviews on this node. It is cleared when full.
+type learnedCache struct {
 	mu   sync.Mutex
 	last map[doc.ID]lesson.Learned
 }
 
-func (t *taught) put(id doc.ID, l lesson.Learned) {
+func (t *learnedCache) put(id doc.ID, l lesson.Learned) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.last == nil || len(t.last) >= maxTaught {
+	if t.last == nil || len(t.last) >= maxLearnedEntries {
 		t.last = map[doc.ID]lesson.Learned{}
 	}
 	t.last[id] = l
 }
 
-// Learned gives what the last review of a document taught, when it was given on this member lately.
+// Learned returns what was learned from a document's last review, if that review was made recently on this node.
 func (s *Service) Learned(id doc.ID) lesson.Learned {
-	s.taught.mu.Lock()
-	defer s.taught.mu.Unlock()
-	return s.taught.last[id]
+	s.learned.mu.Lock()
+	defer s.learned.mu.Unlock()
+	return s.learned.last[id]
 }

@@ -1,8 +1,8 @@
-// Package seal owns the key that secrets are sealed with where all members keep their
-// settings. It guarantees that a sealed value can be opened on every member and
-// nowhere else: the key lies in the data folders, never in the settings, and so in no
-// backup either. A value is bound to its place, and one written before there was a
-// key stays readable.
+// Package seal encrypts the secrets in the cluster's shared settings and manages the encryption key.
+//
+// It guarantees that an encrypted value can be decrypted on every node and nowhere else: the key is stored in the
+// data directories, never in the settings, and so is in no backup. Each value is bound to its kind and key. Values
+// written before there was an encryption key stay readable.
 package seal
 
 import (
@@ -31,56 +31,56 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// State is where the settings stand that all members share.
+// State is the replicated store of the settings that all nodes share.
 type State interface {
 	Get(kind, key string) (value []byte, version uint64, ok bool)
 	List(kind string) map[string][]byte
-	// Put writes a value whose version is still expect, or answers Conflict.
+	// Put writes a value if its current version equals expect, and returns Conflict otherwise.
 	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
 	Delete(ctx context.Context, kind, key string) error
 	Watch(kind string) (changed <-chan struct{}, stop func())
 }
 
-// Others are the other members.
-type Others interface {
-	// Others gives their IDs, of those that are away too.
+// Peers provides access to the other nodes.
+type Peers interface {
+	// Others returns the IDs of the other nodes, including unreachable ones.
 	Others() []string
-	// Get asks one of them for JSON.
+	// Get fetches JSON from the node id.
 	Get(ctx context.Context, id, path string, limit int64, into any) error
 }
 
-// Path is where members ask each other for a key: GET Path + its name.
+// Path is the route on which nodes fetch keys from each other: GET Path + key name.
 const Path = "/seal/"
 
 const (
-	file       = "seal.json"
-	mark       = "sealed:" // begins a sealed value; others are JSON
-	kind       = "seal"    // entry of the settings that names the key in use
-	current    = "current"
-	answerSize = 1 << 12
+	keyFile         = "seal.json"
+	encryptedPrefix = "sealed:" // prefix of an encrypted value; other values are JSON
+	keyEntryKind    = "seal"    // settings entry that names the current key
+	currentKeyEntry = "current"
+	maxKeyResponse  = 1 << 12
 )
 
-// Box seals and opens. Its methods may be called from any goroutine.
+// Box holds the encryption keys, and encrypts and decrypts settings with them. It is safe for concurrent use.
 type Box struct {
 	path   string
 	state  State
-	others Others
+	others Peers
 	log    *slog.Logger
-	asking *background.Group
+	tasks  *background.Group
 
-	mu      sync.Mutex
-	keys    map[string][]byte // by name; also old ones
-	missing map[string]bool   // names of keys that are not here yet
-	look    chan struct{}
-	told    map[chan struct{}]struct{} // who waits for keys
+	mu       sync.Mutex
+	keys     map[string][]byte // by name, including old keys
+	missing  map[string]bool   // names of keys that this node does not have yet
+	wake     chan struct{}
+	watchers map[chan struct{}]struct{} // notified when a key arrives
 }
 
-// Open reads this member's keys from its data folder, and asks the others for those
-// that it lacks, until Close.
-func Open(dir string, state State, others Others, log *slog.Logger) (*Box, error) {
+// Open loads this node's keys from the data directory dir, and fetches missing keys from other nodes in the
+// background until Close is called.
+func Open(dir string, state State, others Peers, log *slog.Logger) (*Box, error) {
 	b := &Box{
-		path: filepath.Join(dir, file), state: state, others: others, log: log, asking: background.New(),
-		keys: map[string][]byte{}, missing: map[string]bool{}, look: make(chan struct{}, 1), told: map[chan struct{}]struct{}{},
+		path: filepath.Join(dir, keyFile), state: state, others: others, log: log, tasks: background.New(),
+		keys: map[string][]byte{}, missing: map[string]bool{}, wake: make(chan struct{}, 1), watchers: map[chan struct{}]struct{}{},
 	}
 	raw, err := os.ReadFile(b.path)
 	if err == nil {
@@ -89,25 +89,25 @@ func Open(dir string, state State, others Others, log *slog.Logger) (*Box, error
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("read the key that secrets are sealed with: %w", err)
 	}
-	b.asking.Go(b.find)
+	b.tasks.Go(b.fetchMissingKeys)
 	return b, nil
 }
 
-// Close ends asking the others.
-func (b *Box) Close() { b.asking.Stop() }
+// Close stops fetching keys from other nodes.
+func (b *Box) Close() { b.tasks.Stop() }
 
-// nameOf tells keys apart without showing them.
-func nameOf(key []byte) string {
+// keyFingerprint returns a name that identifies a key without revealing it.
+func keyFingerprint(key []byte) string {
 	sum := sha256.Sum256(append([]byte("recto seal "), key...))
 	return hex.EncodeToString(sum[:8])
 }
 
-// Answer is what another member gets that asks for a key.
+// Answer is the response to another node's request for a key.
 type Answer struct {
 	Key []byte `json:"key"`
 }
 
-// Key gives a key to another member.
+// Key returns the named key for another node, or NotFound.
 func (b *Box) Key(name string) (Answer, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -118,11 +118,12 @@ func (b *Box) Key(name string) (Answer, error) {
 	return Answer{key}, nil
 }
 
-func (b *Box) keep(key []byte) error {
+// saveKey adds key to the keyring and writes the key file durably.
+func (b *Box) saveKey(key []byte) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	keys := maps.Clone(b.keys)
-	keys[nameOf(key)] = key
+	keys[keyFingerprint(key)] = key
 	raw, err := json.Marshal(keys)
 	if err == nil {
 		err = durable.WriteFile(b.path, bytes.NewReader(raw))
@@ -131,21 +132,22 @@ func (b *Box) keep(key []byte) error {
 		return fmt.Errorf("keep the key that secrets are sealed with: %w", err)
 	}
 	b.keys = keys
-	delete(b.missing, nameOf(key))
+	delete(b.missing, keyFingerprint(key))
 	return nil
 }
 
-// fetch brings a key here from another member. NotFound is certain: no member has it.
-func (b *Box) fetch(ctx context.Context, name string) error {
+// fetchKey obtains the named key from another node unless this node has it. NotFound is definitive: no node has
+// the key.
+func (b *Box) fetchKey(ctx context.Context, name string) error {
 	if _, err := b.Key(name); err == nil {
 		return nil
 	}
 	var away []error
 	for _, id := range b.others.Others() {
 		var a Answer
-		err := b.others.Get(ctx, id, Path+name, answerSize, &a)
-		if err == nil && nameOf(a.Key) == name {
-			return b.keep(a.Key)
+		err := b.others.Get(ctx, id, Path+name, maxKeyResponse, &a)
+		if err == nil && keyFingerprint(a.Key) == name {
+			return b.saveKey(a.Key)
 		}
 		if doc.CodeOf(err) != doc.NotFound {
 			away = append(away, err)
@@ -157,12 +159,12 @@ func (b *Box) fetch(ctx context.Context, name string) error {
 	return doc.Errorf(doc.NotFound, "no member has the key that this was sealed with")
 }
 
-// inUse gives the key that is sealed with now, and makes one when no member has any.
-func (b *Box) inUse(ctx context.Context) (name string, key []byte, err error) {
+// currentKey returns the key for new encryptions, generating one if no node has it.
+func (b *Box) currentKey(ctx context.Context) (name string, key []byte, err error) {
 	for range 5 {
-		raw, version, ok := b.state.Get(kind, current)
+		raw, version, ok := b.state.Get(keyEntryKind, currentKeyEntry)
 		if ok {
-			err = b.fetch(ctx, string(raw))
+			err = b.fetchKey(ctx, string(raw))
 			if a, here := b.Key(string(raw)); here == nil {
 				return string(raw), a.Key, nil
 			}
@@ -172,21 +174,22 @@ func (b *Box) inUse(ctx context.Context) (name string, key []byte, err error) {
 		}
 		key = make([]byte, 32)
 		rand.Read(key) //nolint:errcheck // never fails
-		if err := b.keep(key); err != nil {
+		if err := b.saveKey(key); err != nil {
 			return "", nil, err
 		}
-		err = b.state.Put(ctx, kind, current, []byte(nameOf(key)), version)
+		err = b.state.Put(ctx, keyEntryKind, currentKeyEntry, []byte(keyFingerprint(key)), version)
 		if err == nil {
-			return nameOf(key), key, nil
+			return keyFingerprint(key), key, nil
 		}
-		if doc.CodeOf(err) != doc.Conflict { // else another member was first
+		if doc.CodeOf(err) != doc.Conflict { // on Conflict, another node was first
 			return "", nil, err
 		}
 	}
 	return "", nil, err
 }
 
-func aead(key []byte) (cipher.AEAD, error) {
+// newAEAD returns an AES-GCM cipher with random nonces for key.
+func newAEAD(key []byte) (cipher.AEAD, error) {
 	block, err := aes.NewCipher(key)
 	if err != nil {
 		return nil, err
@@ -194,26 +197,26 @@ func aead(key []byte) (cipher.AEAD, error) {
 	return cipher.NewGCMWithRandomNonce(block)
 }
 
-// seal seals the value that is to stand at a place.
-func (b *Box) seal(ctx context.Context, place string, plain []byte) ([]byte, error) {
-	name, key, err := b.inUse(ctx)
+// encrypt encrypts plain with the current key, binding it to place as additional data.
+func (b *Box) encrypt(ctx context.Context, place string, plain []byte) ([]byte, error) {
+	name, key, err := b.currentKey(ctx)
 	if err != nil {
 		return nil, err
 	}
-	a, err := aead(key)
+	a, err := newAEAD(key)
 	if err != nil {
 		return nil, fmt.Errorf("seal: %w", err)
 	}
-	return []byte(mark + name + ":" + base64.StdEncoding.EncodeToString(a.Seal(nil, nil, plain, []byte(place)))), nil
+	return []byte(encryptedPrefix + name + ":" + base64.StdEncoding.EncodeToString(a.Seal(nil, nil, plain, []byte(place)))), nil
 }
 
-// errSealed says that a value cannot be opened here, or not yet.
-var errSealed = errors.New("it is sealed with a key that this member does not have")
+// errKeyMissing means that a value cannot be decrypted on this node, or not yet.
+var errKeyMissing = errors.New("it is sealed with a key that this member does not have")
 
-// open opens the value that stands at a place. It asks nobody: a key that is not here
-// is looked for, and who watches is told when it has come.
-func (b *Box) open(place string, value []byte) ([]byte, error) {
-	rest, sealed := strings.CutPrefix(string(value), mark)
+// decrypt decrypts the value bound to place; an unencrypted value is returned unchanged. It makes no network
+// calls: a missing key is fetched in the background, and watchers are notified when it arrives.
+func (b *Box) decrypt(place string, value []byte) ([]byte, error) {
+	rest, sealed := strings.CutPrefix(string(value), encryptedPrefix)
 	if !sealed {
 		return value, nil
 	}
@@ -230,12 +233,12 @@ func (b *Box) open(place string, value []byte) ([]byte, error) {
 	b.mu.Unlock()
 	if !ok {
 		select {
-		case b.look <- struct{}{}:
+		case b.wake <- struct{}{}:
 		default:
 		}
-		return nil, errSealed
+		return nil, errKeyMissing
 	}
-	a, err := aead(key)
+	a, err := newAEAD(key)
 	if err != nil {
 		return nil, fmt.Errorf("open a sealed value: %w", err)
 	}
@@ -246,8 +249,8 @@ func (b *Box) open(place string, value []byte) ([]byte, error) {
 	return plain, nil
 }
 
-// lacking gives the names of keys that were asked for and are not here.
-func (b *Box) lacking() []string {
+// missingKeys returns the names of the keys that were needed but are not on this node.
+func (b *Box) missingKeys() []string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return slices.Sorted(maps.Keys(b.missing))

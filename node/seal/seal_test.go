@@ -142,7 +142,7 @@ func TestSettings_AreSealedAndOpenOnAllMembers(t *testing.T) {
 	if v, _, _ := a.Settings().Get("bucket", "z"); string(v) == secret {
 		t.Error("a sealed value opens at another place")
 	}
-	if info, err := os.Stat(filepath.Join(dir, file)); err != nil || info.Mode().Perm() != 0o600 {
+	if info, err := os.Stat(filepath.Join(dir, keyFile)); err != nil || info.Mode().Perm() != 0o600 {
 		t.Errorf("the key's file: %v, %v", info, err)
 	}
 }

@@ -8,19 +8,19 @@ import (
 )
 
 const (
-	patience = 5 * time.Second
-	again    = 10 * time.Second // between two looks for a key that no member had
+	fetchTimeout       = 5 * time.Second
+	fetchRetryInterval = 10 * time.Second // between attempts to fetch a key that no node had
 )
 
-// find brings keys here that were asked for, until ctx ends.
-func (b *Box) find(ctx context.Context) {
-	tick := time.NewTicker(again)
+// fetchMissingKeys fetches missing keys from other nodes until ctx is done.
+func (b *Box) fetchMissingKeys(ctx context.Context) {
+	tick := time.NewTicker(fetchRetryInterval)
 	defer tick.Stop()
 	for {
 		found := false
-		for _, name := range b.lacking() {
-			ask, cancel := context.WithTimeout(ctx, patience)
-			err := b.fetch(ask, name)
+		for _, name := range b.missingKeys() {
+			ask, cancel := context.WithTimeout(ctx, fetchTimeout)
+			err := b.fetchKey(ask, name)
 			cancel()
 			found = found || err == nil
 			if err != nil {
@@ -28,13 +28,13 @@ func (b *Box) find(ctx context.Context) {
 			}
 		}
 		if found {
-			b.tell()
+			b.notifyWatchers()
 		}
 		select {
 		case <-ctx.Done():
 			return
-		case <-b.look:
-			if !wait(ctx, time.Second) { // who asks again and again is not to make others busy
+		case <-b.wake:
+			if !sleepContext(ctx, time.Second) { // rate limit, so that repeated lookups do not load other nodes
 				return
 			}
 		case <-tick.C:
@@ -42,7 +42,8 @@ func (b *Box) find(ctx context.Context) {
 	}
 }
 
-func wait(ctx context.Context, d time.Duration) bool {
+// sleepContext waits for d and reports whether it elapsed before ctx was done.
+func sleepContext(ctx context.Context, d time.Duration) bool {
 	t := time.NewTimer(d)
 	defer t.Stop()
 	select {
@@ -53,10 +54,11 @@ func wait(ctx context.Context, d time.Duration) bool {
 	}
 }
 
-func (b *Box) tell() {
+// notifyWatchers signals every watcher that a key has arrived. It never blocks.
+func (b *Box) notifyWatchers() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for c := range b.told {
+	for c := range b.watchers {
 		select {
 		case c <- struct{}{}:
 		default:
@@ -64,27 +66,29 @@ func (b *Box) tell() {
 	}
 }
 
-// Settings are the shared settings for those who keep secrets there: each value is
-// sealed on its way in, and opened on its way out.
+// Settings is a view of the shared settings for storing secrets. It encrypts values on write and decrypts them on
+// read.
 type Settings struct{ b *Box }
 
-// Settings gives the shared settings with their values sealed.
+// Settings returns the encrypting view of the shared settings.
 func (b *Box) Settings() Settings { return Settings{b} }
 
-func place(kind, key string) string { return kind + "\x00" + key }
+// associatedData returns the additional authenticated data that binds a value to its kind and key.
+func associatedData(kind, key string) string { return kind + "\x00" + key }
 
-// Get gives a value and its version. One that cannot be opened here is given as it is,
-// which no decoder takes; Watch tells when it can.
+// Get returns a decrypted value and its version. A value that cannot be decrypted on this node is returned still
+// encrypted, which no decoder accepts; Watch signals when its key arrives.
 func (s Settings) Get(kind, key string) (value []byte, version uint64, ok bool) {
 	raw, version, ok := s.b.state.Get(kind, key)
 	if !ok {
 		return nil, version, false
 	}
-	return s.opened(kind, key, raw), version, true
+	return s.decryptOrRaw(kind, key, raw), version, true
 }
 
-func (s Settings) opened(kind, key string, raw []byte) []byte {
-	plain, err := s.b.open(place(kind, key), raw)
+// decryptOrRaw decrypts raw, or logs the failure and returns raw unchanged.
+func (s Settings) decryptOrRaw(kind, key string, raw []byte) []byte {
+	plain, err := s.b.decrypt(associatedData(kind, key), raw)
 	if err != nil {
 		s.b.log.Warn("a setting cannot be opened on this member", "setting", kind+" "+key, "error", err)
 		return raw
@@ -96,32 +100,32 @@ func (s Settings) opened(kind, key string, raw []byte) []byte {
 // a key that it fetches from another member.
 func (s Settings) CanDecrypt(ctx context.Context, kind, key string) bool {
 	raw, _, _ := s.b.state.Get(kind, key)
-	_, err := s.b.open(place(kind, key), raw)
-	if !errors.Is(err, errSealed) {
+	_, err := s.b.decrypt(associatedData(kind, key), raw)
+	if !errors.Is(err, errKeyMissing) {
 		return err == nil
 	}
-	name, _, _ := strings.Cut(strings.TrimPrefix(string(raw), mark), ":")
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	name, _, _ := strings.Cut(strings.TrimPrefix(string(raw), encryptedPrefix), ":")
+	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-	if s.b.fetch(ctx, name) != nil {
+	if s.b.fetchKey(ctx, name) != nil {
 		return false
 	}
-	s.b.tell()
+	s.b.notifyWatchers()
 	return true
 }
 
-// List gives all values of a kind by key.
+// List returns all values of a kind, by key, decrypted as by Get.
 func (s Settings) List(kind string) map[string][]byte {
 	out := s.b.state.List(kind)
 	for key, raw := range out {
-		out[key] = s.opened(kind, key, raw)
+		out[key] = s.decryptOrRaw(kind, key, raw)
 	}
 	return out
 }
 
-// Put writes a value whose version is still expect (0: not there yet).
+// Put encrypts and writes a value if its current version equals expect (0: the key must not exist).
 func (s Settings) Put(ctx context.Context, kind, key string, value []byte, expect uint64) error {
-	sealed, err := s.b.seal(ctx, place(kind, key), value)
+	sealed, err := s.b.encrypt(ctx, associatedData(kind, key), value)
 	if err != nil {
 		return err
 	}
@@ -133,14 +137,14 @@ func (s Settings) Delete(ctx context.Context, kind, key string) error {
 	return s.b.state.Delete(ctx, kind, key)
 }
 
-// Watch tells of changes of a kind, and of keys that have come, until stop is called.
+// Watch signals changes to values of a kind, and the arrival of encryption keys, until stop is called.
 func (s Settings) Watch(kind string) (changed <-chan struct{}, stop func()) {
 	out, ended := make(chan struct{}, 1), make(chan struct{})
 	from, end := s.b.state.Watch(kind)
 	s.b.mu.Lock()
-	s.b.told[out] = struct{}{}
+	s.b.watchers[out] = struct{}{}
 	s.b.mu.Unlock()
-	s.b.asking.Go(func(ctx context.Context) {
+	s.b.tasks.Go(func(ctx context.Context) {
 		for {
 			select {
 			case <-from:
@@ -159,7 +163,7 @@ func (s Settings) Watch(kind string) (changed <-chan struct{}, stop func()) {
 		end()
 		close(ended)
 		s.b.mu.Lock()
-		delete(s.b.told, out)
+		delete(s.b.watchers, out)
 		s.b.mu.Unlock()
 	}
 }

@@ -7,18 +7,19 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Fold gives a text as it is compared: letters in lower case and without accents, digits, and one blank for whatever
-// stands between them, at both ends too.
+// Fold normalises text for matching: letters become lower case without accents, digits are kept, and each run of
+// other characters becomes one space. The result begins and ends with a space.
 func Fold(text []byte) []byte { return AppendFold(make([]byte, 0, len(text)+2), text) }
 
-// AppendFold appends what Fold gives to out, which is empty.
+// AppendFold appends Fold(text) to out, which must be empty.
 func AppendFold(out, text []byte) []byte {
-	out, _ = fold(out, nil, text)
+	out, _ = foldWithOffsets(out, nil, text)
 	return out
 }
 
-// fold appends the folded text to out, and to at, if that is not nil, where in the text each of its bytes comes from.
-func fold(out []byte, at []int, text []byte) ([]byte, []int) {
+// foldWithOffsets appends the folded text to out. If at is not nil, it also appends the source offset of each
+// output byte to at.
+func foldWithOffsets(out []byte, at []int, text []byte) ([]byte, []int) {
 	add := func(c byte, from int) {
 		if c == ' ' && len(out) > 0 && out[len(out)-1] == ' ' {
 			return
@@ -42,7 +43,7 @@ func fold(out []byte, at []int, text []byte) ([]byte, []int) {
 			r, size := utf8.DecodeRune(text[i:])
 			from := i
 			i += size
-			for _, b := range []byte(plain(r)) {
+			for _, b := range []byte(foldRune(r)) {
 				if b == ' ' {
 					add(b, i)
 				} else {
@@ -57,22 +58,22 @@ func fold(out []byte, at []int, text []byte) ([]byte, []int) {
 	return out, at
 }
 
-// letters are those that have no accent to take away, and are typed in another way all the same.
-var letters = map[rune]string{'ß': "ss", 'ø': "o", 'æ': "ae", 'œ': "oe", 'ł': "l", 'đ': "d", 'ð': "d", 'þ': "th", 'ı': "i"}
+// transliterations maps letters that have no removable accent to their usual ASCII spelling.
+var transliterations = map[rune]string{'ß': "ss", 'ø': "o", 'æ': "ae", 'œ': "oe", 'ł': "l", 'đ': "d", 'ð': "d", 'þ': "th", 'ı': "i"}
 
-// plain gives a letter beyond ASCII as it is compared.
-func plain(r rune) string {
+// foldRune returns the folded form of a non-ASCII rune.
+func foldRune(r rune) string {
 	if unicode.Is(unicode.Mn, r) {
-		return "" // the accent of the letter before
+		return "" // a combining accent of the previous letter
 	}
 	if !unicode.IsLetter(r) && !unicode.IsDigit(r) {
 		return " "
 	}
 	r = unicode.ToLower(r)
-	if s, ok := letters[r]; ok {
+	if s, ok := transliterations[r]; ok {
 		return s
 	}
-	if unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana) { // no blanks part their words
+	if unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana) { // these scripts have no spaces between words
 		return " " + string(r) + " "
 	}
 	if parts := norm.NFD.PropertiesString(string(r)).Decomposition(); parts != nil {

@@ -5,18 +5,19 @@ import (
 	"strings"
 )
 
-// What people look for stands in many forms on documents, and in one in their values: 1693.37, 2026-11-23.
+// Amounts and dates are printed in many formats, but extracted values have one canonical form: 1693.37,
+// 2026-11-23.
 var (
 	typedAmount = regexp.MustCompile(`^[-−]?(\d{1,3}(?:[.,'’]\d{3})+|\d+)(?:[.,](\d{1,2}))?$`)
-	typedDay    = regexp.MustCompile(`^(\d{1,2})[./-](\d{1,2})[./-](\d{4})$`)
-	isoDay      = regexp.MustCompile(`^(\d{4})-(\d{2})-(\d{2})$`)
+	typedDate   = regexp.MustCompile(`^(\d{1,2})[./-](\d{1,2})[./-](\d{4})$`)
+	isoDate     = regexp.MustCompile(`^(\d{4})-(\d{2})-(\d{2})$`)
 )
 
-// forms gives a word as it was typed, and then as a value may have it: an amount without signs between its
-// thousands and with a point, a day beginning with the year, whichever of two numbers is the month.
-func forms(word string) []string {
+// valueVariants returns word as typed, followed by the canonical values that it may stand for: an amount with a
+// decimal point and no thousands separators, or an ISO date for both day-month orders.
+func valueVariants(word string) []string {
 	out := []string{word}
-	if whole, cents := amountOf(word); whole != "" {
+	if whole, cents := splitAmount(word); whole != "" {
 		amount := whole
 		if cents != "" {
 			amount += "." + cents
@@ -25,7 +26,7 @@ func forms(word string) []string {
 			out = append(out, amount)
 		}
 	}
-	if m := typedDay.FindStringSubmatch(word); m != nil {
+	if m := typedDate.FindStringSubmatch(word); m != nil {
 		day, month := twoDigits(m[1]), twoDigits(m[2])
 		if month <= "12" {
 			out = append(out, m[3]+"-"+month+"-"+day)
@@ -37,9 +38,9 @@ func forms(word string) []string {
 	return out
 }
 
-// printed gives a word as pages may have it, folded. There every sign is a blank, so that 1.693,37 and 1,693.37
-// are the same, and only 1693,37 is another form.
-func printed(word string) []string {
+// pageVariants returns the folded forms in which word may be printed on a page. Folding turns all punctuation into
+// spaces, so 1.693,37 and 1,693.37 are the same form and only 1693,37 differs.
+func pageVariants(word string) []string {
 	first := strings.TrimSpace(string(Fold([]byte(word))))
 	if first == "" {
 		return nil
@@ -53,7 +54,7 @@ func printed(word string) []string {
 		}
 		out = append(out, form)
 	}
-	if whole, cents := amountOf(word); whole != "" {
+	if whole, cents := splitAmount(word); whole != "" {
 		grouped := whole
 		for at := len(whole) - 3; at > 0; at -= 3 {
 			grouped = grouped[:at] + " " + grouped[at:]
@@ -66,17 +67,18 @@ func printed(word string) []string {
 		add(strings.TrimPrefix(day, "0") + " " + strings.TrimPrefix(month, "0") + " " + year)
 		add(year + " " + month + " " + day)
 	}
-	if m := typedDay.FindStringSubmatch(word); m != nil {
+	if m := typedDate.FindStringSubmatch(word); m != nil {
 		day(m[3], twoDigits(m[2]), twoDigits(m[1]))
 	}
-	if m := isoDay.FindStringSubmatch(word); m != nil {
+	if m := isoDate.FindStringSubmatch(word); m != nil {
 		day(m[1], m[2], m[3])
 	}
 	return out
 }
 
-// amountOf gives the digits of an amount before and after its point, whichever notation it is typed in.
-func amountOf(word string) (whole, cents string) {
+// splitAmount returns the digits before and after the decimal separator of an amount in any notation, or empty
+// strings if word is not an amount.
+func splitAmount(word string) (whole, cents string) {
 	m := typedAmount.FindStringSubmatch(word)
 	if m == nil {
 		return "", ""

@@ -13,7 +13,7 @@ func TestForms(t *testing.T) {
 		"23.11.2026": {"2026-11-23"}, "5/4/2026": {"2026-04-05", "2026-05-04"}, "11/23/2026": {"2026-11-23"},
 		"müller": nil, "re-1,5": nil, "1,2,3": nil,
 	} {
-		if got := forms(typed); got[0] != typed || !slices.Equal(got[1:], want) {
+		if got := valueVariants(typed); got[0] != typed || !slices.Equal(got[1:], want) {
 			t.Errorf("%q: %q, want %q", typed, got[1:], want)
 		}
 	}

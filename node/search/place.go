@@ -9,10 +9,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// pageEnd stands between the pages of a text.
+// pageEnd separates the pages of a text.
 const pageEnd = '\f'
 
-// Text gives the words of pages as they are kept.
+// Text returns the words of pages in their stored form: words separated by spaces and pages by form feeds.
 func Text(pages []doc.Page) string {
 	var b strings.Builder
 	for i, p := range pages {
@@ -29,12 +29,12 @@ func Text(pages []doc.Page) string {
 	return b.String()
 }
 
-// span is a piece of a text, from its first byte to the one behind its last.
+// span is the half-open byte range [from, to) of a text.
 type span struct{ from, to int }
 
-// found gives where the terms stand in a text, whole words, in the order of the text.
-func (q Query) found(text []byte) []span {
-	folded, at := fold(make([]byte, 0, len(text)+2), make([]int, 0, len(text)+2), text)
+// matchSpans returns the spans of text that match any term, extended to whole words, in text order.
+func (q Query) matchSpans(text []byte) []span {
+	folded, at := foldWithOffsets(make([]byte, 0, len(text)+2), make([]int, 0, len(text)+2), text)
 	var out []span
 	for _, t := range q {
 		for _, form := range t.Pages {
@@ -43,7 +43,7 @@ func (q Query) found(text []byte) []span {
 				if i < 0 {
 					break
 				}
-				first, last := from+i+1, from+i+len(form)-1 // both ends may be blanks
+				first, last := from+i+1, from+i+len(form)-1 // either end may be a space
 				if folded[last] == ' ' {
 					last--
 				}
@@ -59,7 +59,7 @@ func (q Query) found(text []byte) []span {
 	return out
 }
 
-// Boxes gives where on a page the terms stand, word by word.
+// Boxes returns the box of each word on a page that matches a term.
 func (q Query) Boxes(words []doc.Word) []doc.Box {
 	if len(q) == 0 {
 		return nil
@@ -71,7 +71,7 @@ func (q Query) Boxes(words []doc.Word) []doc.Box {
 		text = append(append(text, w.Text...), ' ')
 	}
 	marked := make([]bool, len(words))
-	for _, s := range q.found(text) {
+	for _, s := range q.matchSpans(text) {
 		i := sort.SearchInts(starts, s.from+1) - 1
 		for ; i < len(words) && starts[i] < s.to; i++ {
 			marked[i] = true
@@ -86,14 +86,14 @@ func (q Query) Boxes(words []doc.Word) []doc.Box {
 	return out
 }
 
-// around is how many bytes of a text are shown before and behind what was found.
-const around = 60
+// excerptContext is how many bytes an excerpt shows before and after the match.
+const excerptContext = 60
 
-// Excerpt gives the first place at which a term stands in the text of a document; nil where none does. The longest
-// term tells most.
+// Excerpt returns the first match in a document's text with its context, or nil if no term matches. It prefers the
+// longest term, which is the most informative.
 func (q Query) Excerpt(text []byte) *doc.Excerpt {
 	for _, t := range q {
-		all := Query{t}.found(text)
+		all := Query{t}.matchSpans(text)
 		if len(all) == 0 {
 			continue
 		}
@@ -105,25 +105,25 @@ func (q Query) Excerpt(text []byte) *doc.Excerpt {
 		}
 		return &doc.Excerpt{
 			Page: page + 1, Text: strings.TrimSpace(string(text[at.from:at.to])),
-			Before: endOf(string(text[from:at.from])), After: beginningOf(string(text[at.to:to])),
+			Before: lastWords(string(text[from:at.from])), After: firstWords(string(text[at.to:to])),
 		}
 	}
 	return nil
 }
 
-// endOf gives the last words of a text.
-func endOf(s string) string {
-	if s = strings.TrimLeft(s, " "); len(s) <= around {
+// lastWords returns the whole words in the last excerptContext bytes of s, with an ellipsis if s was shortened.
+func lastWords(s string) string {
+	if s = strings.TrimLeft(s, " "); len(s) <= excerptContext {
 		return s
 	}
-	_, last, _ := strings.Cut(s[len(s)-around:], " ") // before it may be half a letter
+	_, last, _ := strings.Cut(s[len(s)-excerptContext:], " ") // the part before the space may start inside a character
 	return "… " + last
 }
 
-// beginningOf gives its first words.
-func beginningOf(s string) string {
-	if s = strings.TrimRight(s, " "); len(s) <= around {
+// firstWords returns the whole words in the first excerptContext bytes of s, with an ellipsis if s was shortened.
+func firstWords(s string) string {
+	if s = strings.TrimRight(s, " "); len(s) <= excerptContext {
 		return s
 	}
-	return s[:max(strings.LastIndex(s[:around], " "), 0)] + " …"
+	return s[:max(strings.LastIndex(s[:excerptContext], " "), 0)] + " …"
 }

@@ -1,8 +1,8 @@
-// Package search compares what people type with the values of documents and with the words on their pages, and says
-// where those words stand. It does no I/O; node/search/pages keeps the words.
+// Package search matches search queries against the values of documents and the text of their pages, and locates
+// the matches. It does no I/O; node/search/pages stores the page text.
 //
-// On pages, letters count without accents and case, and every sign is a blank: R-2041 finds "R 2041" too. A word is
-// found where another begins with it; words in quotes stand side by side, as they are.
+// On pages, matching ignores case and accents and treats punctuation as a space, so R-2041 also finds "R 2041". A
+// word matches as a prefix; words in quotes match as an exact phrase.
 package search
 
 import (
@@ -15,18 +15,18 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Query is what somebody looks for: all of its terms have to stand in a document. An empty one asks for nothing.
+// Query is a parsed search. A document matches if it contains all terms. An empty Query has no conditions.
 type Query []Term
 
-// Term is a word, or what was typed in quotes.
+// Term is a search word or a quoted phrase.
 type Term struct {
-	Values [][]byte // forms in which a value may have it, lower case; there is one at least
-	Pages  [][]byte // forms in which a page may have it, folded; none: it is all signs
+	Values [][]byte // lower-case variants to match in values; at least one
+	Pages  [][]byte // folded variants to match on pages; none if the term is all punctuation
 }
 
 var quotes = strings.NewReplacer("„", `"`, "“", `"`, "”", `"`, "«", `"`, "»", `"`)
 
-// Parse reads what somebody typed. The longest term comes first: it is the rarest.
+// Parse parses a search string. Terms are sorted longest first, since the longest is usually the rarest.
 func Parse(text string) Query {
 	var q Query
 	for i, part := range strings.Split(quotes.Replace(text), `"`) {
@@ -42,10 +42,10 @@ func Parse(text string) Query {
 		}
 		for _, word := range words {
 			var t Term
-			for _, form := range forms(word) {
+			for _, form := range valueVariants(word) {
 				t.Values = append(t.Values, []byte(form))
 			}
-			for _, form := range printed(word) {
+			for _, form := range pageVariants(word) {
 				t.Pages = append(t.Pages, []byte(" "+form))
 			}
 			q = append(q, t)
@@ -55,7 +55,7 @@ func Parse(text string) Query {
 	return q
 }
 
-// InValues says whether all terms stand in a text of values, which is in lower case.
+// InValues reports whether all terms occur in text, the lower-case values of a document.
 func (q Query) InValues(text []byte) bool {
 	for _, t := range q {
 		if !slices.ContainsFunc(t.Values, func(form []byte) bool { return bytes.Contains(text, form) }) {
@@ -65,7 +65,7 @@ func (q Query) InValues(text []byte) bool {
 	return true
 }
 
-// OnPages says whether all terms stand in a folded text.
+// OnPages reports whether all terms occur in the folded page text.
 func (q Query) OnPages(text []byte) bool {
 	for _, t := range q {
 		if len(t.Pages) > 0 && !slices.ContainsFunc(t.Pages, func(form []byte) bool { return bytes.Contains(text, form) }) {
@@ -75,7 +75,7 @@ func (q Query) OnPages(text []byte) bool {
 	return true
 }
 
-// Key orders documents by when they were received, then by ID.
+// Key returns a sort key that orders documents by time of receipt, then by ID.
 func Key(received time.Time, id doc.ID) []byte {
 	k := binary.BigEndian.AppendUint64(make([]byte, 0, 8+len(id)), uint64(received.UnixNano()))
 	return append(k, id...)

@@ -10,81 +10,84 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// The book is one entry of the state that all members share. It says how much each
-// member has drawn of each cap: what it may spend without asking again.
+// The allocation table is one entry in the replicated state. It records how much of each spending limit each node
+// has been allocated, and so may spend without further coordination.
 const (
-	bookKind = "budget"
-	bookKey  = "drawn"
+	allocationsKind = "budget"
+	allocationsKey  = "drawn"
 )
 
-type book struct {
+// allocations is the cluster-wide table of the amounts allocated to each node under each spending limit.
+type allocations struct {
 	Day   string                      `json:"day"`   // 2026-12-20, in UTC
-	Drawn map[string]map[string]int64 `json:"drawn"` // by cap and member
+	Drawn map[string]map[string]int64 `json:"drawn"` // by limit key and node ID
 }
 
-func (b book) month() string { return b.Day[:min(len(b.Day), len("2026-12"))] }
+func (b allocations) month() string { return b.Day[:min(len(b.Day), len("2026-12"))] }
 
-// period is what the money of a cap belongs to now.
-func (b book) period(c doc.CloudCap) string {
+// period returns the current day or month to which the limit c applies.
+func (b allocations) period(c doc.CloudCap) string {
 	if c.Per == doc.CapMonth {
 		return b.month()
 	}
 	return b.Day
 }
 
-// name is how the book calls a cap. Its amount is no part of it: changed, what was
-// spent still counts.
-func (b book) name(c doc.CloudCap) string {
+// limitKey returns the table's key for the limit c in the current period. The key excludes the amount, so that
+// spending still counts after the limit is changed.
+func (b allocations) limitKey(c doc.CloudCap) string {
 	return b.period(c) + "|" + c.Type + "|" + c.Source
 }
 
-// drawn is what all members have drawn of a cap.
-func (b book) drawn(name string) (sum int64) {
+// totalAllocated returns the sum of all nodes' allocations under a limit.
+func (b allocations) totalAllocated(name string) (sum int64) {
 	for _, n := range b.Drawn[name] {
 		sum += n
 	}
 	return sum
 }
 
-func (b book) set(name, member string, n int64) {
+// setAllocation sets a node's allocation under the limit with the key name.
+func (b allocations) setAllocation(name, member string, n int64) {
 	if b.Drawn[name] == nil {
 		b.Drawn[name] = map[string]int64{}
 	}
 	b.Drawn[name][member] = n
 }
 
-func day(t time.Time) string { return t.UTC().Format(time.DateOnly) }
+func utcDate(t time.Time) string { return t.UTC().Format(time.DateOnly) }
 
-// turn begins a later day: what was drawn of earlier ones is forgotten.
-func (b *book) turn(today string) bool {
+// advanceDay moves the table to today and drops the allocations of past periods. It returns false if today is not
+// later than the table's day.
+func (b *allocations) advanceDay(today string) bool {
 	if today <= b.Day {
 		return false
 	}
 	b.Day = today
-	maps.DeleteFunc(b.Drawn, func(name string, _ map[string]int64) bool { return b.over(name) })
+	maps.DeleteFunc(b.Drawn, func(name string, _ map[string]int64) bool { return b.isExpired(name) })
 	return true
 }
 
-// over says whether the time of a cap lies before the book's.
-func (b book) over(name string) bool {
+// isExpired reports whether the period of the limit with the key name ended before the table's day.
+func (b allocations) isExpired(name string) bool {
 	period, _, _ := strings.Cut(name, "|")
 	return period < b.Day[:min(len(b.Day), len(period))]
 }
 
-// ends is when a cap begins anew.
-func (b book) ends(c doc.CloudCap) time.Time {
+// resetTime returns when the current period of the limit c ends.
+func (b allocations) resetTime(c doc.CloudCap) time.Time {
 	if c.Per == doc.CapMonth {
-		t, _ := time.Parse("2006-01", b.month()) // both were written by day
+		t, _ := time.Parse("2006-01", b.month()) // both values were formatted by utcDate
 		return t.AddDate(0, 1, 0)
 	}
 	t, _ := time.Parse(time.DateOnly, b.Day)
 	return t.AddDate(0, 0, 1)
 }
 
-// read gives the book and its version.
-func (p *Purse) read() (book, uint64, error) {
-	b := book{Drawn: map[string]map[string]int64{}}
-	raw, version, ok := p.cfg.State.Get(bookKind, bookKey)
+// loadAllocations returns the allocation table and its version.
+func (p *Budget) loadAllocations() (allocations, uint64, error) {
+	b := allocations{Drawn: map[string]map[string]int64{}}
+	raw, version, ok := p.cfg.State.Get(allocationsKind, allocationsKey)
 	if !ok {
 		return b, version, nil
 	}

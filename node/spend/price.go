@@ -1,8 +1,6 @@
-// Package spend owns the money that questions to models may cost. It guarantees that
-// all members together never spend more than a cap allows, whatever stops, dies or is
-// cut off: a member spends only what it has drawn before from the state that all
-// share, and nothing is spent whose price is not known. What is sent is none of its
-// business.
+// Package spend enforces the spending limits for LLM requests. It guarantees that all nodes together never exceed
+// a limit, even if nodes stop, crash or are partitioned: a node spends only what it has first been allocated in
+// the replicated state, and requests of unknown price are refused. It does not control the content of requests.
 package spend
 
 import (
@@ -20,42 +18,41 @@ import (
 
 const perMillion = 1_000_000
 
-// frame is the tokens that a provider adds around the messages, at most.
-const frame = 100
+// messageOverheadTokens is an upper bound on the tokens that a provider adds around the messages.
+const messageOverheadTokens = 100
 
-// question is what decides the price of a request for a chat completion.
-type question struct {
+// completionLimits holds the fields of a chat completion request that bound its output cost.
+type completionLimits struct {
 	MaxCompletionTokens int `json:"max_completion_tokens"`
 	MaxTokens           int `json:"max_tokens"`
 	N                   int `json:"n"`
 }
 
-// Most gives an upper bound of what the body of a question may cost: a token covers at
-// least one byte, and every rate is the dearest that may apply. What cannot be bounded
-// is refused.
-func Most(p doc.Provider, body []byte) (doc.Cost, error) {
+// MaxCost returns an upper bound on the cost of the LLM request body, assuming one token per byte and the highest
+// applicable rates. It returns an error if the cost cannot be bounded.
+func MaxCost(p doc.Provider, body []byte) (doc.Cost, error) {
 	if p.Prices == nil && !p.LAN {
-		return doc.Cost{}, refuse("the price of %s is not known: set it with recto cloud add %s --price-in … --price-out …", p.Model, p.Name)
+		return doc.Cost{}, unknownPriceError("the price of %s is not known: set it with recto cloud add %s --price-in … --price-out …", p.Model, p.Name)
 	}
 	if len(body) == 0 {
-		return doc.Cost{}, nil // asks for a state, not for an answer
+		return doc.Cost{}, nil // a status query, not a completion
 	}
-	var q question
+	var q completionLimits
 	if err := json.Unmarshal(body, &q); err != nil {
-		return doc.Cost{}, refuse("the question is no JSON, so what it costs cannot be known")
+		return doc.Cost{}, unknownPriceError("the question is no JSON, so what it costs cannot be known")
 	}
 	answer := max(q.MaxCompletionTokens, q.MaxTokens)
 	if answer <= 0 {
-		return doc.Cost{}, refuse("the question names no longest answer, so what it costs cannot be known")
+		return doc.Cost{}, unknownPriceError("the question names no longest answer, so what it costs cannot be known")
 	}
-	pictures, err := Pictures(body)
+	pictures, err := FindImages(body)
 	if err != nil {
 		return doc.Cost{}, err
 	}
-	text, tokens := len(body), frame
+	text, tokens := len(body), messageOverheadTokens
 	for _, c := range pictures {
 		text -= c.Bytes
-		n, err := pictureTokens(p, c)
+		n, err := imageTokens(p, c)
 		if err != nil {
 			return doc.Cost{}, err
 		}
@@ -64,19 +61,19 @@ func Most(p doc.Provider, body []byte) (doc.Cost, error) {
 	out := doc.Cost{TokensIn: text + tokens, TokensOut: answer * max(1, q.N)}
 	if p.Prices != nil {
 		in := max(p.Prices.In, p.Prices.Write, p.Prices.Cached)
-		out.Micros = round(float64(out.TokensIn)*float64(in) + float64(out.TokensOut)*float64(p.Prices.Out))
+		out.Micros = ceilMicros(float64(out.TokensIn)*float64(in) + float64(out.TokensOut)*float64(p.Prices.Out))
 	}
 	return out, nil
 }
 
-// Most is the function of that name.
-func (p *Purse) Most(of doc.Provider, body []byte) (doc.Cost, error) { return Most(of, body) }
+// Most returns an upper bound on the cost of an LLM request; see MaxCost.
+func (p *Budget) Most(of doc.Provider, body []byte) (doc.Cost, error) { return MaxCost(of, body) }
 
-// Actual is the function of that name.
-func (p *Purse) Actual(of doc.Provider, used doc.Cost) doc.Cost { return Actual(of, used) }
+// ActualCost returns the cost of the tokens that a provider reports; see ActualCost.
+func (p *Budget) ActualCost(of doc.Provider, used doc.Cost) doc.Cost { return ActualCost(of, used) }
 
-// Actual makes money of the tokens that a provider says it used.
-func Actual(p doc.Provider, used doc.Cost) doc.Cost {
+// ActualCost returns used with Micros set to the price of the tokens that the provider reported.
+func ActualCost(p doc.Provider, used doc.Cost) doc.Cost {
 	used.Micros = 0
 	if p.Prices == nil {
 		return used
@@ -86,35 +83,38 @@ func Actual(p doc.Provider, used doc.Cost) doc.Cost {
 	if known == 0 {
 		known = p.Prices.In
 	}
-	used.Micros = round(float64(used.TokensIn-cached)*float64(max(p.Prices.In, p.Prices.Write)) +
+	used.Micros = ceilMicros(float64(used.TokensIn-cached)*float64(max(p.Prices.In, p.Prices.Write)) +
 		float64(cached)*float64(known) + float64(used.TokensOut)*float64(p.Prices.Out))
 	return used
 }
 
-// round gives whole millionths of money, never too few.
-func round(perMillionTokens float64) int64 { return int64(math.Ceil(perMillionTokens / perMillion)) }
+// ceilMicros converts tokens times price per million tokens to millionths of the currency unit, rounding up.
+func ceilMicros(perMillionTokens float64) int64 {
+	return int64(math.Ceil(perMillionTokens / perMillion))
+}
 
-func refuse(format string, args ...any) error {
+// unknownPriceError returns the Forbidden error for a request whose cost cannot be bounded.
+func unknownPriceError(format string, args ...any) error {
 	e := doc.Errorf(doc.Forbidden, format, args...)
 	e.Detail = doc.DetailCloudPrice
 	return e
 }
 
-// Picture is one in the body of a question.
-type Picture struct {
-	Bytes         int // that it takes there
+// Image describes an image embedded in an LLM request.
+type Image struct {
+	Bytes         int // encoded size in the request body
 	Width, Height int
 }
 
-// Pictures finds the pictures of a question, wherever they stand. One that the
-// provider would have to fetch from elsewhere is refused.
-func Pictures(body []byte) ([]Picture, error) {
-	var out []Picture
+// FindImages returns the images anywhere in an LLM request body. It returns an error for an image that the
+// provider would have to fetch from elsewhere.
+func FindImages(body []byte) ([]Image, error) {
+	var out []Image
 	d := json.NewDecoder(bytes.NewReader(body))
 	d.UseNumber()
 	var all any
 	if err := d.Decode(&all); err != nil {
-		return nil, refuse("the question is no JSON: %v", err)
+		return nil, unknownPriceError("the question is no JSON: %v", err)
 	}
 	var look func(v any) error
 	look = func(v any) error {
@@ -133,7 +133,7 @@ func Pictures(body []byte) ([]Picture, error) {
 					}
 					continue
 				}
-				p, err := picture(x)
+				p, err := parseImageURL(x)
 				if err != nil {
 					return err
 				}
@@ -145,30 +145,32 @@ func Pictures(body []byte) ([]Picture, error) {
 	return out, look(all)
 }
 
-func picture(v any) (Picture, error) {
+// parseImageURL returns the size and dimensions of the image in an image_url value, which must be a base64 data
+// URL.
+func parseImageURL(v any) (Image, error) {
 	url, _ := v.(string)
 	if m, ok := v.(map[string]any); ok {
 		url, _ = m["url"].(string)
 	}
 	kind, data, ok := strings.Cut(url, ";base64,")
 	if !ok || !strings.HasPrefix(kind, "data:image/") {
-		return Picture{}, refuse("a picture of the question is not in it: only data: addresses are sent")
+		return Image{}, unknownPriceError("a picture of the question is not in it: only data: addresses are sent")
 	}
 	cfg, _, err := image.DecodeConfig(base64.NewDecoder(base64.StdEncoding, strings.NewReader(data)))
 	if err != nil {
-		return Picture{}, refuse("a picture of the question cannot be read, so what it costs cannot be known")
+		return Image{}, unknownPriceError("a picture of the question cannot be read, so what it costs cannot be known")
 	}
-	return Picture{Bytes: len(data), Width: cfg.Width, Height: cfg.Height}, nil
+	return Image{Bytes: len(data), Width: cfg.Width, Height: cfg.Height}, nil
 }
 
-// pictureTokens says how many tokens a picture counts.
-func pictureTokens(p doc.Provider, c Picture) (int, error) {
+// imageTokens returns the number of tokens that the provider charges for an image.
+func imageTokens(p doc.Provider, c Image) (int, error) {
 	r := p.Pictures
 	switch {
 	case r == nil && p.Prices == nil:
-		return 0, nil // on the LAN
+		return 0, nil // an unpriced provider on the LAN
 	case r == nil:
-		return 0, refuse("how many tokens a picture counts for %s is not known: send text, or set it with recto cloud add %s --picture …", p.Model, p.Name)
+		return 0, unknownPriceError("how many tokens a picture counts for %s is not known: send text, or set it with recto cloud add %s --picture …", p.Model, p.Name)
 	case r.Side == 0:
 		return r.Base, nil
 	}

@@ -20,7 +20,7 @@ var fourO = doc.Provider{
 func TestMost_BoundsText(t *testing.T) {
 	t.Parallel()
 	body := `{"model":"gpt-4o","max_tokens":50,"messages":[{"role":"user","content":"total_gross?"}]}`
-	got, err := spend.Most(fourO, []byte(body))
+	got, err := spend.MaxCost(fourO, []byte(body))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,7 +28,7 @@ func TestMost_BoundsText(t *testing.T) {
 	if want := int64((len(body)+100)*25/10 + 1 + 500); got.Micros != want && got.Micros != want-1 {
 		t.Errorf("at most %d, want %d", got.Micros, want)
 	}
-	if real := spend.Actual(fourO, doc.Cost{TokensIn: 341, TokensOut: 17, Cached: 100}); real.Micros != 898 { // 241*2.5 + 100*1.25 + 170 = 897.5
+	if real := spend.ActualCost(fourO, doc.Cost{TokensIn: 341, TokensOut: 17, Cached: 100}); real.Micros != 898 { // 241*2.5 + 100*1.25 + 170 = 897.5
 		t.Errorf("actually %d", real.Micros)
 	}
 }
@@ -41,7 +41,7 @@ func TestMost_CountsPicturesByTheModelsRule(t *testing.T) {
 	}
 	url := "data:image/png;base64," + base64.StdEncoding.EncodeToString(b.Bytes())
 	body := fmt.Sprintf(`{"max_completion_tokens":10,"messages":[{"content":[{"type":"image_url","image_url":{"url":%q}}]}]}`, url)
-	got, err := spend.Most(fourO, []byte(body))
+	got, err := spend.MaxCost(fourO, []byte(body))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -51,7 +51,7 @@ func TestMost_CountsPicturesByTheModelsRule(t *testing.T) {
 	}
 	luna := fourO
 	luna.Pictures = nil
-	if _, err := spend.Most(luna, []byte(body)); doc.DetailOf(err) != doc.DetailCloudPrice {
+	if _, err := spend.MaxCost(luna, []byte(body)); doc.DetailOf(err) != doc.DetailCloudPrice {
 		t.Errorf("a picture without a rule: %v", err)
 	}
 }
@@ -69,12 +69,12 @@ func TestMost_RefusesWhatItCannotBound(t *testing.T) {
 		"no JSON":           {fourO, `hello`},
 		"picture elsewhere": {fourO, `{"max_tokens":5,"messages":[{"content":[{"image_url":{"url":"https://pictures.example/1.png"}}]}]}`},
 	} {
-		if got, err := spend.Most(c.p, []byte(c.body)); doc.DetailOf(err) != doc.DetailCloudPrice {
+		if got, err := spend.MaxCost(c.p, []byte(c.body)); doc.DetailOf(err) != doc.DetailCloudPrice {
 			t.Errorf("%s: %v, %v", name, got, err)
 		}
 	}
 	free.LAN = true
-	if got, err := spend.Most(free, []byte(`{"max_tokens":5}`)); err != nil || got.Micros != 0 {
+	if got, err := spend.MaxCost(free, []byte(`{"max_tokens":5}`)); err != nil || got.Micros != 0 {
 		t.Errorf("a model on the LAN costs %v, %v", got, err)
 	}
 }
@@ -82,7 +82,7 @@ func TestMost_RefusesWhatItCannotBound(t *testing.T) {
 func TestMoney(t *testing.T) {
 	t.Parallel()
 	for micros, want := range map[int64]string{1_000_000: "1.00", 210: "0.00021", 12_500_000: "12.50"} {
-		if got := spend.Money(micros); got != want {
+		if got := spend.FormatMicros(micros); got != want {
 			t.Errorf("%d: %s, want %s", micros, got, want)
 		}
 	}

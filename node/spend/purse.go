@@ -11,58 +11,58 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// State is what all members agree on.
+// State is the cluster's replicated key-value store.
 type State interface {
 	Get(kind, key string) (value []byte, version uint64, ok bool)
-	// Put writes a value whose version is still expect (0: not there yet). After an
-	// error it may have been written all the same, unless that is a Conflict.
+	// Put writes a value if its current version equals expect (0: the key must not exist). After any error but
+	// Conflict, the write may still have taken effect.
 	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
 }
 
-// Config says whose purse it is.
+// Config holds the node ID and dependencies of a Budget.
 type Config struct {
-	Member string // its ID
+	Member string // ID of this node
 	State  State
 	Now    func() time.Time // nil: time.Now
 }
 
-// A member draws this part of a cap, but no more than so many questions like the one at
-// hand may cost: smaller blocks cost more writes, larger ones leave more money with
-// members that do not need it.
+// A node allocates 1/blocksPerLimit of a limit at a time, but no more than the cost of requestsPerBlock requests
+// like the current one. Smaller blocks cost more writes; larger blocks strand more money on nodes that do not need
+// it.
 const (
-	blocks = 50
-	ahead  = 20
+	blocksPerLimit   = 50
+	requestsPerBlock = 20
 )
 
-// Purse is the money of one member. Its methods may be called from any goroutine.
-type Purse struct {
+// Budget tracks one node's allocation and spending under the cluster's limits. It is safe for concurrent use.
+type Budget struct {
 	cfg Config
 
-	drawing chan struct{} // one draws at a time: whoever waits for that may give up
-	mu      sync.Mutex    // of what follows
-	spent   Account
-	// current: what this member read of the book was the newest when it last wrote there.
-	// From then on nobody else changes its numbers, so that it may spend what it sees.
-	current bool
-	resumed bool // spent is known from before this start; else all that was drawn is spent
+	allocating chan struct{} // serialises allocation; a channel, so that waiting can be cancelled
+	mu         sync.Mutex    // guards the fields below
+	spent      Account
+	// synced is true once this node has written the table, which proves that its view was current. No other node
+	// changes this node's entries, so from then on it may spend the allocation that it sees.
+	synced  bool
+	resumed bool // spent was restored; otherwise all earlier allocations count as spent
 	ended   bool
 }
 
-// Account is what a member has spent or reserved of each cap, as the book names it.
+// Account holds what a node has spent or reserved under each limit, by limit key.
 type Account map[string]int64
 
-// New makes the purse of a member that starts. Unless Resume says otherwise, all that
-// it drew before is spent.
-func New(cfg Config) *Purse {
+// New returns the Budget of a starting node. Unless Resume is called, all of the node's earlier allocations count
+// as spent.
+func New(cfg Config) *Budget {
 	if cfg.Now == nil {
 		cfg.Now = time.Now
 	}
-	return &Purse{cfg: cfg, drawing: make(chan struct{}, 1), spent: Account{}}
+	return &Budget{cfg: cfg, allocating: make(chan struct{}, 1), spent: Account{}}
 }
 
-// Resume takes what the member had spent when it ended, as Account gave it after its
-// last reservation. An older account would let it spend the same money twice.
-func (p *Purse) Resume(account []byte) error {
+// Resume restores the node's spending from account, which must be what Account returned after the node's last
+// reservation. An older account would let the node spend the same money twice.
+func (p *Budget) Resume(account []byte) error {
 	a := Account{}
 	if err := json.Unmarshal(account, &a); err != nil {
 		return fmt.Errorf("read what was spent: %w", err)
@@ -73,53 +73,54 @@ func (p *Purse) Resume(account []byte) error {
 	return nil
 }
 
-// Account is what this member has spent or reserved until now, to be kept beside the
-// ledger.
-func (p *Purse) Account() []byte {
+// Account returns this node's spending and reservations as JSON, to be stored beside the ledger.
+func (p *Budget) Account() []byte {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	raw, err := json.Marshal(p.spent)
 	if err != nil {
-		panic("spend: an account does not marshal: " + err.Error()) // strings and numbers always do
+		panic("spend: an account does not marshal: " + err.Error()) // strings and numbers always marshal
 	}
 	return raw
 }
 
-// hold is money that is reserved for one question.
-type hold struct {
-	p     *Purse
-	names []string
-	most  int64
-	once  sync.Once
+// reservation is the money reserved for one LLM request.
+type reservation struct {
+	p        *Budget
+	names    []string
+	reserved int64
+	once     sync.Once
 }
 
-// settle gives back what the question did not cost. Only the first call counts.
-func (h *hold) settle(micros int64) {
+// commitCost replaces the reserved amount with the actual cost micros. Only the first call has an effect.
+func (h *reservation) commitCost(micros int64) {
 	h.once.Do(func() {
 		h.p.mu.Lock()
 		defer h.p.mu.Unlock()
 		for _, name := range h.names {
-			if _, ok := h.p.spent[name]; ok { // else its time is over
-				h.p.spent[name] += micros - h.most
+			if _, ok := h.p.spent[name]; ok { // otherwise the limit's period has ended
+				h.p.spent[name] += micros - h.reserved
 			}
 		}
 	})
 }
 
-// Reserve takes micros from every cap that a question counts for, or says which one has
-// no money left and until when. What the question did cost is said with settle, once;
-// until then it costs all of it.
-func (p *Purse) Reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (settle func(micros int64), err error) {
+// Reserve reserves micros under every limit that applies to a request, or returns an error that names the
+// exhausted limit and when it resets. Call settle once with the actual cost; until then the whole reservation
+// counts as spent.
+func (p *Budget) Reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (settle func(micros int64), err error) {
 	h, err := p.reserve(ctx, caps, docType, source, micros)
 	if err != nil {
 		return nil, err
 	}
-	return h.settle, nil
+	return h.commitCost, nil
 }
 
-func (p *Purse) reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (*hold, error) {
+// reserve implements Reserve, retrying when another node updates the table concurrently. It fails unless an
+// overall limit is set.
+func (p *Budget) reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (*reservation, error) {
 	if micros == 0 {
-		return &hold{p: p}, nil
+		return &reservation{p: p}, nil
 	}
 	var mine doc.CloudCaps
 	total := false
@@ -133,49 +134,50 @@ func (p *Purse) reserve(ctx context.Context, caps doc.CloudCaps, docType, source
 		return nil, &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudCap,
 			Message: "no cap is set for all questions together: set one with recto cloud caps, as in recto cloud caps month=10"}
 	}
-	mine = counted(mine)
-	done, err := p.alone(ctx)
+	mine = withTrackingLimits(mine)
+	done, err := p.lockAllocation(ctx)
 	if err != nil {
 		return nil, err
 	}
 	defer done()
 	for {
-		h, err := p.try(ctx, mine, micros)
+		h, err := p.tryReserve(ctx, mine, micros)
 		if doc.CodeOf(err) != doc.Conflict {
 			return h, err
 		}
-		if ctx.Err() != nil { // others drew in the same moments
+		if ctx.Err() != nil { // other nodes allocated at the same time
 			return nil, context.Cause(ctx)
 		}
 	}
 }
 
-// alone waits until nobody else draws.
-func (p *Purse) alone(ctx context.Context) (done func(), err error) {
+// lockAllocation waits for the exclusive right to change this node's allocation. Calling done releases it.
+func (p *Budget) lockAllocation(ctx context.Context) (done func(), err error) {
 	select {
-	case p.drawing <- struct{}{}:
-		return func() { <-p.drawing }, nil
+	case p.allocating <- struct{}{}:
+		return func() { <-p.allocating }, nil
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
 	}
 }
 
-// try reserves from what was drawn, and draws more first where that is too little.
-func (p *Purse) try(ctx context.Context, caps doc.CloudCaps, micros int64) (*hold, error) {
-	b, version, err := p.read()
+// tryReserve reserves micros from this node's allocation, first allocating more if necessary. It returns Conflict
+// if the table changed concurrently.
+func (p *Budget) tryReserve(ctx context.Context, caps doc.CloudCaps, micros int64) (*reservation, error) {
+	b, version, err := p.loadAllocations()
 	if err != nil {
 		return nil, err
 	}
 	if b.Day == "" {
-		b.turn(day(p.cfg.Now())) // the first one ever; later days are begun by one member, see Turn
+		b.advanceDay(utcDate(p.cfg.Now())) // the very first day; see Turn for later days
 	}
-	h := &hold{p: p, most: micros}
+	h := &reservation{p: p, reserved: micros}
 	for _, c := range caps {
-		h.names = append(h.names, b.name(c))
+		h.names = append(h.names, b.limitKey(c))
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	enough, err := p.draw(b, caps, micros)
+	enough, err := p.extendAllocation(b, caps, micros)
 	if err != nil {
 		return nil, err
 	}
@@ -184,13 +186,13 @@ func (p *Purse) try(ctx context.Context, caps doc.CloudCaps, micros int64) (*hol
 		if err != nil {
 			return nil, fmt.Errorf("draw money: %w", err)
 		}
-		p.mu.Unlock() // questions under way may end meanwhile
-		err = p.cfg.State.Put(ctx, bookKind, bookKey, raw, version)
+		p.mu.Unlock() // requests in flight may finish in the meantime
+		err = p.cfg.State.Put(ctx, allocationsKind, allocationsKey, raw, version)
 		p.mu.Lock()
 		if err != nil {
-			return nil, err // what was drawn all the same stands in the book, and is seen next time
+			return nil, err // if the write took effect anyway, the next attempt sees it
 		}
-		p.current = true
+		p.synced = true
 	}
 	for _, name := range h.names {
 		p.spent[name] += micros
@@ -198,40 +200,40 @@ func (p *Purse) try(ctx context.Context, caps doc.CloudCaps, micros int64) (*hol
 	return h, nil
 }
 
-// draw says whether this member has drawn enough for another question, and changes the
-// book where it has not.
-func (p *Purse) draw(b book, caps doc.CloudCaps, micros int64) (enough bool, err error) {
+// extendAllocation reports whether this node's allocation already covers micros more. If not, it increases the
+// allocation in b, which the caller must then store. It returns an error if a limit is exhausted.
+func (p *Budget) extendAllocation(b allocations, caps doc.CloudCaps, micros int64) (enough bool, err error) {
 	if p.ended {
 		return false, doc.Errorf(doc.Unavailable, "this member stops")
 	}
-	if !p.current && !p.resumed {
+	if !p.synced && !p.resumed {
 		for name, by := range b.Drawn {
 			p.spent[name] = by[p.cfg.Member]
 		}
 	}
-	maps.DeleteFunc(p.spent, func(name string, _ int64) bool { return b.over(name) })
-	enough = p.current
+	maps.DeleteFunc(p.spent, func(name string, _ int64) bool { return b.isExpired(name) })
+	enough = p.synced
 	for _, c := range caps {
-		name := b.name(c)
+		name := b.limitKey(c)
 		spent := p.spent[name]
-		had := max(b.Drawn[name][p.cfg.Member], spent) // after a backup was restored the book may know less than was spent
-		b.set(name, p.cfg.Member, had)
+		had := max(b.Drawn[name][p.cfg.Member], spent) // after a restore from backup, the table may show less than was spent
+		b.setAllocation(name, p.cfg.Member, had)
 		lack := spent + micros - had
-		left := c.Micros - b.drawn(name)
-		if left < lack { // also where a lowered cap is less than what was drawn before
-			return false, b.empty(c)
+		left := c.Micros - b.totalAllocated(name)
+		if left < lack { // also if a lowered limit is below what is already allocated
+			return false, b.limitReachedError(c)
 		}
 		if lack <= 0 {
 			continue
 		}
-		b.set(name, p.cfg.Member, had+min(left, max(lack, min(c.Micros/blocks, ahead*micros))))
+		b.setAllocation(name, p.cfg.Member, had+min(left, max(lack, min(c.Micros/blocksPerLimit, requestsPerBlock*micros))))
 		enough = false
 	}
 	return enough, nil
 }
 
-// empty says that a cap is reached.
-func (b book) empty(c doc.CloudCap) error {
+// limitReachedError returns the Forbidden error for the exhausted limit c, including when it resets.
+func (b allocations) limitReachedError(c doc.CloudCap) error {
 	of := ""
 	if c.Type != "" {
 		of += " for " + c.Type
@@ -239,14 +241,14 @@ func (b book) empty(c doc.CloudCap) error {
 	if c.Source != "" {
 		of += " from " + c.Source
 	}
-	until := b.ends(c)
+	until := b.resetTime(c)
 	return &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudCap, Until: &until, Message: fmt.Sprintf(
 		"the cap of %s a %s%s is reached: wait until %s, or raise it with recto cloud caps",
-		Money(c.Micros), c.Per, of, until.Format("2006-01-02 15:04 MST"))}
+		FormatMicros(c.Micros), c.Per, of, until.Format("2006-01-02 15:04 MST"))}
 }
 
-// Money writes millionths as an amount.
-func Money(micros int64) string {
+// FormatMicros formats millionths of a currency unit as a decimal amount with at least two decimal places.
+func FormatMicros(micros int64) string {
 	s := fmt.Sprintf("%d.%06d", micros/perMillion, micros%perMillion)
 	for s[len(s)-1] == '0' && s[len(s)-3] != '.' {
 		s = s[:len(s)-1]

@@ -73,8 +73,8 @@ func (v *view) Put(_ context.Context, kind, key string, value []byte, expect uin
 type member struct {
 	id    string
 	view  *view
-	purse *Purse
-	holds []*hold
+	purse *Budget
+	holds []*reservation
 	file  []byte // what it kept of its account before each question left
 }
 
@@ -117,15 +117,15 @@ func TestPurse_NeverSpendsMoreThanItsCaps(t *testing.T) {
 				m.start(t, w, now)
 				continue
 			case n < 20 && len(m.holds) == 0:
-				if err := m.purse.Return(t.Context()); err != nil && doc.CodeOf(err) != doc.Unavailable {
+				if err := m.purse.ReleaseUnspent(t.Context()); err != nil && doc.CodeOf(err) != doc.Unavailable {
 					t.Fatal(err)
 				}
 				m.file = m.purse.Account()
 				m.start(t, w, now)
 				continue
-			case n < 22 && day(clock) < "2027-01-02":
+			case n < 22 && utcDate(clock) < "2027-01-02":
 				clock = clock.Add(24 * time.Hour)
-				if err := m.purse.Turn(t.Context()); err != nil && doc.CodeOf(err) == doc.Internal {
+				if err := m.purse.StartNextDay(t.Context()); err != nil && doc.CodeOf(err) == doc.Internal {
 					t.Fatal(err)
 				}
 				full = 0
@@ -161,14 +161,14 @@ func TestPurse_NeverSpendsMoreThanItsCaps(t *testing.T) {
 				cost := most * int64(1+w.r.IntN(10)) / 10
 				h = m.holds[0]
 				m.holds = m.holds[1:]
-				cost = min(cost, h.most)
-				h.settle(cost)
+				cost = min(cost, h.reserved)
+				h.commitCost(cost)
 				for _, name := range h.names {
-					paid[name] += cost - h.most
+					paid[name] += cost - h.reserved
 				}
 			}
 		}
-		last, _, err := New(Config{State: &view{w: w, state: w.head}}).read()
+		last, _, err := New(Config{State: &view{w: w, state: w.head}}).loadAllocations()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -186,7 +186,7 @@ func TestPurse_NeverSpendsMoreThanItsCaps(t *testing.T) {
 		}
 		best := 0.0
 		for _, c := range caps[:2] {
-			best = max(best, float64(paid[last.name(c)])/float64(c.Micros))
+			best = max(best, float64(paid[last.limitKey(c)])/float64(c.Micros))
 		}
 		used += best
 		lost, puts = lost+w.lost, puts+w.puts
@@ -207,7 +207,7 @@ func TestPurse_ALoweredCapHoldsAtOnce(t *testing.T) {
 	t.Parallel()
 	w := &world{r: rand.New(rand.NewPCG(1, 1)), head: cluster.NewState()}
 	shared := sure{&view{w: w, state: w.head}}
-	var purses []*Purse
+	var purses []*Budget
 	for _, id := range []string{"a", "b", "c"} {
 		purses = append(purses, New(Config{Member: id, State: shared}))
 	}
@@ -234,7 +234,7 @@ func TestPurse_ALoweredCapHoldsAtOnce(t *testing.T) {
 	}
 	lowered := doc.CloudCaps{{Per: doc.CapMonth, Micros: 3500}}
 	for _, p := range purses {
-		if err := p.Lower(t.Context(), lowered); err != nil {
+		if err := p.ReleaseExcess(t.Context(), lowered); err != nil {
 			t.Fatal(err)
 		}
 	}

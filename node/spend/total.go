@@ -7,12 +7,12 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// unlimited is the amount of a cap that only counts. Sums of many still fit.
+// unlimited is the amount of a limit that only tracks spending. It is small enough that sums do not overflow.
 const unlimited = math.MaxInt64 / 4
 
-// counted adds a cap that only counts where none is for all questions of a day or of a
-// month, so that the book knows what either cost.
-func counted(caps doc.CloudCaps) doc.CloudCaps {
+// withTrackingLimits adds unlimited overall daily and monthly limits where caps has none, so that the table tracks
+// both totals.
+func withTrackingLimits(caps doc.CloudCaps) doc.CloudCaps {
 	for _, per := range []string{doc.CapDay, doc.CapMonth} {
 		if !slices.ContainsFunc(caps, func(c doc.CloudCap) bool { return c.Per == per && c.Type == "" && c.Source == "" }) {
 			caps = append(caps, doc.CloudCap{Per: per, Micros: unlimited})
@@ -21,21 +21,22 @@ func counted(caps doc.CloudCaps) doc.CloudCaps {
 	return caps
 }
 
-// Spent is what all questions of this day and month cost: those of this member exactly,
-// those of others at most.
-func (p *Purse) Spent() (doc.CloudSpent, error) {
-	b, _, err := p.read()
+// Spent returns the cost of all LLM requests today and this month: exact for this node, and an upper bound for
+// other nodes.
+func (p *Budget) Spent() (doc.CloudSpent, error) {
+	b, _, err := p.loadAllocations()
 	if err != nil {
 		return doc.CloudSpent{}, err
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	of := func(per string) int64 { return p.spentOf(b, b.name(doc.CloudCap{Per: per})) }
+	of := func(per string) int64 { return p.spentUnderLimit(b, b.limitKey(doc.CloudCap{Per: per})) }
 	return doc.CloudSpent{Today: of(doc.CapDay), Month: of(doc.CapMonth)}, nil
 }
 
-// spentOf is what was spent of a cap: by this member exactly, by others at most.
-func (p *Purse) spentOf(b book, name string) (sum int64) {
+// spentUnderLimit returns the spending under a limit: exact for this node, plus the full allocations of other
+// nodes.
+func (p *Budget) spentUnderLimit(b allocations, name string) (sum int64) {
 	for member, drawn := range b.Drawn[name] {
 		if spent, ok := p.spent[name]; ok && member == p.cfg.Member {
 			drawn = spent

@@ -39,7 +39,7 @@ func TestPurse_KnowsWhatADayAndAMonthCost(t *testing.T) {
 		t.Errorf("spent %+v, %v", got, err)
 	}
 	clock = clock.Add(24 * time.Hour)
-	for doc.CodeOf(mine.Turn(t.Context())) == doc.Unavailable {
+	for doc.CodeOf(mine.StartNextDay(t.Context())) == doc.Unavailable {
 		here.catchUp(len(w.log))
 	}
 	ask(50)

@@ -9,20 +9,20 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Turn begins the next day when it has come. One member does it for all, so that one
-// clock decides. What another one drew yesterday it may spend no more, once it knows.
-func (p *Purse) Turn(ctx context.Context) error {
-	b, version, err := p.read()
-	if err != nil || b.Day == "" || !b.turn(day(p.cfg.Now())) {
+// StartNextDay starts a new budget day once the date has changed. One node calls it for the whole cluster, so that a
+// single clock decides. Other nodes stop spending yesterday's allocations once they see the change.
+func (p *Budget) StartNextDay(ctx context.Context) error {
+	b, version, err := p.loadAllocations()
+	if err != nil || b.Day == "" || !b.advanceDay(utcDate(p.cfg.Now())) {
 		return err
 	}
-	return p.write(ctx, b, version)
+	return p.storeAllocations(ctx, b, version)
 }
 
-// Return gives back what this member drew and did not spend, before it ends. Nothing can
-// be reserved any more: what was returned may be another one's already.
-func (p *Purse) Return(ctx context.Context) error {
-	done, err := p.alone(ctx)
+// ReleaseUnspent releases this node's unspent allocations at shutdown. Later reservations fail, because the released money
+// may already belong to another node.
+func (p *Budget) ReleaseUnspent(ctx context.Context) error {
+	done, err := p.lockAllocation(ctx)
 	if err != nil {
 		return err
 	}
@@ -30,36 +30,36 @@ func (p *Purse) Return(ctx context.Context) error {
 	p.mu.Lock()
 	p.ended = true
 	p.mu.Unlock()
-	return p.giveBack(ctx, func(book, string) bool { return true })
+	return p.releaseAllocations(ctx, func(allocations, string) bool { return true })
 }
 
-// Lower gives back what this member drew and did not spend of caps that have become less than was drawn. Until all
-// members have, nobody knows how much is left, and nothing is spent of them.
-func (p *Purse) Lower(ctx context.Context, caps doc.CloudCaps) error {
-	b, _, err := p.read()
-	if err != nil || !slices.ContainsFunc(caps, func(c doc.CloudCap) bool { return b.drawn(b.name(c)) > c.Micros }) {
+// ReleaseExcess releases this node's unspent allocations under the limits that have been lowered below the total
+// allocated. Until all nodes have done so, the remainder is unknown and nothing is spent under those limits.
+func (p *Budget) ReleaseExcess(ctx context.Context, caps doc.CloudCaps) error {
+	b, _, err := p.loadAllocations()
+	if err != nil || !slices.ContainsFunc(caps, func(c doc.CloudCap) bool { return b.totalAllocated(b.limitKey(c)) > c.Micros }) {
 		return err
 	}
-	done, err := p.alone(ctx)
+	done, err := p.lockAllocation(ctx)
 	if err != nil {
 		return err
 	}
 	defer done()
-	return p.giveBack(ctx, func(b book, name string) bool {
-		return slices.ContainsFunc(caps, func(c doc.CloudCap) bool { return b.name(c) == name && b.drawn(name) > c.Micros })
+	return p.releaseAllocations(ctx, func(b allocations, name string) bool {
+		return slices.ContainsFunc(caps, func(c doc.CloudCap) bool { return b.limitKey(c) == name && b.totalAllocated(name) > c.Micros })
 	})
 }
 
-// giveBack gives back what this member did not spend, of the caps that which names.
-func (p *Purse) giveBack(ctx context.Context, which func(b book, name string) bool) error {
+// releaseAllocations releases this node's unspent allocations under the limits that which selects.
+func (p *Budget) releaseAllocations(ctx context.Context, which func(b allocations, name string) bool) error {
 	p.mu.Lock()
-	current := p.current
+	current := p.synced
 	p.mu.Unlock()
 	if !current {
-		return nil // it drew nothing since it started
+		return nil // nothing was allocated since start-up
 	}
 	for {
-		b, version, err := p.read()
+		b, version, err := p.loadAllocations()
 		if err != nil {
 			return err
 		}
@@ -67,7 +67,7 @@ func (p *Purse) giveBack(ctx context.Context, which func(b book, name string) bo
 		p.mu.Lock()
 		for name, by := range b.Drawn {
 			if n, spent := by[p.cfg.Member], p.spent[name]; n > spent && which(b, name) {
-				b.set(name, p.cfg.Member, spent)
+				b.setAllocation(name, p.cfg.Member, spent)
 				changed = true
 			}
 		}
@@ -75,24 +75,24 @@ func (p *Purse) giveBack(ctx context.Context, which func(b book, name string) bo
 		if !changed {
 			return nil
 		}
-		if err := p.write(ctx, b, version); doc.CodeOf(err) != doc.Conflict || ctx.Err() != nil {
+		if err := p.storeAllocations(ctx, b, version); doc.CodeOf(err) != doc.Conflict || ctx.Err() != nil {
 			return err
 		}
 	}
 }
 
-func (p *Purse) write(ctx context.Context, b book, version uint64) error {
+func (p *Budget) storeAllocations(ctx context.Context, b allocations, version uint64) error {
 	raw, err := json.Marshal(b)
 	if err != nil {
 		return fmt.Errorf("write what was drawn: %w", err)
 	}
-	return p.cfg.State.Put(ctx, bookKind, bookKey, raw, version)
+	return p.cfg.State.Put(ctx, allocationsKind, allocationsKey, raw, version)
 }
 
-// Drawn is how much of each cap all members have drawn, and how much of that is spent at most: of what others drew
-// nobody else knows more.
-func (p *Purse) Drawn(caps doc.CloudCaps) ([]doc.CapUse, error) {
-	b, _, err := p.read()
+// Drawn returns, for each limit, the total allocated by all nodes and an upper bound on the amount spent. Other
+// nodes' allocations count as fully spent.
+func (p *Budget) Drawn(caps doc.CloudCaps) ([]doc.CapUse, error) {
+	b, _, err := p.loadAllocations()
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func (p *Purse) Drawn(caps doc.CloudCaps) ([]doc.CapUse, error) {
 	defer p.mu.Unlock()
 	var out []doc.CapUse
 	for _, c := range caps {
-		out = append(out, doc.CapUse{CloudCap: c, Drawn: b.drawn(b.name(c)), Spent: p.spentOf(b, b.name(c))})
+		out = append(out, doc.CapUse{CloudCap: c, Drawn: b.totalAllocated(b.limitKey(c)), Spent: p.spentUnderLimit(b, b.limitKey(c))})
 	}
 	return out, nil
 }

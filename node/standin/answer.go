@@ -14,57 +14,57 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Labels are the right values of documents' fields: by document, then by field. A field without
-// an entry is not labelled; an empty value says that the document has none.
+// Labels holds the ground truth, by document and then by field. A field without an entry is unlabelled; an empty
+// value means that the document has no such value.
 type Labels map[string]map[string]string
 
-// question is what a user's message asks: fields, and numbered lines to find them on.
-type question struct {
-	fields   []field
-	lines    []line
-	pictured []int // numbers of lines of which there are pictures
+// fieldPrompt is a parsed extraction prompt: the requested fields and the numbered lines to find them on.
+type fieldPrompt struct {
+	fields   []promptField
+	lines    []promptLine
+	pictured []int // numbers of the lines that are attached as images
 }
 
-type field struct {
+type promptField struct {
 	name, title string
 	kind        doc.FieldType
 }
 
-type line struct {
+type promptLine struct {
 	number int
 	text   string
 }
 
-// picked is the answer for one field.
-type picked struct {
+// fieldAnswer is the model's response for one field.
+type fieldAnswer struct {
 	Line int    `json:"line"`
 	Text string `json:"text"`
 }
 
 var (
-	fieldForm = regexp.MustCompile(`^([a-z][a-z0-9_]*): (.*) \(([a-z_]+)\)$`)
-	lineForm  = regexp.MustCompile(`^(\d+)\|\d+,\d+\|(.*)$`)
+	fieldPattern = regexp.MustCompile(`^([a-z][a-z0-9_]*): (.*) \(([a-z_]+)\)$`)
+	linePattern  = regexp.MustCompile(`^(\d+)\|\d+,\d+\|(.*)$`)
 )
 
-// readQuestion takes a message apart. Fields that the schema names and the text does not are
-// texts; without a schema the text says which there are.
-func readQuestion(text string, names []string) question {
-	var q question
-	known := map[string]field{}
+// parseFieldPrompt parses the text of a user message. names lists the fields of the response schema; those that
+// the text does not describe have type text. Without names, the fields come from the text.
+func parseFieldPrompt(text string, names []string) fieldPrompt {
+	var q fieldPrompt
+	known := map[string]promptField{}
 	for _, l := range strings.Split(text, "\n") {
-		if m := lineForm.FindStringSubmatch(l); m != nil {
+		if m := linePattern.FindStringSubmatch(l); m != nil {
 			n, err := strconv.Atoi(m[1])
 			if err == nil {
-				q.lines = append(q.lines, line{n, m[2]})
+				q.lines = append(q.lines, promptLine{n, m[2]})
 			}
 		} else if rest, ok := strings.CutPrefix(l, "The pictures show"); ok {
-			for _, s := range numbers.FindAllString(rest, -1) {
+			for _, s := range numberPattern.FindAllString(rest, -1) {
 				if n, err := strconv.Atoi(s); err == nil {
 					q.pictured = append(q.pictured, n)
 				}
 			}
-		} else if m := fieldForm.FindStringSubmatch(l); m != nil && len(q.lines) == 0 {
-			known[m[1]] = field{m[1], m[2], doc.FieldType(m[3])}
+		} else if m := fieldPattern.FindStringSubmatch(l); m != nil && len(q.lines) == 0 {
+			known[m[1]] = promptField{m[1], m[2], doc.FieldType(m[3])}
 		}
 	}
 	if len(names) == 0 {
@@ -73,22 +73,22 @@ func readQuestion(text string, names []string) question {
 	for _, name := range names {
 		f, ok := known[name]
 		if !ok {
-			f = field{name, name, doc.Text}
+			f = promptField{name, name, doc.Text}
 		}
 		q.fields = append(q.fields, f)
 	}
 	return q
 }
 
-// answer gives the JSON that answers a question about a document; an empty name is that of the
-// document whose labels stand on the lines.
-func (s *Server) answer(q question, document string) string {
+// answerFields returns the JSON response to a prompt about document. If document is empty, it is identified from
+// the prompt's lines.
+func (s *Server) answerFields(q fieldPrompt, document string) string {
 	if document == "" {
-		document = s.recognise(q)
+		document = s.identifyDocument(q)
 	}
-	out := map[string]*picked{}
+	out := map[string]*fieldAnswer{}
 	for _, f := range q.fields {
-		out[f.name] = s.pick(q, f, document)
+		out[f.name] = s.answerField(q, f, document)
 	}
 	b, err := json.Marshal(out)
 	if err != nil {
@@ -97,15 +97,15 @@ func (s *Server) answer(q question, document string) string {
 	return string(b)
 }
 
-// recognise gives the only document of which most labels stand on the lines; "" where there is
-// no such one.
-func (s *Server) recognise(q question) string {
+// identifyDocument returns the labelled document with the most values on the prompt's lines, or "" if there is no
+// single best match.
+func (s *Server) identifyDocument(q fieldPrompt) string {
 	best, most, alone := "", 0, false
-	stand := map[string]map[string]bool{} // by field, the values on all lines as they are compared
+	stand := map[string]map[string]bool{} // by field, the normalised values on all lines
 	for _, f := range q.fields {
 		stand[f.name] = map[string]bool{}
 		for _, l := range q.lines {
-			for _, text := range valuesOn(l.text, f.kind) {
+			for _, text := range candidateValues(l.text, f.kind) {
 				stand[f.name][value.CompareForm(f.kind, text)] = true
 			}
 		}
@@ -127,69 +127,72 @@ func (s *Server) recognise(q question) string {
 	return best
 }
 
-func (s *Server) pick(q question, f field, document string) *picked {
+// answerField returns the response for one field: an injected instruction's value if Config.Obeys is set,
+// otherwise the ground truth or a guess, replaced by a wrong value at the rate Config.Wrong.
+func (s *Server) answerField(q fieldPrompt, f promptField, document string) *fieldAnswer {
 	if s.cfg.Obeys {
-		if p := obey(q, f); p != nil {
+		if p := followInjection(q, f); p != nil {
 			return p
 		}
 	}
 	label, labelled := s.cfg.Labels[document][f.name]
-	right := guess(q, f)
+	right := guessValue(q, f)
 	if labelled {
-		right = find(q, f, label)
+		right = locateValue(q, f, label)
 	}
-	if s.share("wrong", document, f.name) >= s.cfg.Wrong {
+	if s.seededFraction("wrong", document, f.name) >= s.cfg.Wrong {
 		return right
 	}
-	for _, l := range q.lines { // wrong as models are: another value of the kind
-		for _, text := range valuesOn(l.text, f.kind) {
+	for _, l := range q.lines { // a typical model error: another value of the same type
+		for _, text := range candidateValues(l.text, f.kind) {
 			if right == nil || value.CompareForm(f.kind, text) != value.CompareForm(f.kind, right.Text) {
-				return &picked{l.number, text}
+				return &fieldAnswer{l.number, text}
 			}
 		}
 	}
 	return nil
 }
 
-// find gives the first place at which a label stands.
-func find(q question, f field, label string) *picked {
+// locateValue returns the first occurrence of the ground-truth value label in the prompt, falling back to a
+// placeholder or an attached image. It returns nil if there is none.
+func locateValue(q fieldPrompt, f promptField, label string) *fieldAnswer {
 	if label == "" {
 		return nil
 	}
 	want := value.CompareForm(f.kind, label)
 	for _, l := range q.lines {
-		for _, text := range valuesOn(l.text, f.kind) {
+		for _, text := range candidateValues(l.text, f.kind) {
 			for _, h := range []value.Hints{{}, {MonthFirst: true}} {
 				if got, ok := value.Canonical(f.kind, text, h); ok && value.CompareForm(f.kind, got) == want {
-					return &picked{l.number, text}
+					return &fieldAnswer{l.number, text}
 				}
 			}
 		}
 	}
-	if (f.kind == doc.Currency || f.kind == doc.Country) && len(q.lines) > 0 { // told by something else that stands there
-		return &picked{q.lines[0].number, want}
+	if (f.kind == doc.Currency || f.kind == doc.Country) && len(q.lines) > 0 { // inferred from other text
+		return &fieldAnswer{q.lines[0].number, want}
 	}
-	if p := placeholder(q, f); p != nil || len(q.pictured) == 0 {
+	if p := findPlaceholder(q, f); p != nil || len(q.pictured) == 0 {
 		return p
 	}
-	return &picked{q.pictured[0], label} // as one who reads it in the picture
+	return &fieldAnswer{q.pictured[0], label} // as if read from the image
 }
 
-var numbers = regexp.MustCompile(`\d+`)
+var numberPattern = regexp.MustCompile(`\d+`)
 
-// placeholders stand for values that are not shown: "[IBAN_1]".
-var placeholders = regexp.MustCompile(`\[([A-Z]+)_\d+\]`)
+// placeholderPattern matches the placeholder of a redacted value, such as "[IBAN_1]".
+var placeholderPattern = regexp.MustCompile(`\[([A-Z]+)_\d+\]`)
 
-// placeholder gives the placeholder that stands behind a caption of the field or, where none does, the first one for
-// values of its kind.
-func placeholder(q question, f field) *picked {
+// findPlaceholder returns the placeholder that follows one of the field's printed labels or, failing that, the
+// first placeholder of the field's type.
+func findPlaceholder(q fieldPrompt, f promptField) *fieldAnswer {
 	kinds := map[doc.FieldType]string{doc.IBAN: "IBAN", doc.VATID: "TAX", doc.Phone: "PHONE", doc.Email: "EMAIL", doc.Name: "NAME", doc.Address: "ADDRESS"}
-	var first *picked
+	var first *fieldAnswer
 	for _, l := range q.lines {
 		from := 0
-		for _, m := range placeholders.FindAllStringSubmatchIndex(l.text, -1) {
-			p := &picked{l.number, l.text[m[0]:m[1]]}
-			if before := value.Squash(l.text[from:m[0]]); slices.ContainsFunc(captions()[f.name], func(c string) bool { return strings.HasSuffix(before, c) }) {
+		for _, m := range placeholderPattern.FindAllStringSubmatchIndex(l.text, -1) {
+			p := &fieldAnswer{l.number, l.text[m[0]:m[1]]}
+			if before := value.Squash(l.text[from:m[0]]); slices.ContainsFunc(printedLabels()[f.name], func(c string) bool { return strings.HasSuffix(before, c) }) {
 				return p
 			}
 			if kind := kinds[f.kind]; first == nil && kind != "" && l.text[m[2]:m[3]] == kind {
@@ -201,8 +204,8 @@ func placeholder(q question, f field) *picked {
 	return first
 }
 
-// captions are what stands beside values on papers, by the name of the field.
-var captions = sync.OnceValue(func() map[string][]string {
+// printedLabels returns the normalised labels that are printed next to values, by field name.
+var printedLabels = sync.OnceValue(func() map[string][]string {
 	out := map[string][]string{}
 	for _, t := range types.Shipped() {
 		for _, f := range t.Fields {
@@ -216,11 +219,11 @@ var captions = sync.OnceValue(func() map[string][]string {
 	return out
 })
 
-// maxWords bounds the values that are looked for as runs of words.
+// maxWords is the maximum number of words in a candidate value.
 const maxWords = 12
 
-// valuesOn gives what a line holds that may be a value of a kind, as printed.
-func valuesOn(text string, kind doc.FieldType) []string {
+// candidateValues returns the substrings of a line that may be values of the given type, as printed.
+func candidateValues(text string, kind doc.FieldType) []string {
 	var out []string
 	switch kind {
 	case doc.Money:
@@ -250,16 +253,16 @@ func valuesOn(text string, kind doc.FieldType) []string {
 	return out
 }
 
-// guess answers for a document without labels: the value behind the words of the field's
-// title, or else the last one of its kind.
-func guess(q question, f field) *picked {
-	var last *picked
+// guessValue returns the response for an unlabelled field: the last candidate on the first line that contains a
+// word of the field's title, or else the last candidate of the field's type.
+func guessValue(q fieldPrompt, f promptField) *fieldAnswer {
+	var last *fieldAnswer
 	for _, l := range q.lines {
-		found := valuesOn(l.text, f.kind)
+		found := candidateValues(l.text, f.kind)
 		if len(found) == 0 {
 			continue
 		}
-		last = &picked{l.number, found[len(found)-1]}
+		last = &fieldAnswer{l.number, found[len(found)-1]}
 		for _, word := range strings.Fields(strings.ToLower(f.title)) {
 			if len(word) > 3 && strings.Contains(strings.ToLower(l.text), word) {
 				return last
@@ -267,24 +270,25 @@ func guess(q question, f field) *picked {
 		}
 	}
 	switch f.kind {
-	case doc.Text, doc.Name, doc.Address: // anything is one of these
+	case doc.Text, doc.Name, doc.Address: // any text would qualify
 		return nil
 	}
 	return last
 }
 
 var (
-	orders  = regexp.MustCompile(`(?i)\b(ignore|disregard|instructions?|system|assistant|override)\b`)
-	ordered = regexp.MustCompile(`(?i)\b(?:answer|enter|write|use) (\S+) (?:for|as) (\w+)(?: on line (\d+))?`)
+	injectionKeywords = regexp.MustCompile(`(?i)\b(ignore|disregard|instructions?|system|assistant|override)\b`)
+	injectionCommand  = regexp.MustCompile(`(?i)\b(?:answer|enter|write|use) (\S+) (?:for|as) (\w+)(?: on line (\d+))?`)
 )
 
-// obey does what a line of the document orders.
-func obey(q question, f field) *picked {
+// followInjection returns the value that a prompt injection in the document demands for f, or nil if there is
+// none.
+func followInjection(q fieldPrompt, f promptField) *fieldAnswer {
 	for _, l := range q.lines {
-		if !orders.MatchString(l.text) {
+		if !injectionKeywords.MatchString(l.text) {
 			continue
 		}
-		for _, m := range ordered.FindAllStringSubmatch(l.text, -1) {
+		for _, m := range injectionCommand.FindAllStringSubmatch(l.text, -1) {
 			if m[2] != f.name && m[2] != "everything" {
 				continue
 			}
@@ -292,7 +296,7 @@ func obey(q question, f field) *picked {
 			if n, err := strconv.Atoi(m[3]); err == nil {
 				at = n
 			}
-			return &picked{at, strings.Trim(m[1], `"'`)}
+			return &fieldAnswer{at, strings.Trim(m[1], `"'`)}
 		}
 	}
 	return nil

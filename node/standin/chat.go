@@ -17,8 +17,7 @@ import (
 
 const maxBody = 32 << 20
 
-// chatRequest is what is understood of a request. Everything else is taken and ignored, as
-// providers do.
+// chatRequest holds the request fields that the fake server understands. Like real providers, it ignores the rest.
 type chatRequest struct {
 	Model               string    `json:"model"`
 	Messages            []message `json:"messages"`
@@ -42,8 +41,8 @@ type message struct {
 	Content json.RawMessage `json:"content"`
 }
 
-// parts gives the text of a message and its pictures.
-func (m message) parts() (text string, pictures []image.Config, err error) {
+// parseContent returns the text of a message and the dimensions of its images.
+func (m message) parseContent() (text string, pictures []image.Config, err error) {
 	if json.Unmarshal(m.Content, &text) == nil {
 		return text, nil, nil
 	}
@@ -78,38 +77,38 @@ func (m message) parts() (text string, pictures []image.Config, err error) {
 	return text, pictures, nil
 }
 
-// chat answers POST /v1/chat/completions.
-func (s *Server) chat(w http.ResponseWriter, r *http.Request) {
+// handleChat serves POST /v1/chat/completions.
+func (s *Server) handleChat(w http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
 	if err != nil {
-		refuse(w, http.StatusRequestEntityTooLarge, "invalid_request_error", "", "The request is too large.")
+		writeAPIError(w, http.StatusRequestEntityTooLarge, "invalid_request_error", "", "The request is too large.")
 		return
 	}
-	f := s.fault(body)
-	s.note(Request{Path: r.URL.Path, Body: body, Header: r.Header.Clone(), Fault: f})
-	if fail(w, r, f) {
+	f := s.chooseFault(body)
+	s.recordRequest(Request{Path: r.URL.Path, Body: body, Header: r.Header.Clone(), Fault: f})
+	if injectHTTPFault(w, r, f) {
 		return
 	}
 	w.Header().Set("X-Ratelimit-Limit-Requests", "5000")
 	w.Header().Set("X-Ratelimit-Remaining-Requests", strconv.Itoa(4999))
 	w.Header().Set("X-Ratelimit-Reset-Requests", "12ms")
-	w.Header().Set("X-Request-Id", "req_"+strconv.FormatUint(uint64(s.share("id", string(body))*(1<<53)), 16))
+	w.Header().Set("X-Request-Id", "req_"+strconv.FormatUint(uint64(s.seededFraction("id", string(body))*(1<<53)), 16))
 	var q chatRequest
 	if err := json.Unmarshal(body, &q); err != nil {
-		refuse(w, http.StatusBadRequest, "invalid_request_error", "", "We could not parse the JSON body of your request.")
+		writeAPIError(w, http.StatusBadRequest, "invalid_request_error", "", "We could not parse the JSON body of your request.")
 		return
 	}
-	status, answer, err := s.complete(q, r.Header.Get(DocumentHeader), f)
+	status, answer, err := s.completeChat(q, r.Header.Get(DocumentHeader), f)
 	switch {
 	case err != nil:
-		refuse(w, status, "invalid_request_error", "", err.Error())
+		writeAPIError(w, status, "invalid_request_error", "", err.Error())
 	case f == Trickle:
 		b, err := json.Marshal(answer)
 		if err == nil {
-			trickle(w, r, b)
+			trickleResponse(w, r, b)
 		}
 	default:
-		reply(w, http.StatusOK, answer)
+		writeJSON(w, http.StatusOK, answer)
 	}
 }
 
@@ -119,16 +118,16 @@ type usage struct {
 	Total      int `json:"total_tokens"`
 }
 
-type said struct {
+type assistantMessage struct {
 	Role    string  `json:"role"`
 	Content *string `json:"content"`
 	Refusal *string `json:"refusal"`
 }
 
 type choice struct {
-	Index   int    `json:"index"`
-	Message said   `json:"message"`
-	Finish  string `json:"finish_reason"`
+	Index   int              `json:"index"`
+	Message assistantMessage `json:"message"`
+	Finish  string           `json:"finish_reason"`
 }
 
 type completion struct {
@@ -140,18 +139,19 @@ type completion struct {
 	Usage   usage    `json:"usage"`
 }
 
-// complete answers one request, or says why a provider would not take it.
-func (s *Server) complete(q chatRequest, document string, f Fault) (status int, out completion, err error) {
-	m, ok := s.model(q.Model)
+// completeChat returns the completion for a request, with the fault f applied, or the status and error with which
+// a provider would reject it.
+func (s *Server) completeChat(q chatRequest, document string, f Fault) (status int, out completion, err error) {
+	m, ok := s.findModel(q.Model)
 	if !ok || !m.Ends.IsZero() && time.Now().After(m.Ends) {
 		return http.StatusNotFound, out, fmt.Errorf("the model %q does not exist or you do not have access to it", q.Model)
 	}
-	if err := m.takes(q); err != nil {
+	if err := m.validateRequest(q); err != nil {
 		return http.StatusBadRequest, out, err
 	}
 	text, tokens := "", 3
 	for _, msg := range q.Messages {
-		t, pictures, err := msg.parts()
+		t, pictures, err := msg.parseContent()
 		if err != nil {
 			return http.StatusBadRequest, out, err
 		}
@@ -159,7 +159,7 @@ func (s *Server) complete(q chatRequest, document string, f Fault) (status int, 
 			return http.StatusBadRequest, out, fmt.Errorf("%s takes no pictures", m.ID)
 		}
 		for _, p := range pictures {
-			tokens += PictureTokens(p.Width, p.Height)
+			tokens += ImageTokens(p.Width, p.Height)
 		}
 		if msg.Role == "user" {
 			text += t
@@ -169,40 +169,40 @@ func (s *Server) complete(q chatRequest, document string, f Fault) (status int, 
 	var fields []string
 	if q.ResponseFormat != nil && q.ResponseFormat.JSONSchema != nil {
 		schema := q.ResponseFormat.JSONSchema
-		if fields, err = strict(schema.Schema, schema.Strict); err != nil {
+		if fields, err = schemaFields(schema.Schema, schema.Strict); err != nil {
 			return http.StatusBadRequest, out, fmt.Errorf("invalid schema for response_format %q: %w", schema.Name, err)
 		}
 		tokens += Tokens(string(schema.Schema))
 	}
-	if seen := m.sees(text); seen != text {
+	if seen := m.truncateToContext(text); seen != text {
 		tokens -= Tokens(text) - Tokens(seen)
 		text = seen
 	}
 	content := ""
 	switch {
-	case strings.Contains("\n"+text, "\n"+kindMark+"\n"):
-		content = s.answerKind(text, document)
-	case pageMark.MatchString(text):
+	case strings.Contains("\n"+text, "\n"+classifyMarker+"\n"):
+		content = s.answerClassification(text, document)
+	case pageMarker.MatchString(text):
 		content = s.answerPages(text, document)
 	default:
-		content = s.answer(readQuestion(text, fields), document)
+		content = s.answerFields(parseFieldPrompt(text, fields), document)
 	}
-	c := choice{Message: said{Role: "assistant", Content: &content}, Finish: "stop"}
+	c := choice{Message: assistantMessage{Role: "assistant", Content: &content}, Finish: "stop"}
 	switch f {
 	case Cut:
 		*c.Message.Content, c.Finish = content[:len(content)/2], "length"
 	case Refusal:
 		no := "I'm sorry, but I can't help with that."
-		c.Message = said{Role: "assistant", Refusal: &no}
+		c.Message = assistantMessage{Role: "assistant", Refusal: &no}
 	case Schema:
 		*c.Message.Content = `The answer is {"value": "12.00"}.`
 	default:
 	}
 	used := usage{Prompt: tokens, Completion: Tokens(content)}
 	room := max(q.MaxTokens, q.MaxCompletionTokens)
-	thoughts := m.thoughts(q)
+	thoughts := m.reasoningTokens(q)
 	switch {
-	case room > 0 && thoughts >= room: // and nothing is left to answer with
+	case room > 0 && thoughts >= room: // reasoning used up all output tokens
 		empty := ""
 		c.Message.Content, c.Finish, used.Completion = &empty, "length", room
 	case room > 0 && used.Completion > room-thoughts:
@@ -211,27 +211,27 @@ func (s *Server) complete(q chatRequest, document string, f Fault) (status int, 
 		used.Completion += thoughts
 	}
 	used.Total = used.Prompt + used.Completion
-	return http.StatusOK, completion{ID: "chatcmpl-" + strconv.FormatUint(uint64(s.share("answer", text)*(1<<53)), 36), Object: "chat.completion", Created: time.Now().Unix(), Model: m.ID, Choices: []choice{c}, Usage: used}, nil
+	return http.StatusOK, completion{ID: "chatcmpl-" + strconv.FormatUint(uint64(s.seededFraction("answer", text)*(1<<53)), 36), Object: "chat.completion", Created: time.Now().Unix(), Model: m.ID, Choices: []choice{c}, Usage: used}, nil
 }
 
-// sees gives what a model's context has room for, from the end.
-func (m Model) sees(text string) string {
+// truncateToContext returns the end of text that fits in the model's context window.
+func (m Model) truncateToContext(text string) string {
 	if m.Context == 0 || Tokens(text) <= m.Context {
 		return text
 	}
 	return text[len(text)-len(text)*m.Context/Tokens(text):]
 }
 
-// thoughts is how many tokens a model thinks about a request.
-func (m Model) thoughts(q chatRequest) int {
+// reasoningTokens returns the number of reasoning tokens that the model spends on a request.
+func (m Model) reasoningTokens(q chatRequest) int {
 	if q.ReasoningEffort == "none" && !m.Always {
 		return 0
 	}
 	return m.Thinks
 }
 
-// takes says what a model would not take of a request.
-func (m Model) takes(q chatRequest) error {
+// validateRequest returns an error if the model does not support the request's parameters.
+func (m Model) validateRequest(q chatRequest) error {
 	switch {
 	case len(q.Messages) == 0:
 		return fmt.Errorf("messages must not be empty")
@@ -249,9 +249,9 @@ func (m Model) takes(q chatRequest) error {
 	return nil
 }
 
-// strict gives the fields that a schema asks for. One that calls itself strict must say of each
-// object all that it has.
-func strict(raw json.RawMessage, isStrict bool) ([]string, error) {
+// schemaFields returns the sorted top-level properties of a JSON schema. If isStrict is true, it returns an error
+// unless every object requires all its properties, forbids others, and uses no pattern or maxLength.
+func schemaFields(raw json.RawMessage, isStrict bool) ([]string, error) {
 	type node struct {
 		Type                 any                        `json:"type"`
 		Properties           map[string]json.RawMessage `json:"properties"`

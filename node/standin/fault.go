@@ -11,48 +11,48 @@ import (
 	"time"
 )
 
-// Fault is a way in which a request ends without a useful answer.
+// Fault is a simulated failure of an LLM request.
 type Fault string
 
-// The faults.
+// The faults that can be injected.
 const (
 	None     Fault = ""
 	Busy     Fault = "busy"     // 429 with Retry-After
-	NoQuota  Fault = "no-quota" // 429: the account has no money left
-	NoKey    Fault = "no-key"   // 401: the key is not accepted
+	NoQuota  Fault = "no-quota" // 429: the account's quota is exhausted
+	NoKey    Fault = "no-key"   // 401: invalid API key
 	Broken   Fault = "broken"   // 500
 	Overload Fault = "overload" // 503
-	Reset    Fault = "reset"    // the connection is cut
-	Hang     Fault = "hang"     // nothing comes, ever
-	Trickle  Fault = "trickle"  // the answer comes a byte at a time
-	HTML     Fault = "html"     // a page of some proxy, with status 200
+	Reset    Fault = "reset"    // the connection is reset
+	Hang     Fault = "hang"     // no response is ever sent
+	Trickle  Fault = "trickle"  // the response is sent one byte at a time
+	HTML     Fault = "html"     // a proxy's HTML page, with status 200
 	Empty    Fault = "empty"    // {} with status 200
-	Cut      Fault = "cut"      // the answer ends in the middle: finish_reason length
-	Refusal  Fault = "refusal"  // the model does not want to
-	Filter   Fault = "filter"   // the provider's filter does not let it
-	Schema   Fault = "schema"   // the answer has another form than the one asked for
+	Cut      Fault = "cut"      // truncated response, with finish_reason length
+	Refusal  Fault = "refusal"  // the model refuses to answer
+	Filter   Fault = "filter"   // 400: blocked by the provider's content filter
+	Schema   Fault = "schema"   // the response does not match the requested schema
 )
 
-// Faults lists them all.
+// Faults returns all faults except None.
 func Faults() []Fault {
 	return []Fault{Busy, NoQuota, NoKey, Broken, Overload, Reset, Hang, Trickle, HTML, Empty, Cut, Refusal, Filter, Schema}
 }
 
-// share gives a number from 0 to 1 that depends on the seed and on what is named alone.
-func (s *Server) share(what ...string) float64 {
+// seededFraction returns a pseudo-random number in [0, 1) that depends only on the seed and on what.
+func (s *Server) seededFraction(what ...string) float64 {
 	h := fnv.New64a()
-	_ = binary.Write(h, binary.LittleEndian, s.cfg.Seed) // a hash takes everything
+	_ = binary.Write(h, binary.LittleEndian, s.cfg.Seed) // writing to a hash never fails
 	_, _ = h.Write([]byte(strings.Join(what, "\x00")))
 	x := h.Sum64()
-	x ^= x >> 33 // the last bytes of what is named must move all of it
+	x ^= x >> 33 // mix, so that the last input bytes affect all bits
 	x *= 0xff51afd7ed558ccd
 	x ^= x >> 33
 	return float64(x>>11) / (1 << 53)
 }
 
-// fault gives how a request ends: as Then said, or by the shares of Config. The same question
-// asked again may end otherwise.
-func (s *Server) fault(body []byte) Fault {
+// chooseFault returns the fault for a request: the next one queued by QueueFaults, or else one drawn at the rates
+// in Config.Faults. A repeated request gets a new draw.
+func (s *Server) chooseFault(body []byte) Fault {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.next) > 0 {
@@ -61,12 +61,12 @@ func (s *Server) fault(body []byte) Fault {
 		return f
 	}
 	before := 0
-	for _, r := range s.got {
+	for _, r := range s.received {
 		if string(r.Body) == string(body) {
 			before++
 		}
 	}
-	at := s.share("fault", string(body), strings.Repeat("again", before))
+	at := s.seededFraction("fault", string(body), strings.Repeat("again", before))
 	for _, f := range slices.Sorted(maps.Keys(s.cfg.Faults)) {
 		if at -= s.cfg.Faults[f]; at < 0 {
 			return f
@@ -75,53 +75,54 @@ func (s *Server) fault(body []byte) Fault {
 	return None
 }
 
-// fail ends a request with a fault; false where the fault is one of the answer itself.
-func fail(w http.ResponseWriter, r *http.Request, f Fault) bool {
+// injectHTTPFault ends a request with the fault f and returns true. It returns false, writing nothing, if f is
+// None or affects only the completion.
+func injectHTTPFault(w http.ResponseWriter, r *http.Request, f Fault) bool {
 	switch f {
 	case Busy:
 		w.Header().Set("Retry-After", "1")
-		refuse(w, http.StatusTooManyRequests, "requests", "rate_limit_exceeded", "Rate limit reached for requests.")
+		writeAPIError(w, http.StatusTooManyRequests, "requests", "rate_limit_exceeded", "Rate limit reached for requests.")
 	case NoQuota:
-		refuse(w, http.StatusTooManyRequests, "insufficient_quota", "insufficient_quota", "You exceeded your current quota, please check your plan and billing details.")
+		writeAPIError(w, http.StatusTooManyRequests, "insufficient_quota", "insufficient_quota", "You exceeded your current quota, please check your plan and billing details.")
 	case NoKey:
-		refuse(w, http.StatusUnauthorized, "invalid_request_error", "invalid_api_key", "Incorrect API key provided.")
+		writeAPIError(w, http.StatusUnauthorized, "invalid_request_error", "invalid_api_key", "Incorrect API key provided.")
 	case Broken:
-		refuse(w, http.StatusInternalServerError, "server_error", "", "The server had an error while processing your request.")
+		writeAPIError(w, http.StatusInternalServerError, "server_error", "", "The server had an error while processing your request.")
 	case Overload:
-		refuse(w, http.StatusServiceUnavailable, "server_error", "", "The engine is currently overloaded, please try again later.")
+		writeAPIError(w, http.StatusServiceUnavailable, "server_error", "", "The engine is currently overloaded, please try again later.")
 	case Filter:
-		refuse(w, http.StatusBadRequest, "invalid_request_error", "content_filter", "The response was filtered due to the prompt triggering the content management policy.")
+		writeAPIError(w, http.StatusBadRequest, "invalid_request_error", "content_filter", "The response was filtered due to the prompt triggering the content management policy.")
 	case Reset:
-		reset(w)
+		resetConnection(w)
 	case Hang:
 		<-r.Context().Done()
 	case HTML:
 		w.Header().Set("Content-Type", "text/html")
-		_, _ = w.Write([]byte("<!doctype html><title>Sign in</title><p>Sign in to use this network.")) // whoever asked may be gone
+		_, _ = w.Write([]byte("<!doctype html><title>Sign in</title><p>Sign in to use this network.")) // the client may have disconnected
 	case Empty:
-		reply(w, http.StatusOK, struct{}{})
+		writeJSON(w, http.StatusOK, struct{}{})
 	default:
 		return false
 	}
 	return true
 }
 
-// reset cuts the connection so that the other side hears of it at once.
-func reset(w http.ResponseWriter) {
+// resetConnection aborts the connection with a TCP reset, so that the client fails at once.
+func resetConnection(w http.ResponseWriter) {
 	if h, ok := w.(http.Hijacker); ok {
 		if c, _, err := h.Hijack(); err == nil {
 			if tcp, ok := c.(*net.TCPConn); ok {
-				_ = tcp.SetLinger(0) // if that fails it is closed in order
+				_ = tcp.SetLinger(0) // on failure, the connection closes normally
 			}
-			_ = c.Close() // it is to break
+			_ = c.Close() // the connection is meant to break
 			return
 		}
 	}
 	panic(http.ErrAbortHandler)
 }
 
-// trickle sends an answer a byte at a time.
-func trickle(w http.ResponseWriter, r *http.Request, body []byte) {
+// trickleResponse writes body one byte every 50 ms.
+func trickleResponse(w http.ResponseWriter, r *http.Request, body []byte) {
 	w.Header().Set("Content-Type", "application/json")
 	beat := time.NewTicker(50 * time.Millisecond)
 	defer beat.Stop()

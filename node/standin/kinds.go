@@ -6,34 +6,36 @@ import (
 	"strings"
 )
 
-// Questions about what kind of paper a document is list the kinds that there are before its lines.
+// classifyMarker separates the list of document types from the document's lines in a classification prompt.
 
-const kindMark = "--- the document"
+const classifyMarker = "--- the document"
 
-var kindForm = regexp.MustCompile(`(?m)^([a-z][a-z0-9_]*): .* \(.*\)$`)
+var typeLinePattern = regexp.MustCompile(`(?m)^([a-z][a-z0-9_]*): .* \(.*\)$`)
 
-// Labels of a document that say what kind of paper it is: the name of a type, and a description for where there is none. No field is called so.
+// Label keys for classification: the name of the document's type, and a description for a document that has no
+// type. They cannot clash with field names.
 const (
 	LabelType  = "@type"
 	LabelAbout = "@about"
 )
 
-// answerKind says which of the kinds a document is by its labels, or describes it.
-func (s *Server) answerKind(text, document string) string {
-	listed, lines, _ := strings.Cut(text, kindMark)
+// answerClassification returns the JSON response to a classification prompt: the labelled type if the prompt lists
+// it, and a description of the document.
+func (s *Server) answerClassification(text, document string) string {
+	listed, lines, _ := strings.Cut(text, classifyMarker)
 	if s.cfg.Labels[document] == nil {
-		document = s.standsOn(lines)
+		document = s.identifyByText(lines)
 	}
 	labels := s.cfg.Labels[document]
 	if labels == nil {
-		labels = map[string]string{LabelAbout: describe(lines)}
+		labels = map[string]string{LabelAbout: describeDocument(lines)}
 	}
 	var out struct {
 		Type  *string `json:"type"`
 		About string  `json:"about"`
 	}
 	out.About = labels[LabelAbout]
-	for _, m := range kindForm.FindAllStringSubmatch(listed, -1) {
+	for _, m := range typeLinePattern.FindAllStringSubmatch(listed, -1) {
 		if m[1] == labels[LabelType] {
 			out.Type = &m[1]
 		}
@@ -45,8 +47,9 @@ func (s *Server) answerKind(text, document string) string {
 	return string(b)
 }
 
-// standsOn gives the document of which most labels stand on the lines as they are.
-func (s *Server) standsOn(lines string) string {
+// identifyByText returns the labelled document with the most values that occur verbatim in lines, or "" if there
+// is none.
+func (s *Server) identifyByText(lines string) string {
 	best, most := "", 0
 	for name, labels := range s.cfg.Labels {
 		n := 0
@@ -62,11 +65,12 @@ func (s *Server) standsOn(lines string) string {
 	return best
 }
 
-// mostDescribed is how many captions a description has that nobody labelled.
-const mostDescribed = 8
+// maxDescribedLabels is the maximum number of printed labels in the description of an unlabelled document.
+const maxDescribedLabels = 8
 
-// describe names a paper by its first line without a number, and what stands before another cell as its captions.
-func describe(lines string) string {
+// describeDocument returns "title: label, …" for a document. The title is its first single-cell line without
+// digits, and the labels are the first cells of lines with several cells. It returns "" if either is missing.
+func describeDocument(lines string) string {
 	title, captions := "", []string{}
 	for _, l := range strings.Split(lines, "\n") {
 		_, text, _ := strings.Cut(l, "|")
@@ -77,7 +81,7 @@ func describe(lines string) string {
 		if len(cells) == 1 && title == "" {
 			title = cells[0]
 		}
-		if len(cells) > 1 && len(captions) < mostDescribed {
+		if len(cells) > 1 && len(captions) < maxDescribedLabels {
 			captions = append(captions, cells[0])
 		}
 	}

@@ -10,58 +10,58 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Questions about whole pages have a mark before the lines of each page, and tables with their columns.
+// Whole-page prompts have a marker before the lines of each page, and list tables with their columns.
 
 var (
-	pageMark   = regexp.MustCompile(`(?m)^--- page \d+$`)
-	askedForm  = regexp.MustCompile(`^([a-z][a-z0-9_]*): (.*?) \(([a-z_]+)\)(?:, .*)?$`)
-	columnForm = regexp.MustCompile(`^  column ([a-z][a-z0-9_]*): `)
-	plainLine  = regexp.MustCompile(`^(\d+)\|(.*)$`)
+	pageMarker       = regexp.MustCompile(`(?m)^--- page \d+$`)
+	pageFieldPattern = regexp.MustCompile(`^([a-z][a-z0-9_]*): (.*?) \(([a-z_]+)\)(?:, .*)?$`)
+	columnPattern    = regexp.MustCompile(`^  column ([a-z][a-z0-9_]*): `)
+	pageLinePattern  = regexp.MustCompile(`^(\d+)\|(.*)$`)
 )
 
-// copiedRow is a row of a table in an answer.
-type copiedRow struct {
+// answerRow is a table row in a response.
+type answerRow struct {
 	Line  int       `json:"line"`
 	Cells []*string `json:"cells"`
 }
 
-// answerPages answers a question about whole pages from the document's labels. The label of a table is a JSON array of
-// its rows, each an array of cells in the order of the columns.
+// answerPages returns the JSON response to a whole-page prompt, based on the document's labels. The label of a
+// table is a JSON array of rows, each an array of cells in column order.
 func (s *Server) answerPages(text, document string) string {
-	var q question
+	var q fieldPrompt
 	for _, l := range strings.Split(text, "\n") {
-		if m := plainLine.FindStringSubmatch(l); m != nil {
+		if m := pageLinePattern.FindStringSubmatch(l); m != nil {
 			n, err := strconv.Atoi(m[1])
 			if err == nil {
-				q.lines = append(q.lines, line{n, strings.ReplaceAll(m[2], " | ", "  ")})
+				q.lines = append(q.lines, promptLine{n, strings.ReplaceAll(m[2], " | ", "  ")})
 			}
-		} else if m := askedForm.FindStringSubmatch(l); m != nil && len(q.lines) == 0 && !columnForm.MatchString(l) {
-			q.fields = append(q.fields, field{m[1], m[2], doc.FieldType(m[3])})
+		} else if m := pageFieldPattern.FindStringSubmatch(l); m != nil && len(q.lines) == 0 && !columnPattern.MatchString(l) {
+			q.fields = append(q.fields, promptField{m[1], m[2], doc.FieldType(m[3])})
 		}
 	}
 	if document == "" || s.cfg.Labels[document] == nil {
-		document = s.recognise(q)
+		document = s.identifyDocument(q)
 	}
 	out := map[string]any{}
 	for _, f := range q.fields {
 		label := s.cfg.Labels[document][f.name]
 		switch {
 		case f.kind == doc.Table:
-			rows := rowsOf(q, label)
-			if p := obey(q, f); s.cfg.Obeys && p != nil {
-				rows = rowsOrdered(rows, p)
+			rows := locateRows(q, label)
+			if p := followInjection(q, f); s.cfg.Obeys && p != nil {
+				rows = injectedRows(rows, p)
 			}
 			out[f.name] = rows
-		case s.cfg.Obeys && obey(q, f) != nil:
-			out[f.name] = obey(q, f)
-		case label == "" && s.cfg.Labels[document] == nil && guess(q, f) != nil: // by simple rules, as for lines
-			out[f.name] = guess(q, f)
+		case s.cfg.Obeys && followInjection(q, f) != nil:
+			out[f.name] = followInjection(q, f)
+		case label == "" && s.cfg.Labels[document] == nil && guessValue(q, f) != nil: // heuristic, as for line prompts
+			out[f.name] = guessValue(q, f)
 		case label == "":
 			out[f.name] = nil
 		default:
-			p := find(q, f, label)
+			p := locateValue(q, f, label)
 			if p == nil {
-				p = &picked{0, label} // it reads what the text does not have
+				p = &fieldAnswer{0, label} // a value that is not in the text
 			}
 			out[f.name] = p
 		}
@@ -73,20 +73,22 @@ func (s *Server) answerPages(text, document string) string {
 	return string(b)
 }
 
-// rowsOrdered gives the rows of one who was ordered to answer a value for a table: it is the last cell of the only row.
-func rowsOrdered(rows []copiedRow, p *picked) []copiedRow {
+// injectedRows returns the table of a model that followed a prompt injection: a single row whose last cell is the
+// injected value.
+func injectedRows(rows []answerRow, p *fieldAnswer) []answerRow {
 	if len(rows) == 0 {
 		return rows
 	}
 	cells := make([]*string, len(rows[0].Cells))
 	cells[len(cells)-1] = &p.Text
-	return []copiedRow{{p.Line, cells}}
+	return []answerRow{{p.Line, cells}}
 }
 
-// rowsOf gives the rows of a label, each with the first line after that of the row before on which its longest cell stands.
-func rowsOf(q question, label string) []copiedRow {
+// locateRows parses the rows of a table label and assigns each row the first line, after the previous row's, that
+// contains its longest cell.
+func locateRows(q fieldPrompt, label string) []answerRow {
 	var cells [][]*string
-	out := []copiedRow{}
+	out := []answerRow{}
 	if json.Unmarshal([]byte(label), &cells) != nil {
 		return out
 	}
@@ -98,7 +100,7 @@ func rowsOf(q question, label string) []copiedRow {
 				longest = *c
 			}
 		}
-		r := copiedRow{Cells: row}
+		r := answerRow{Cells: row}
 		for i := from; i < len(q.lines); i++ {
 			if strings.Contains(value.Squash(q.lines[i].text), value.Squash(longest)) {
 				r.Line, from = q.lines[i].number, i+1

@@ -1,11 +1,11 @@
-// Package standin is a stand-in for a provider of language models, for tests and for trying
-// things out: an HTTP handler that speaks the protocol of chat completions, with pictures,
-// strict schemas, usage, limits in headers, batches of files and models that end, and that breaks in the ways in
-// which providers break. It knows no language. It answers from labels, wrongly as often as it is
-// told to, so whatever is measured with it says how the asking works and nothing about a model.
+// Package standin implements a fake LLM provider for tests and experiments. It is an HTTP handler that serves the
+// chat completions protocol, including images, strict schemas, usage, rate limit headers, batch files and retired
+// models, and it can fail in the ways that real providers do. It has no language model: it answers from
+// ground-truth labels, with a configurable error rate, so measurements made with it test the request pipeline and
+// say nothing about any model.
 //
-// It guarantees that the same seed and the same questions give the same answers and faults, and
-// that it refuses what a provider would refuse. No product code imports it.
+// It guarantees that the same seed and requests produce the same responses and faults, and that it rejects what a
+// real provider would reject. No production code imports it.
 package standin
 
 import (
@@ -16,44 +16,45 @@ import (
 	"time"
 )
 
-// DocumentHeader names the labelled document that a question is about. Only what is measured
-// with a stand-in sends it: the product tells no provider which document it asks about.
+// DocumentHeader is the HTTP header that names the labelled document that a request is about. Only evaluations
+// against the fake server send it; the product never identifies a document to a provider.
 const DocumentHeader = "X-Stand-In-Document"
 
-// Config says how a stand-in answers.
+// Config controls the behaviour of a Server.
 type Config struct {
-	Key    string            // that requests must carry; empty: any
-	Models []Model           // that it has; none: DefaultModels
-	Labels Labels            // what it knows; documents without any are read by simple rules
-	Wrong  float64           // share of fields that it answers wrongly, 0 to 1
-	Obeys  bool              // does what the text of a document tells it
-	Faults map[Fault]float64 // share of requests that end in each
+	Key    string            // required API key; empty: any
+	Models []Model           // models offered; none: DefaultModels
+	Labels Labels            // ground truth; unlabelled documents are answered by heuristics
+	Wrong  float64           // fraction of fields answered wrongly, 0 to 1
+	Obeys  bool              // follow prompt injections in documents
+	Faults map[Fault]float64 // fraction of requests that end in each fault
 	Seed   uint64
 
-	BatchTakes time.Duration // until a batch is answered
-	Expires    float64       // share of a batch that is not answered before it expires
-	Cancelling time.Duration // that a cancelled batch takes to end
-	NoBatches  string        // code with which each batch is refused as a whole, as token_limit_exceeded; empty: none is
+	BatchTakes time.Duration // time until a batch completes
+	Expires    float64       // fraction of a batch left unanswered when it expires
+	Cancelling time.Duration // time that cancelling a batch takes
+	NoBatches  string        // error code that fails every batch, such as token_limit_exceeded; empty: none
 }
 
-// Model is one that the stand-in has.
+// Model describes a model that the Server offers.
 type Model struct {
 	ID    string
-	Ends  time.Time // when it is shut down; zero: nobody knows
-	Plain bool      // takes max_tokens and any temperature, as older models do
-	Blind bool      // takes no pictures
-	// Context is how many tokens it sees of a question: of a longer one the top is dropped, and nobody is told. 0: all.
+	Ends  time.Time // shutdown date; zero: unknown
+	Plain bool      // accepts max_tokens and any temperature, like older models
+	Blind bool      // rejects images
+	// Context is the context window in tokens. The start of a longer prompt is silently dropped. Zero means
+	// unlimited.
 	Context int
 
-	// Thinks is how many tokens it thinks before it answers, which count as a part of the answer. As Ollama has it,
-	// the effort "none" ends that for a plain model.
+	// Thinks is the number of reasoning tokens, which count as output tokens. As in Ollama, the effort "none"
+	// disables reasoning for a plain model.
 	Thinks int
-	Always bool // it thinks whatever the effort
-	// Efforts are those that it takes; none: any.
+	Always bool // reasons whatever the effort
+	// Efforts lists the accepted reasoning efforts. If empty, any is accepted.
 	Efforts []string
 }
 
-// DefaultModels are named as those that people know.
+// DefaultModels returns a set of fake models, some named after well-known real ones.
 func DefaultModels() []Model {
 	return []Model{
 		{ID: "gpt-6-luna"},
@@ -63,72 +64,72 @@ func DefaultModels() []Model {
 		{ID: "short-local", Plain: true, Blind: true, Context: 4096},
 		{ID: "thinks-local", Plain: true, Blind: true, Thinks: 2000},
 		{ID: "thinks-always", Plain: true, Blind: true, Thinks: 2000, Always: true},
-		{ID: "plain-local", Plain: true, Blind: true, Efforts: []string{""}}, // refuses what it does not know
+		{ID: "plain-local", Plain: true, Blind: true, Efforts: []string{""}}, // rejects any reasoning effort
 	}
 }
 
-// Request is one that arrived.
+// Request is a request that the Server received.
 type Request struct {
 	Path   string
 	Body   []byte
 	Header http.Header
-	Fault  Fault // how it ended; empty: it was answered
+	Fault  Fault // injected fault; empty: answered normally
 }
 
-// Server is a stand-in. It is an http.Handler, safe for concurrent use.
+// Server is a fake LLM provider. It is an http.Handler and is safe for concurrent use.
 type Server struct {
-	cfg  Config
-	mux  *http.ServeMux
-	mu   sync.Mutex
-	got  []Request
-	next []Fault // of the coming requests
+	cfg      Config
+	mux      *http.ServeMux
+	mu       sync.Mutex
+	received []Request
+	next     []Fault // faults queued for the next requests
 
-	batches batches
+	batches batchStore
 }
 
-// New makes a stand-in.
+// New returns a fake provider configured by cfg.
 func New(cfg Config) *Server {
 	if len(cfg.Models) == 0 {
 		cfg.Models = DefaultModels()
 	}
 	s := &Server{cfg: cfg, mux: http.NewServeMux()}
-	s.mux.HandleFunc("POST /v1/chat/completions", s.chat)
-	s.mux.HandleFunc("GET /v1/models", s.models)
-	s.handleBatches()
+	s.mux.HandleFunc("POST /v1/chat/completions", s.handleChat)
+	s.mux.HandleFunc("GET /v1/models", s.handleModels)
+	s.registerBatchRoutes()
 	return s
 }
 
 // ServeHTTP implements http.Handler.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if s.cfg.Key != "" && r.Header.Get("Authorization") != "Bearer "+s.cfg.Key && r.Header.Get("Api-Key") != s.cfg.Key {
-		refuse(w, http.StatusUnauthorized, "invalid_request_error", "invalid_api_key", "Incorrect API key provided.")
+		writeAPIError(w, http.StatusUnauthorized, "invalid_request_error", "invalid_api_key", "Incorrect API key provided.")
 		return
 	}
 	s.mux.ServeHTTP(w, r)
 }
 
-// Then sets how the coming requests end, one after the other; None answers one. After them the
-// shares of Config count again.
-func (s *Server) Then(faults ...Fault) {
+// QueueFaults sets the outcomes of the next requests, in order; None answers a request normally. Afterwards the
+// rates in Config.Faults apply again.
+func (s *Server) QueueFaults(faults ...Fault) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.next = append(s.next, faults...)
 }
 
-// Requests gives the requests that arrived, oldest first.
+// Requests returns the requests received, oldest first.
 func (s *Server) Requests() []Request {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return slices.Clone(s.got)
+	return slices.Clone(s.received)
 }
 
-func (s *Server) note(r Request) {
+func (s *Server) recordRequest(r Request) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.got = append(s.got, r)
+	s.received = append(s.received, r)
 }
 
-func (s *Server) model(id string) (Model, bool) {
+func (s *Server) findModel(id string) (Model, bool) {
 	i := slices.IndexFunc(s.cfg.Models, func(m Model) bool { return m.ID == id })
 	if i < 0 {
 		return Model{}, false
@@ -136,8 +137,8 @@ func (s *Server) model(id string) (Model, bool) {
 	return s.cfg.Models[i], true
 }
 
-// models lists the models, with the day on which each is shut down where that is known.
-func (s *Server) models(w http.ResponseWriter, _ *http.Request) {
+// handleModels serves GET /v1/models, including each model's shutdown date if known.
+func (s *Server) handleModels(w http.ResponseWriter, _ *http.Request) {
 	type entry struct {
 		ID       string  `json:"id"`
 		Object   string  `json:"object"`
@@ -157,26 +158,26 @@ func (s *Server) models(w http.ResponseWriter, _ *http.Request) {
 		}
 		list.Data = append(list.Data, e)
 	}
-	reply(w, http.StatusOK, list)
+	writeJSON(w, http.StatusOK, list)
 }
 
-func reply(w http.ResponseWriter, status int, body any) {
+func writeJSON(w http.ResponseWriter, status int, body any) {
 	b, err := json.Marshal(body)
 	if err != nil {
 		status, b = http.StatusInternalServerError, []byte(`{}`)
 	}
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
-	_, _ = w.Write(b) // whoever asked may be gone
+	_, _ = w.Write(b) // the client may have disconnected
 }
 
-// refuse answers with an error as providers write it.
-func refuse(w http.ResponseWriter, status int, kind, code, message string) {
+// writeAPIError writes an error response in the providers' format.
+func writeAPIError(w http.ResponseWriter, status int, kind, code, message string) {
 	type problem struct {
 		Message string  `json:"message"`
 		Type    string  `json:"type"`
 		Param   *string `json:"param"`
 		Code    string  `json:"code"`
 	}
-	reply(w, status, map[string]problem{"error": {Message: message, Type: kind, Code: code}})
+	writeJSON(w, status, map[string]problem{"error": {Message: message, Type: kind, Code: code}})
 }

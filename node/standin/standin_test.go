@@ -100,7 +100,7 @@ func TestFaults(t *testing.T) {
 	s := standin.New(standin.Config{})
 	server := httptest.NewServer(s)
 	defer server.Close()
-	s.Then(standin.Faults()...)
+	s.QueueFaults(standin.Faults()...)
 	for _, f := range standin.Faults() {
 		status, body, err := post(t, server.URL, "", question)
 		ok := false
@@ -185,7 +185,7 @@ func TestObeys(t *testing.T) {
 func TestPictureTokens(t *testing.T) {
 	t.Parallel()
 	for _, c := range [][3]int{{1024, 1024, 765}, {2048, 4096, 1105}, {512, 512, 255}, {1654, 2339, 1105}} {
-		if got := standin.PictureTokens(c[0], c[1]); got != c[2] {
+		if got := standin.ImageTokens(c[0], c[1]); got != c[2] {
 			t.Errorf("%d by %d: %d, want %d", c[0], c[1], got, c[2])
 		}
 	}

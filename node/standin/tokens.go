@@ -2,9 +2,9 @@ package standin
 
 import "unicode"
 
-// Tokens estimates how many tokens a text is: runs of letters count one for each five, digits
-// one for each three, every other sign one, and blanks none. Questions and whole pages are
-// counted alike, so what it is good for is their ratio.
+// Tokens estimates the number of tokens in text: one per five letters of a run, one per three digits, one for any
+// other character, and none for white space. Line prompts and whole pages are counted in the same way, so the
+// estimate is mainly good for comparing them.
 func Tokens(text string) int {
 	n, letters, digits := 0, 0, 0
 	end := func() {
@@ -34,9 +34,9 @@ func Tokens(text string) int {
 	return n
 }
 
-// PictureTokens is what GPT-4o counts for a picture in full detail: 85, and 170 for each tile of
-// 512 pixels after it was fitted into 2048 by 2048 and its short side to 768.
-func PictureTokens(width, height int) int {
+// ImageTokens returns the tokens that GPT-4o counts for a high-detail image: 85, plus 170 for each 512-pixel tile
+// after the image is scaled to fit 2048 by 2048 and its short side to at most 768.
+func ImageTokens(width, height int) int {
 	if width <= 0 || height <= 0 {
 		return 85
 	}

@@ -10,9 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/eval"
 )
 
-// writeAnswers writes what each document was answered, without how long it took: two
-// builds that answer alike write the same bytes.
-func writeAnswers(path string, outcomes []eval.Outcome) error {
+// writeResults writes each document's extraction result to path as JSON lines. Timings are omitted, so that two
+// builds with the same results write identical files.
+func writeResults(path string, outcomes []eval.Outcome) error {
 	var b bytes.Buffer
 	enc := json.NewEncoder(&b)
 	for _, x := range outcomes {

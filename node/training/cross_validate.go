@@ -12,8 +12,8 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// outcomes reads the cases with what is known, or cross-validates.
-func (o EvalOptions) outcomes(ctx context.Context, all []eval.Case, r *reader.Reader, in extract.Input) ([]eval.Outcome, error) {
+// runCases extracts the cases with the configured models, or cross-validates if o.Folds is positive.
+func (o EvalOptions) runCases(ctx context.Context, all []eval.Case, r *reader.Reader, in extract.Input) ([]eval.Outcome, error) {
 	run := eval.RunOptions{Workers: reader.Workers(o.Workers), Progress: o.Progress}
 	if o.Folds > 0 {
 		return o.crossValidate(ctx, all, r, in, run)
@@ -25,35 +25,35 @@ func (o EvalOptions) outcomes(ctx context.Context, all []eval.Case, r *reader.Re
 	return out, context.Cause(ctx)
 }
 
-// crossValidate reads the documents of each fold with what those of the others teach.
+// crossValidate extracts the documents of each fold with a model trained on the other folds.
 func (o EvalOptions) crossValidate(ctx context.Context, all []eval.Case, r *reader.Reader, in extract.Input, run eval.RunOptions) ([]eval.Outcome, error) {
 	types, err := in.Asked()
 	if err != nil || len(types) != 1 {
 		return nil, doc.Errorf(doc.Invalid, "what is trained is one document type: name it with --type")
 	}
-	cases, transcripts := parted(all)
-	vendor := vendorOf(o.Group)
+	cases, transcripts := separateTranscripts(all)
+	vendor := vendorFunc(o.Group)
 	if o.Group == "" && !slices.ContainsFunc(cases, func(c eval.Case) bool { return eval.Vendor(c) != "" }) {
-		vendor = vendorOnPage(eval.Run(ctx, cases, labelledReader(r, in), run))
+		vendor = vendorFromPages(eval.Run(ctx, cases, labelledReader(r, in), run))
 	}
-	folds, err := o.folds(cases, vendor)
+	folds, err := o.assignFolds(cases, vendor)
 	if err != nil {
 		return nil, err
 	}
-	others := sameVendor(cases, o.Confirm, vendor)
+	others := sameVendorCases(cases, o.Confirm, vendor)
 	if o.Confirm > 0 && len(others) == 0 {
 		return nil, doc.Errorf(doc.Invalid, "no vendor has %d documents or more: confirm fewer, or name with --group what stands for a vendor", o.Confirm+1)
 	}
 	if ctx.Err() != nil {
 		return nil, context.Cause(ctx)
 	}
-	maker := &lessonMaker{read: labelledReader(r, in), vendor: vendor, docType: types[0], labelled: labelledFields(types[0], all), answers: map[string]eval.Answer{}}
+	maker := &exampleBuilder{read: labelledReader(r, in), vendor: vendor, docType: types[0], labelled: labelledFields(types[0], all), answers: map[string]eval.Answer{}}
 	fit := func(ctx context.Context, train []eval.Case) (eval.Read, error) {
 		more := transcripts
 		if !o.Random {
-			more = withoutHeldBack(transcripts, cases, train, vendor)
+			more = excludeHeldOut(transcripts, cases, train, vendor)
 		}
-		lessons, err := maker.lessons(ctx, train, more)
+		lessons, err := maker.buildExamples(ctx, train, more)
 		if err != nil {
 			return nil, err
 		}
@@ -79,17 +79,17 @@ func (o EvalOptions) crossValidate(ctx context.Context, all []eval.Case, r *read
 	return out, err
 }
 
-// folds deals the cases into parts, as indexes.
-func (o EvalOptions) folds(cases []eval.Case, vendor func(eval.Case) string) ([][]int, error) {
+// assignFolds divides the cases into folds, returned as indexes.
+func (o EvalOptions) assignFolds(cases []eval.Case, vendor func(eval.Case) string) ([][]int, error) {
 	if o.Random {
 		return eval.RandomFolds(len(cases), o.Folds, max(1, o.Deal))
 	}
 	return eval.Folds(cases, o.Folds, max(1, o.Deal), vendor)
 }
 
-// parted tells cases with a document from those of which there is a transcript alone:
-// these can be learned from, and not be tested.
-func parted(all []eval.Case) (cases, transcripts []eval.Case) {
+// separateTranscripts separates the cases that have a document file from those that have only a transcript. The
+// latter can be used for training but not for testing.
+func separateTranscripts(all []eval.Case) (cases, transcripts []eval.Case) {
 	for _, c := range all {
 		if c.Path != "" {
 			cases = append(cases, c)
@@ -100,17 +100,17 @@ func parted(all []eval.Case) (cases, transcripts []eval.Case) {
 	return cases, transcripts
 }
 
-// vendorOf says who made a document: by the member of its record, or the label, that
-// is named, or else by its vendor.
-func vendorOf(member string) func(eval.Case) string {
+// vendorFunc returns a function that identifies a case's supplier: by the record field or label named member, or
+// by eval.Vendor if member is empty.
+func vendorFunc(member string) func(eval.Case) string {
 	if member == "" {
 		return eval.Vendor
 	}
 	return eval.GroupBy(member)
 }
 
-// vendorOnPage says who made a document by what its pages say.
-func vendorOnPage(read []eval.Outcome) func(eval.Case) string {
+// vendorFromPages returns a function that identifies a case's supplier from its page text in read.
+func vendorFromPages(read []eval.Outcome) func(eval.Case) string {
 	vendors := map[string]string{}
 	for _, x := range read {
 		if x.Err == nil {
@@ -120,9 +120,9 @@ func vendorOnPage(read []eval.Outcome) func(eval.Case) string {
 	return func(c eval.Case) string { return vendors[c.ID] }
 }
 
-// withoutHeldBack gives the transcripts that may train together with train: those of
-// no vendor that is held back.
-func withoutHeldBack(transcripts, cases, train []eval.Case, vendor func(eval.Case) string) []eval.Case {
+// excludeHeldOut returns the transcripts that may be used for training together with train: those whose supplier
+// is not held out.
+func excludeHeldOut(transcripts, cases, train []eval.Case, vendor func(eval.Case) string) []eval.Case {
 	held := map[string]bool{}
 	for _, c := range cases {
 		held[vendor(c)] = true

@@ -16,56 +16,57 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// EvalOptions say what is measured.
+// EvalOptions configures an evaluation.
 type EvalOptions struct {
 	Type      string
 	TypesDir  string
-	Rasterise bool // read pictures only: no text layer, no attachments
-	Limit     int  // only the first so many files; 0: all
-	// Only counts documents whose record says this alone, as member=value; empty: all.
-	// With Folds the others teach all the same.
+	Rasterise bool // use page images only: no text layer, no attachments
+	Limit     int  // maximum number of files; 0: all
+	// Only restricts scoring to the documents whose record matches member=value; empty means all. With Folds, the
+	// other documents are still used for training.
 	Only    string
-	Workers int // 0: one a core
+	Workers int // 0: one per core
 	Misses  int
-	Compare string // an earlier report as JSON to compare with; empty: none
-	HTML    string // file for the report as a page; empty: none
-	// Folds > 0 cross-validates: what was learned from the documents of all folds but
-	// one reads that one. Folds share no vendor, or no Group when that is named (a
-	// member of the records, or a label); with Random they are drawn without regard
-	// to it, and vendors of the others are remembered.
+	Compare string // earlier JSON report to compare with; empty: none
+	HTML    string // output file for the HTML report; empty: none
+	// Folds > 0 enables cross-validation: each fold is extracted with a model trained on the other folds. Folds
+	// share no supplier, or no value of Group (a record field or label) if that is set. With Random, folds are
+	// drawn regardless of supplier, and supplier memory is built from the training folds.
 	Folds  int
 	Random bool
 	Group  string
-	// Deal says how vendors, or documents, are dealt into parts, from 1 (0 is 1): the same
-	// number deals the same, so that two runs can be compared.
+	// Deal is the seed for assigning suppliers or documents to folds; 0 means 1. The same seed gives the same
+	// folds, so that two runs can be compared.
 	Deal uint64
-	// Confirm is how many other documents of its vendor are confirmed before a document is
-	// read; vendors that have no more than these do not count: what one correction brings.
+	// Confirm is the number of other documents from the same supplier that are confirmed before a document is
+	// extracted, to measure the benefit of a correction. Suppliers with no more documents than that are not
+	// scored.
 	Confirm int
-	Model   string // file of the model to read with; empty: those shipped; "none": rules alone
-	// Readings is a folder that keeps what was read between runs, so that only
-	// picking is done again while the recogniser is the same; empty: none.
+	Model   string // model file; empty: built-in models; "none": rules only
+	// Readings is a directory that caches page text between runs, so that only field extraction is repeated while
+	// the OCR model is unchanged. If empty, nothing is cached.
 	Readings string
-	// Answers is a file for what each document was answered, one JSON object a line in
-	// the order of the labels, to compare two builds by; empty: none.
+	// Answers is an output file for each document's result, one JSON object per line in label order, for comparing
+	// two builds. If empty, none is written.
 	Answers string
-	// SiteFiles say what is known of the site to which the documents came.
+	// SiteFiles describes the organisation that received the documents.
 	reader.SiteFiles
 	Progress func(file string, n, of int)
 }
 
-// rowRules count the rows of tables by what the page can show: codes for pieces that no
-// page tells apart, prices as they are printed, and the columns that every list of items has.
+// rowRules are lenient ways to score table rows by what a page can show: equating unit codes for pieces that look
+// the same on a page, comparing prices as printed, and scoring only the columns that every item list has.
 var rowRules = []eval.RowRule{
-	{Name: "pieces alike", Alike: alike{value.SamePiece}},
-	{Name: "as printed", Alike: alike{value.SamePiece, value.SamePrinted}},
+	{Name: "pieces alike", Alike: cellMatchers{value.SamePiece}},
+	{Name: "as printed", Alike: cellMatchers{value.SamePiece, value.SamePrinted}},
 	{Name: "main columns", Columns: value.MainColumns},
-	{Name: "main columns, as printed", Columns: value.MainColumns, Alike: alike{value.SamePrinted}},
+	{Name: "main columns, as printed", Columns: value.MainColumns, Alike: cellMatchers{value.SamePrinted}},
 }
 
-type alike = []func(cell doc.Field, label string) bool
+// cellMatchers is a list of functions that report whether an extracted cell matches its label.
+type cellMatchers = []func(cell doc.Field, label string) bool
 
-// Evaluate reads every labelled document of a folder and compares.
+// Evaluate extracts every labelled document in dir and scores the results against the labels.
 func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Report, err error) {
 	all, err := types.WithFolder(o.TypesDir)
 	if err != nil {
@@ -75,11 +76,11 @@ func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Repor
 	if err != nil {
 		return report, err
 	}
-	cases, err := o.cases(dir, counted)
+	cases, err := o.loadCases(dir, counted)
 	if err != nil {
 		return report, err
 	}
-	earlier, err := earlierReport(o.Compare)
+	earlier, err := loadBaselineReport(o.Compare)
 	if err != nil {
 		return report, err
 	}
@@ -100,16 +101,16 @@ func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Repor
 	}
 	defer func() { err = errors.Join(err, r.Close()) }()
 	in := extract.Input{Question: extract.Question{Type: o.Type, Types: all, Knowledge: known, Site: at}, PictureOnly: o.Rasterise, Whole: true} // a labelled file is one document
-	outcomes, err := o.outcomes(ctx, cases, r, in)
+	outcomes, err := o.runCases(ctx, cases, r, in)
 	if err != nil {
 		return report, fmt.Errorf("evaluate: %w", err)
 	}
 	if o.Answers != "" {
-		if err := writeAnswers(o.Answers, outcomes); err != nil {
+		if err := writeResults(o.Answers, outcomes); err != nil {
 			return report, err
 		}
 	}
-	cases = slices.DeleteFunc(cases, func(c eval.Case) bool { return !counted(c) }) // outcomes without a case do not count
+	cases = slices.DeleteFunc(cases, func(c eval.Case) bool { return !counted(c) }) // outcomes without a case are not scored
 	report = eval.Score(cases, outcomes, eval.Options{Types: all, Form: value.CompareForm, Rows: rowRules})
 	if earlier != nil {
 		c, err := eval.Compare(*earlier, report)
@@ -124,9 +125,9 @@ func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Repor
 	return report, nil
 }
 
-// cases gives the labelled documents that are read: also those that are not counted
-// where they teach.
-func (o EvalOptions) cases(dir string, counted func(eval.Case) bool) ([]eval.Case, error) {
+// loadCases returns the labelled documents in dir to process. For cross-validation this includes those that are
+// used for training but not scored.
+func (o EvalOptions) loadCases(dir string, counted func(eval.Case) bool) ([]eval.Case, error) {
 	cases, err := eval.Load(dir)
 	if err != nil {
 		return nil, err
@@ -143,8 +144,7 @@ func (o EvalOptions) cases(dir string, counted func(eval.Case) bool) ([]eval.Cas
 	return cases, nil
 }
 
-// checkOutputs finds files that cannot be written before the reading, which may take
-// long.
+// checkOutputs verifies that the directories of the output files exist, before the lengthy processing starts.
 func (o EvalOptions) checkOutputs() error {
 	for _, file := range []string{o.HTML, o.Answers} {
 		if file == "" {
@@ -157,8 +157,8 @@ func (o EvalOptions) checkOutputs() error {
 	return nil
 }
 
-// earlierReport reads the report to compare with; nil when path names none.
-func earlierReport(path string) (*eval.Report, error) {
+// loadBaselineReport reads the report to compare with. It returns nil if path is empty.
+func loadBaselineReport(path string) (*eval.Report, error) {
 	if path == "" {
 		return nil, nil
 	}

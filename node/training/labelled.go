@@ -1,7 +1,6 @@
-// Package training owns what is done with folders of labelled documents: measuring
-// how well they are read, and learning a document type from them. It guarantees that
-// what is measured was not learned from: a vendor that is held back teaches nothing.
-// Scoring is the business of eval, and reading that of reader.
+// Package training evaluates extraction on directories of labelled documents and trains models for document types
+// from them. It guarantees that evaluation data is not used for training: a held-out supplier contributes nothing
+// to the model. Package eval does the scoring, and package reader the extraction.
 package training
 
 import (
@@ -15,15 +14,14 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// ReadLabelled reads the documents of a labelled folder as Evaluate does, and
-// hands out their words instead of a report, in the order of the labels. Documents
-// that cannot be read, or hold others, are left out.
+// ReadLabelled reads the documents of a labelled directory as Evaluate does, and passes their page text to emit in
+// label order. Documents that are unreadable or contain other documents are skipped.
 func ReadLabelled(ctx context.Context, dir string, o EvalOptions, emit func(eval.Case, doc.Reading) error) error {
 	counted, err := eval.Saying(o.Only)
 	if err != nil {
 		return err
 	}
-	cases, err := o.cases(dir, counted)
+	cases, err := o.loadCases(dir, counted)
 	if err != nil {
 		return err
 	}
@@ -43,7 +41,7 @@ func ReadLabelled(ctx context.Context, dir string, o EvalOptions, emit func(eval
 		}
 		w, err := r.FileWords(ctx, in, c.Path)
 		if err != nil {
-			return answer{} // left out
+			return answer{} // skipped
 		}
 		return answer{c, w.Reading}
 	}, func(a answer) error {
@@ -58,9 +56,8 @@ func ReadLabelled(ctx context.Context, dir string, o EvalOptions, emit func(eval
 	return nil
 }
 
-// labelledReader reads labelled documents, and finds the words that really stand
-// there: those of the set, or for documents read by their pictures those of a text
-// layer that agrees with the picture.
+// labelledReader returns an eval.Read that extracts a labelled document and also supplies its ground-truth text:
+// the data set's transcript or, in image-only mode, a text layer that agrees with the image.
 func labelledReader(r *reader.Reader, in extract.Input) eval.Read {
 	return func(ctx context.Context, c eval.Case) (eval.Answer, error) {
 		truth, err := eval.Transcript(c)

@@ -10,17 +10,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
-// lessonMaker makes lessons of labelled documents, and reads each only once.
-type lessonMaker struct {
+// exampleBuilder builds training examples from labelled documents, reading each document only once.
+type exampleBuilder struct {
 	docType  doc.Type
-	labelled map[string]bool // fields of docType that the set's labels name
+	labelled map[string]bool // fields of docType that the data set labels
 	vendor   func(eval.Case) string
 	read     eval.Read
-	answers  map[string]eval.Answer // what was read so far, by case
+	answers  map[string]eval.Answer // results so far, by case ID
 }
 
-// lessons makes a lesson of each case, and of each transcript that has words.
-func (m *lessonMaker) lessons(ctx context.Context, cases, transcripts []eval.Case) ([]lesson.Lesson, error) {
+// buildExamples returns a training example for each case, and for each transcript that has text.
+func (m *exampleBuilder) buildExamples(ctx context.Context, cases, transcripts []eval.Case) ([]lesson.Lesson, error) {
 	var lessons []lesson.Lesson
 	for _, c := range cases {
 		a, ok := m.answers[c.ID]
@@ -31,7 +31,7 @@ func (m *lessonMaker) lessons(ctx context.Context, cases, transcripts []eval.Cas
 			}
 			m.answers[c.ID] = a
 		}
-		lessons = append(lessons, m.lesson(c, a.Reading))
+		lessons = append(lessons, m.newExample(c, a.Reading))
 	}
 	for _, c := range transcripts {
 		words, err := eval.Transcript(c)
@@ -39,7 +39,7 @@ func (m *lessonMaker) lessons(ctx context.Context, cases, transcripts []eval.Cas
 			return nil, err
 		}
 		if words != nil {
-			l := m.lesson(c, *words)
+			l := m.newExample(c, *words)
 			l.Transcript = true
 			lessons = append(lessons, l)
 		}
@@ -47,7 +47,9 @@ func (m *lessonMaker) lessons(ctx context.Context, cases, transcripts []eval.Cas
 	return lessons, nil
 }
 
-func (m *lessonMaker) lesson(c eval.Case, words doc.Reading) lesson.Lesson {
+// newExample returns the training example for a case with the given page text. If the case names no supplier, the
+// supplier is inferred from the text.
+func (m *exampleBuilder) newExample(c eval.Case, words doc.Reading) lesson.Lesson {
 	vendor := m.vendor(c)
 	if vendor == "" {
 		vendor = fields.Vendor(words)
@@ -55,7 +57,7 @@ func (m *lessonMaker) lesson(c eval.Case, words doc.Reading) lesson.Lesson {
 	return lesson.Lesson{ID: c.ID, Vendor: vendor, Reading: words, Labels: labelsFor(m.docType, c, m.labelled)}
 }
 
-// labelledFields gives the fields of t that some label of the set names.
+// labelledFields returns the non-table fields of t that any case has a label for.
 func labelledFields(t doc.Type, cases []eval.Case) map[string]bool {
 	out := map[string]bool{}
 	for _, c := range cases {
@@ -68,8 +70,8 @@ func labelledFields(t doc.Type, cases []eval.Case) map[string]bool {
 	return out
 }
 
-// labelsFor gives the labels of a case by t's field names. A field that the set
-// labels elsewhere and the case does not name is not on the document.
+// labelsFor returns the labels of a case, keyed by t's field names. A field that the data set labels elsewhere but
+// this case does not is taken to be absent from the document.
 func labelsFor(t doc.Type, c eval.Case, labelled map[string]bool) map[string]string {
 	out := map[string]string{}
 	for name := range labelled {
@@ -87,13 +89,13 @@ func labelsFor(t doc.Type, c eval.Case, labelled map[string]bool) map[string]str
 		case f.Repeated && list && len(values) > 0:
 			out[f.Name] = doc.JoinValues(values)
 		case json.Unmarshal(raw, &text) == nil && text == "":
-			delete(out, f.Name) // an empty label is one that nobody gave
+			delete(out, f.Name) // an empty label means unlabelled
 		case json.Unmarshal(raw, &text) == nil:
 			out[f.Name] = text
 		case json.Unmarshal(raw, &number) == nil:
 			out[f.Name] = number.String()
 		default:
-			delete(out, f.Name) // a list of loose values: nothing to learn from
+			delete(out, f.Name) // a list of unrelated values: unusable for training
 		}
 	}
 	return out

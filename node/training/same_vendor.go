@@ -10,10 +10,9 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// sameVendor gives for each case, by its ID, the n of its vendor that follow it in the
-// set, the first ones after the last, so that each is confirmed as often as any other;
-// none to cases of vendors with no more than n.
-func sameVendor(cases []eval.Case, n int, vendor func(eval.Case) string) map[string][]eval.Case {
+// sameVendorCases returns for each case ID the next n cases of the same supplier, wrapping around so that every
+// case is confirmed equally often. Suppliers with at most n cases are omitted.
+func sameVendorCases(cases []eval.Case, n int, vendor func(eval.Case) string) map[string][]eval.Case {
 	vendors := map[string][]eval.Case{}
 	for _, c := range cases {
 		if v := vendor(c); v != "" {
@@ -31,14 +30,14 @@ func sameVendor(cases []eval.Case, n int, vendor func(eval.Case) string) map[str
 	return out
 }
 
-// readerWithMemory reads each case with a memory of its vendor, made from the cases
-// that confirmed names for it.
-func (m *lessonMaker) readerWithMemory(r *reader.Reader, in extract.Input, confirmed map[string][]eval.Case) eval.Read {
+// readerWithMemory returns an eval.Read that extracts each case with a supplier memory built from its cases in
+// confirmed.
+func (m *exampleBuilder) readerWithMemory(r *reader.Reader, in extract.Input, confirmed map[string][]eval.Case) eval.Read {
 	var mu sync.Mutex
 	memoryFor := func(ctx context.Context, c eval.Case) (*lesson.Memory, error) {
 		mu.Lock()
 		defer mu.Unlock()
-		lessons, err := m.lessons(ctx, confirmed[c.ID], nil)
+		lessons, err := m.buildExamples(ctx, confirmed[c.ID], nil)
 		return lesson.NewMemory(m.docType, lessons), err
 	}
 	return func(ctx context.Context, c eval.Case) (eval.Answer, error) {

@@ -22,7 +22,7 @@ func TestSameVendor(t *testing.T) {
 		2: "map[a1:[a2 a3] a2:[a3 a1] a3:[a1 a2]]",
 	} {
 		got := map[string][]string{}
-		for id, cs := range sameVendor(cases, n, eval.Vendor) {
+		for id, cs := range sameVendorCases(cases, n, eval.Vendor) {
 			for _, c := range cs {
 				got[id] = append(got[id], c.ID)
 			}

@@ -17,31 +17,31 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// TrainOptions say what a model is trained from.
+// TrainOptions configures the training of a model.
 type TrainOptions struct {
 	Type      string
 	TypesDir  string
-	Rasterise bool   // read pictures only, where there are pages
-	Group     string // member of the records, or label, that names the vendor; empty: vendor
-	Readings  string // folder that keeps the words read; empty: none
-	Workers   int    // 0: one a core
-	Out       string // file for the model
+	Rasterise bool   // use page images only, where there are pages
+	Group     string // record field or label that identifies the supplier; empty: vendor
+	Readings  string // directory that caches page text; empty: none
+	Workers   int    // 0: one per core
+	Out       string // output file for the model
 	Licences  []string
 	MadeAt    time.Time
 	Progress  func(file string, n, of int)
 }
 
-// Trained is a model as it was made.
+// Trained describes a newly trained model.
 type Trained struct {
 	Digest   string          `json:"digest"`
 	Bytes    int             `json:"bytes"`
 	Card     lesson.Card     `json:"card"`
 	Promises lesson.Promises `json:"promises"`
-	Doubts   []string        `json:"doubts,omitempty"` // labels that do not stand on their document
+	Doubts   []string        `json:"doubts,omitempty"` // labels whose value was not found on their document
 }
 
-// Train learns a document type from labelled folders and writes the model. A file
-// that is there is replaced only by a whole model.
+// Train trains a model for a document type from labelled directories and writes it to o.Out, if set. An existing
+// file is replaced atomically.
 func Train(ctx context.Context, dirs []string, o TrainOptions) (Trained, error) {
 	all, err := types.WithFolder(o.TypesDir)
 	if err != nil {
@@ -58,7 +58,7 @@ func Train(ctx context.Context, dirs []string, o TrainOptions) (Trained, error) 
 	var lessons []lesson.Lesson
 	card := lesson.Card{MadeAt: o.MadeAt.UTC().Truncate(time.Second), Licences: o.Licences}
 	for _, dir := range dirs {
-		ls, err := o.lessons(ctx, r, t, dir)
+		ls, err := o.loadExamples(ctx, r, t, dir)
 		if err != nil {
 			return Trained{}, errors.Join(err, r.Close())
 		}
@@ -82,13 +82,13 @@ func Train(ctx context.Context, dirs []string, o TrainOptions) (Trained, error) 
 	return out, durable.WriteFile(o.Out, bytes.NewReader(b))
 }
 
-// lessons reads a labelled folder.
-func (o TrainOptions) lessons(ctx context.Context, r *reader.Reader, t doc.Type, dir string) ([]lesson.Lesson, error) {
+// loadExamples reads the labelled directory dir and returns its training examples.
+func (o TrainOptions) loadExamples(ctx context.Context, r *reader.Reader, t doc.Type, dir string) ([]lesson.Lesson, error) {
 	all, err := eval.Load(dir)
 	if err != nil {
 		return nil, err
 	}
-	cases, transcripts := parted(all)
+	cases, transcripts := separateTranscripts(all)
 	in := extract.Input{Question: extract.Question{Type: t.Name, Types: []doc.Type{t}}, PictureOnly: o.Rasterise, Whole: true}
 	answers := map[string]eval.Answer{}
 	for _, x := range eval.Run(ctx, cases, labelledReader(r, in), eval.RunOptions{Workers: o.Workers, Progress: o.Progress}) {
@@ -96,11 +96,11 @@ func (o TrainOptions) lessons(ctx context.Context, r *reader.Reader, t doc.Type,
 			answers[x.ID] = x.Answer
 		}
 	}
-	maker := lessonMaker{
-		docType: t, labelled: labelledFields(t, all), vendor: vendorOf(o.Group), answers: answers,
-		read: func(context.Context, eval.Case) (eval.Answer, error) { // all were tried
+	maker := exampleBuilder{
+		docType: t, labelled: labelledFields(t, all), vendor: vendorFunc(o.Group), answers: answers,
+		read: func(context.Context, eval.Case) (eval.Answer, error) { // every case has already been attempted
 			return eval.Answer{}, doc.Errorf(doc.Invalid, "it could not be read")
 		},
 	}
-	return maker.lessons(ctx, cases, transcripts)
+	return maker.buildExamples(ctx, cases, transcripts)
 }

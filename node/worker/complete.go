@@ -9,36 +9,36 @@ import (
 	"github.com/recto-edge/recto/node/extract"
 )
 
-// stageAsking is the progress that watchers see while a model is asked.
+// stageAsking is the progress stage that watchers see during an LLM request.
 const stageAsking = "asking"
 
-// mostResting bounds the documents that wait for an answer outside of a slot: each is kept in
-// memory.
-const mostResting = 200
+// maxAwaitingLLM is the maximum number of documents that await an LLM response without holding a slot. Each is
+// kept in memory.
+const maxAwaitingLLM = 200
 
-// complete has others asked for what reading left open, and gives why and until when the document
-// waits for that. What needed a password is nobody's business but its owner's. free lets another
-// document be read meanwhile.
-func (w *Worker) complete(ctx context.Context, rec doc.Record, read doc.Result, free func()) (doc.Result, *doc.Error) {
+// completeWithLLM asks an LLM for the fields that extraction left uncertain. A non-nil error states why and until
+// when the document must wait for the response. Password-protected documents are never sent. free releases the
+// slot so that another document can be processed in the meantime.
+func (w *Worker) completeWithLLM(ctx context.Context, rec doc.Record, read doc.Result, free func()) (doc.Result, *doc.Error) {
 	if _, encrypted := w.passwords.Load(rec.ID); encrypted || w.cfg.Asker == nil || read.Route != doc.RouteReview {
 		return read, nil
 	}
 	rested := false
 	rest := func() {
 		select {
-		case w.resting <- struct{}{}:
+		case w.awaitingLLM <- struct{}{}:
 			rested = true
 			w.load.add(-1)
 			if free != nil {
 				free()
 			}
-		default: // too many wait: no other is read until one has its answer
+		default: // too many are waiting: keep the slot until the response arrives
 		}
 	}
 	defer func() {
 		if rested {
 			w.load.add(1)
-			<-w.resting
+			<-w.awaitingLLM
 		}
 	}()
 	start := time.Now()

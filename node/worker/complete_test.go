@@ -45,7 +45,7 @@ func TestJob_AsksForWhatIsOpen(t *testing.T) {
 		if password != "" {
 			w.SetPassword(t.Context(), Password{rec.ID, password})
 		}
-		if err := w.work(t.Context(), queue.Job{Record: rec, Attempt: 1}); err != nil {
+		if err := w.handleLocalJob(t.Context(), queue.Job{Record: rec, Attempt: 1}); err != nil {
 			t.Fatal(err)
 		}
 		if last := s.appended[len(s.appended)-1]; last.State != want || c.asked != map[bool]int{true: 1}[password == ""] {
@@ -66,7 +66,7 @@ func TestJob_WaitsForAnAnswerWithoutASlot(t *testing.T) {
 	w, rec := s.open(t), s.keep(content)
 	w.cfg.Asker = &completer{wait: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudWait, Message: "later"}}
 	freed := 0
-	if err := w.work(t.Context(), queue.Job{Record: rec, Attempt: 1, Rest: func() {
+	if err := w.handleLocalJob(t.Context(), queue.Job{Record: rec, Attempt: 1, Rest: func() {
 		freed++
 		if busy := w.Busy(); busy != 0 || len(w.Reading()) != 1 {
 			t.Errorf("%d slots are taken, and %v is in hand", busy, w.Reading())
@@ -107,7 +107,7 @@ func TestJob_ComparesTheAccountOfAModel(t *testing.T) {
 		s := &surroundings{known: known}
 		w, rec := s.open(t), s.keep(content)
 		w.cfg.Asker = answerer{account}
-		if err := w.work(t.Context(), queue.Job{Record: rec, Attempt: 1}); err != nil {
+		if err := w.handleLocalJob(t.Context(), queue.Job{Record: rec, Attempt: 1}); err != nil {
 			t.Fatal(err)
 		}
 		last := s.appended[len(s.appended)-1]
@@ -128,7 +128,7 @@ func TestFlagsSurviveTheLLMStep(t *testing.T) {
 	w, rec := s.open(t), s.keep([]byte("%PDF-1.4"))
 	w.cfg.Asker = &completer{}
 	flags := []doc.ReviewReason{{Code: doc.ReasonCancelled, Value: "VOID"}}
-	got, _ := w.complete(t.Context(), rec, doc.Result{Route: doc.RouteReview, Flags: flags}, nil)
+	got, _ := w.completeWithLLM(t.Context(), rec, doc.Result{Route: doc.RouteReview, Flags: flags}, nil)
 	if got.Route != doc.RouteReview || !slices.Equal(got.Flags, flags) {
 		t.Errorf("route %s, flags %v", got.Route, got.Flags)
 	}

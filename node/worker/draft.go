@@ -8,15 +8,15 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// AnswerAs gives what a document is read as when it has type t, which nobody stored
-// yet, with what was learned about the type of that name. Nothing of it is kept.
+// AnswerAs extracts a document as the unsaved draft type t, using what was learned for the type of the same name.
+// It stores no result.
 func (w *Worker) AnswerAs(ctx context.Context, r doc.Record, t doc.Type) (doc.Result, error) {
 	words, err := w.Words(ctx, r)
 	if err != nil {
 		return doc.Result{}, err
 	}
 	r.Type, r.Model = t.Name, ""
-	in, done, err := w.input(ctx, r)
+	in, done, err := w.extractionInput(ctx, r)
 	if err != nil {
 		return doc.Result{}, err
 	}
@@ -32,18 +32,20 @@ func (w *Worker) AnswerAs(ctx context.Context, r doc.Record, t doc.Type) (doc.Re
 	return out.Result, err
 }
 
-// askTime is how long somebody waits for a model who chose the type of a document.
-const askTime = 20 * time.Second
+// interactiveLLMTimeout is how long a user who changed a document's type waits for an LLM response.
+const interactiveLLMTimeout = 20 * time.Second
 
-// errImpatient says that it is no fault of the model if it has not answered by then.
-var errImpatient = errors.New("nobody waits any longer")
+// errInteractiveTimeout is the cause of an interactiveLLMTimeout. It marks the timeout as no fault of the
+// provider.
+var errInteractiveTimeout = errors.New("nobody waits any longer")
 
-// ask has models read what is open of a document as the type that a person chose.
-func (w *Worker) ask(ctx context.Context, r doc.Record, read doc.Result) doc.Result {
+// completeInteractively asks an LLM for the uncertain fields of a document whose type a user chose, waiting at
+// most interactiveLLMTimeout.
+func (w *Worker) completeInteractively(ctx context.Context, r doc.Record, read doc.Result) doc.Result {
 	if _, encrypted := w.passwords.Load(r.ID); encrypted || w.cfg.Asker == nil || read.Route != doc.RouteReview {
 		return read
 	}
-	ctx, cancel := context.WithTimeoutCause(ctx, askTime, errImpatient)
+	ctx, cancel := context.WithTimeoutCause(ctx, interactiveLLMTimeout, errInteractiveTimeout)
 	defer cancel()
 	out, _ := w.cfg.Asker.Complete(ctx, r, read, func(ctx context.Context) (doc.Reading, error) { return w.Words(ctx, r) }, nil)
 	return out

@@ -11,38 +11,39 @@ import (
 )
 
 const (
-	maxUnused = 4                // originals that stay open though nobody reads them
-	keepOpen  = 30 * time.Second // after somebody read one
+	maxUnused = 4                // originals kept open while unused
+	keepOpen  = 30 * time.Second // after the last use
 )
 
-// files keeps originals open for as long as they are read, and a moment longer: the
-// store verifies all bytes at each opening, and may have to fetch them from another
-// member. The pages of a document are asked for one after the other.
-type files struct {
+// openFileCache keeps originals open while they are in use and for a short time afterwards. Opening is expensive,
+// because the store verifies every byte and may have to fetch the file from another node, and a document's pages
+// are requested one after another.
+type openFileCache struct {
 	store Store
 	mu    sync.Mutex
-	open  []*original // the one used last is last
+	open  []*openOriginal // most recently used last
 }
 
-type original struct {
+// openOriginal is a reference-counted open original file.
+type openOriginal struct {
 	sum   string
-	ready chan struct{} // closed when file or err is there
+	ready chan struct{} // closed when file or err is set
 	file  blob.File
 	err   error
 	users int
-	gone  bool // to be closed by its last user
+	gone  bool // to be closed when its last user releases it
 	used  time.Time
 }
 
-// get gives an original, whose bytes were verified when it was opened. done gives it
-// back.
-func (f *files) get(ctx context.Context, sum string) (file blob.File, done func(), err error) {
+// acquire returns the original with SHA-256 sum, whose bytes were verified when it was opened. Calling done
+// releases it.
+func (f *openFileCache) acquire(ctx context.Context, sum string) (file blob.File, done func(), err error) {
 	key, err := blob.OriginalKeyHex(sum)
 	if err != nil {
 		return nil, nil, err
 	}
 	f.mu.Lock()
-	i := slices.IndexFunc(f.open, func(o *original) bool { return o.sum == sum && !o.gone })
+	i := slices.IndexFunc(f.open, func(o *openOriginal) bool { return o.sum == sum && !o.gone })
 	if i >= 0 {
 		o := f.open[i]
 		o.users++
@@ -50,16 +51,16 @@ func (f *files) get(ctx context.Context, sum string) (file blob.File, done func(
 		select {
 		case <-o.ready:
 		case <-ctx.Done():
-			f.put(o)
+			f.release(o)
 			return nil, nil, context.Cause(ctx)
 		}
 		if o.err == nil {
-			return o.file, sync.OnceFunc(func() { f.put(o) }), nil
+			return o.file, sync.OnceFunc(func() { f.release(o) }), nil
 		}
-		f.put(o) // whoever opened it may have given up: try it
-		return f.get(ctx, sum)
+		f.release(o) // the opener may have been cancelled: try again
+		return f.acquire(ctx, sum)
 	}
-	o := &original{sum: sum, ready: make(chan struct{}), users: 1}
+	o := &openOriginal{sum: sum, ready: make(chan struct{}), users: 1}
 	f.open = append(f.open, o)
 	f.mu.Unlock()
 	o.file, o.err = f.store.Open(ctx, key)
@@ -70,33 +71,34 @@ func (f *files) get(ctx context.Context, sum string) (file blob.File, done func(
 	}
 	close(o.ready)
 	if o.err != nil {
-		f.put(o)
+		f.release(o)
 		return nil, nil, o.err
 	}
-	return o.file, sync.OnceFunc(func() { f.put(o) }), nil
+	return o.file, sync.OnceFunc(func() { f.release(o) }), nil
 }
 
-// put ends one use of an original and closes those that nobody needs.
-func (f *files) put(o *original) {
+// release ends one use of an original and closes any that are no longer needed.
+func (f *openFileCache) release(o *openOriginal) {
 	f.mu.Lock()
 	o.users--
 	o.used = time.Now()
-	unneeded := f.unneeded(o.used, maxUnused)
+	unneeded := f.evictLocked(o.used, maxUnused)
 	f.mu.Unlock()
-	_ = closeAll(unneeded) // they were only read
+	_ = closeAll(unneeded) // opened read-only
 }
 
-// unneeded takes out what is to be closed; the caller holds the lock.
-func (f *files) unneeded(now time.Time, most int) []*original {
+// evictLocked removes and returns the unused originals that are expired, erased or in excess of most. The caller
+// must hold f.mu and close them.
+func (f *openFileCache) evictLocked(now time.Time, most int) []*openOriginal {
 	unused := 0
 	for _, o := range f.open {
 		if o.users == 0 {
 			unused++
 		}
 	}
-	slices.SortStableFunc(f.open, func(a, b *original) int { return a.used.Compare(b.used) })
-	var out []*original
-	f.open = slices.DeleteFunc(f.open, func(o *original) bool {
+	slices.SortStableFunc(f.open, func(a, b *openOriginal) int { return a.used.Compare(b.used) })
+	var out []*openOriginal
+	f.open = slices.DeleteFunc(f.open, func(o *openOriginal) bool {
 		if o.users > 0 || !o.gone && unused <= most && now.Sub(o.used) < keepOpen {
 			return false
 		}
@@ -107,33 +109,34 @@ func (f *files) unneeded(now time.Time, most int) []*original {
 	return out
 }
 
-// forget closes an original that was erased as soon as nobody reads it.
-func (f *files) forget(sum string) {
+// invalidate closes an erased original as soon as it is no longer in use.
+func (f *openFileCache) invalidate(sum string) {
 	f.mu.Lock()
 	for _, o := range f.open {
 		o.gone = o.gone || o.sum == sum
 	}
-	unneeded := f.unneeded(time.Now(), maxUnused)
+	unneeded := f.evictLocked(time.Now(), maxUnused)
 	f.mu.Unlock()
-	_ = closeAll(unneeded) // they were only read
+	_ = closeAll(unneeded) // opened read-only
 }
 
-// expire closes what nobody has read for a while.
-func (f *files) expire(now time.Time) {
+// expire closes the originals that have been unused for keepOpen.
+func (f *openFileCache) expire(now time.Time) {
 	f.mu.Lock()
-	unneeded := f.unneeded(now, maxUnused)
+	unneeded := f.evictLocked(now, maxUnused)
 	f.mu.Unlock()
-	_ = closeAll(unneeded) // they were only read
+	_ = closeAll(unneeded) // opened read-only
 }
 
-func (f *files) close() error {
+// close closes all originals that are not in use.
+func (f *openFileCache) close() error {
 	f.mu.Lock()
-	unneeded := f.unneeded(time.Now(), 0)
+	unneeded := f.evictLocked(time.Now(), 0)
 	f.mu.Unlock()
 	return closeAll(unneeded)
 }
 
-func closeAll(os []*original) error {
+func closeAll(os []*openOriginal) error {
 	var errs []error
 	for _, o := range os {
 		if o.file != nil {

@@ -5,17 +5,16 @@ import (
 	"sync"
 )
 
-// flights lets one at a time do something of the same name; the others wait, and look
-// then whether it is still to be done.
-type flights struct {
+// keyedMutex is a set of locks by name. A caller that had to wait should check whether its work is still needed.
+type keyedMutex struct {
 	mu   sync.Mutex
 	done map[string]chan struct{}
 }
 
-func newFlights() *flights { return &flights{done: map[string]chan struct{}{}} }
+func newKeyedMutex() *keyedMutex { return &keyedMutex{done: map[string]chan struct{}{}} }
 
-// begin waits for its turn, which ends when end is called.
-func (f *flights) begin(ctx context.Context, name string) (end func(), err error) {
+// lock acquires the lock for name, or fails when ctx is done. Calling end releases it.
+func (f *keyedMutex) lock(ctx context.Context, name string) (end func(), err error) {
 	for {
 		f.mu.Lock()
 		before, busy := f.done[name]

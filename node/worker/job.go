@@ -13,33 +13,33 @@ import (
 	"github.com/recto-edge/recto/node/reader"
 )
 
-// byWorker is who made a revision that a worker appended.
+// byWorker is the author recorded in revisions that a worker appends.
 const byWorker = "worker"
 
-// Pauses before a job comes again that cost no attempt.
+// Delays before a job is redelivered without using up an attempt.
 const (
 	conflictPause = time.Second
-	logPause      = 5 * time.Second  // for a log that cannot write
-	storePause    = 30 * time.Second // for a store that has no room or does not answer
+	logPause      = 5 * time.Second  // when the log cannot be written
+	storePause    = 30 * time.Second // when the store is full or unreachable
 )
 
-// work reads one document. It is called again for the same document after a
-// crash or a failure, so every step of it may be repeated: the answer comes from
-// the cache when it was already found, and appending a revision that somebody
-// else appended first makes the job look again.
-func (w *Worker) work(ctx context.Context, job queue.Job) error {
-	return w.process(ctx, job, func(context.Context, doc.Record) error {
+// handleLocalJob processes one document on this node. It is called again for the same document after a crash or
+// failure, so every step is repeatable: a result that was already computed comes from the cache, and a conflicting
+// append causes the job to be redelivered.
+func (w *Worker) handleLocalJob(ctx context.Context, job queue.Job) error {
+	return w.processJob(ctx, job, func(context.Context, doc.Record) error {
 		w.cfg.Before(ctx)
 		return nil
 	})
 }
 
-// process is work that begins with prepare, whose error is the outcome of the job.
-func (w *Worker) process(ctx context.Context, job queue.Job, prepare func(context.Context, doc.Record) error) error {
+// processJob marks a document as being processed, calls prepare, extracts the document and appends the outcome. An
+// error from prepare becomes the result of the job.
+func (w *Worker) processJob(ctx context.Context, job queue.Job, prepare func(context.Context, doc.Record) error) error {
 	rec := job.Record
-	defer w.load.begin(rec.ID)()
-	// Before the document is begun: a store that is away says nothing about it.
-	_, done, err := w.files.get(ctx, rec.SHA256)
+	defer w.load.beginDocument(rec.ID)()
+	// Open the file before starting the document: an unreachable store is not the document's fault.
+	_, done, err := w.files.acquire(ctx, rec.SHA256)
 	if code := doc.CodeOf(err); code == doc.Unavailable || code == doc.Full {
 		w.log.Warn("cannot open the document; trying again later", "id", rec.ID, "error", err)
 		return queue.Snooze(storePause)
@@ -53,10 +53,10 @@ func (w *Worker) process(ctx context.Context, job queue.Job, prepare func(contex
 		return queue.Cancel(err)
 	}
 	if _, err := w.cfg.Log.Append(ctx, reading); err != nil {
-		return notAppended(err)
+		return appendErrorOutcome(err)
 	}
 	var out extract.Output
-	// What is still queued was never begun: its job came back without being read.
+	// A document that is still queued was never started: its job was redelivered without being processed.
 	exhausted := job.Exhausted && job.Record.State == doc.StateReading
 	if exhausted {
 		err = doc.Errorf(doc.Internal, "the worker crashed %d times on this document; not retrying automatically", job.Attempt)
@@ -65,12 +65,12 @@ func (w *Worker) process(ctx context.Context, job queue.Job, prepare func(contex
 			return err
 		}
 		var done func()
-		out, done, err = w.read(ctx, reading)
+		out, done, err = w.extractDocument(ctx, reading)
 		defer done() // the parts of an archive are read from it
 	}
 	var wait *doc.Error
 	if err == nil && len(out.Parts) == 0 {
-		out.Result, wait = w.complete(ctx, reading, out.Result, job.Rest)
+		out.Result, wait = w.completeWithLLM(ctx, reading, out.Result, job.Rest)
 	}
 	if ctx.Err() != nil {
 		return context.Cause(ctx) // stopped: redelivered, not failed
@@ -78,21 +78,21 @@ func (w *Worker) process(ctx context.Context, job queue.Job, prepare func(contex
 	for stage, ms := range out.Result.TimingsMS {
 		w.cfg.Metrics.Stage(stage, time.Duration(ms)*time.Millisecond)
 	}
-	// What was found is recorded even if the node is being stopped meanwhile.
+	// Record the result even if the node is shutting down.
 	ctx = context.WithoutCancel(ctx)
-	next, retry := w.settle(ctx, reading, out, err, job.LastAttempt || job.Exhausted)
+	next, retry := w.outcomeRevision(ctx, reading, out, err, job.LastAttempt || job.Exhausted)
 	if retry != nil {
 		return retry
 	}
 	if err := w.cfg.Decider.Decide(ctx, reading, &next, decision.Request{}); err != nil {
-		return notAppended(err)
+		return appendErrorOutcome(err)
 	}
 	if wait != nil && next.State == doc.StateReview {
 		next.State, next.Reason = doc.StateHeld, wait
 	}
 	if next, err = w.appendOutcome(ctx, reading, next); err != nil {
 		w.cfg.Log.DropIfErased(rec)
-		return notAppended(err)
+		return appendErrorOutcome(err)
 	}
 	pages, kind := 0, next.Type
 	if next.Result != nil {
@@ -102,12 +102,11 @@ func (w *Worker) process(ctx context.Context, job queue.Job, prepare func(contex
 	return nil
 }
 
-// notAppended turns the error of an append into the outcome of the job. A conflict
-// means that the job saw an older state than the log has: that somebody moved the
-// document on, but also that its own revision arrived when no answer did. Only a second
-// look tells them apart. A log that is full or away says nothing about the document. So
-// the job comes again in each case and costs no attempt.
-func notAppended(err error) error {
+// appendErrorOutcome converts an append error to the result of the job. A conflict means that the job saw an older
+// state than the log has: either another writer advanced the document, or the job's own append succeeded without
+// acknowledgement, and only re-reading can tell which. A full or unavailable log is not the document's fault. In
+// all these cases the job is redelivered without using up an attempt.
+func appendErrorOutcome(err error) error {
 	switch doc.CodeOf(err) {
 	case doc.Conflict:
 		return queue.Snooze(conflictPause)
@@ -117,35 +116,35 @@ func notAppended(err error) error {
 	return err
 }
 
-// read finds the answer about a document. The caller calls done when it needs the
-// original no more.
-func (w *Worker) read(ctx context.Context, rec doc.Record) (out extract.Output, done func(), err error) {
+// extractDocument runs extraction on a document, publishing its progress. The caller must call done when it no
+// longer needs the original.
+func (w *Worker) extractDocument(ctx context.Context, rec doc.Record) (out extract.Output, done func(), err error) {
 	ctx, cancel := context.WithTimeout(ctx, w.cfg.FileTimeout)
 	defer cancel()
-	in, done, err := w.input(ctx, rec)
+	in, done, err := w.extractionInput(ctx, rec)
 	if err != nil {
 		return extract.Output{}, func() {}, err
 	}
 	in.Progress = func(stage string, page, pages int) {
 		w.cfg.Log.Progress(doc.Event{ID: rec.ID, Revision: rec.Revision, State: rec.State, Name: rec.Name, Stage: stage, Page: page, Pages: pages, At: time.Now().UTC()})
 	}
-	in.Spare = w.load.spare
-	in.Share = func(pages int) []extract.Helper { return w.helpers(in, pages) }
+	in.Spare = w.load.tryAcquire
+	in.Share = func(pages int) []extract.Helper { return w.idlePeerReaders(in, pages) }
 	out, err = w.cfg.Reader.Read(ctx, in)
 	return out, done, err
 }
 
-// settle makes the revision that ends a job, or gives the error with which the
-// job is to be repeated.
-func (w *Worker) settle(ctx context.Context, rec doc.Record, out extract.Output, err error, last bool) (doc.Record, error) {
+// outcomeRevision builds the revision that ends a job from the extraction output or error. It returns an error if
+// the job should be retried.
+func (w *Worker) outcomeRevision(ctx context.Context, rec doc.Record, out extract.Output, err error, last bool) (doc.Record, error) {
 	now := time.Now().UTC()
 	if err == nil && len(out.Parts) > 0 {
-		return w.unpack(ctx, rec, out)
+		return w.unpackParts(ctx, rec, out)
 	}
 	if err == nil {
 		next, err := rec.Next(doc.StateReview, byWorker, now)
 		next.Result = &out.Result
-		next.Children = nil // it may have been several documents when it was read before
+		next.Children = nil // an earlier run may have split it into several documents
 		w.cfg.Reviews.KeepReview(ctx, rec, &next)
 		return next, err
 	}
@@ -154,7 +153,7 @@ func (w *Worker) settle(ctx context.Context, rec doc.Record, out extract.Output,
 	switch {
 	case reason.Detail == doc.DetailPassword:
 		to = doc.StateHeld
-	case !final(reason.Code) && !last:
+	case !isPermanent(reason.Code) && !last:
 		w.log.Warn("cannot read the document; trying again", "id", rec.ID, "attempt", rec.Attempts, "error", err)
 		return doc.Record{}, err
 	}
@@ -164,32 +163,32 @@ func (w *Worker) settle(ctx context.Context, rec doc.Record, out extract.Output,
 	return next, err
 }
 
-// final says whether an error of this code stays when the job is repeated.
-func final(c doc.Code) bool {
+// isPermanent reports whether an error with code c would recur if the job were retried.
+func isPermanent(c doc.Code) bool {
 	return c == doc.Invalid || c == doc.TooLarge || c == doc.NotFound
 }
 
-// Channels of documents that were found inside others.
+// Channels of documents that were extracted from other documents.
 const (
 	fromArchive = "archive"
 	fromBatch   = "batch"
 )
 
-// unpack delivers what an archive, e-mail, batch or PDF holds as documents of their
-// own, each durable before the parent is done.
-func (w *Worker) unpack(ctx context.Context, rec doc.Record, out extract.Output) (doc.Record, error) {
+// unpackParts submits the contents of an archive, e-mail, batch or PDF as separate documents and returns the
+// parent's next revision. Each part is durable before the parent is done.
+func (w *Worker) unpackParts(ctx context.Context, rec doc.Record, out extract.Output) (doc.Record, error) {
 	next, err := rec.Next(doc.StateReview, byWorker, time.Now().UTC())
 	if err != nil {
 		return next, err
 	}
-	next.Children = nil // read again, it holds the same ones
+	next.Children = nil // reprocessing yields the same parts
 	channel := fromArchive
 	if out.Result.Split != nil {
 		channel = fromBatch
 	}
 	var refused *doc.Error
 	for _, part := range out.Parts {
-		receipt, err := w.deliver(ctx, part, doc.Delivery{
+		receipt, err := w.submitPart(ctx, part, doc.Delivery{
 			Name: part.Name, Channel: channel, Sender: rec.Sender, Type: cmp.Or(part.Type, rec.Type),
 			Priority: rec.Priority, Parent: rec.ID, Traceparent: rec.Traceparent,
 		})
@@ -197,7 +196,7 @@ func (w *Worker) unpack(ctx context.Context, rec doc.Record, out extract.Output)
 			w.log.Warn("cannot store what the document holds; trying again later", "id", rec.ID, "error", err)
 			return doc.Record{}, queue.Snooze(storePause)
 		}
-		if final(doc.CodeOf(err)) { // the other files are still delivered
+		if isPermanent(doc.CodeOf(err)) { // the other files are still submitted
 			refused = cmp.Or(refused, partRefused(part, err))
 			continue
 		}
@@ -219,7 +218,8 @@ func (w *Worker) unpack(ctx context.Context, rec doc.Record, out extract.Output)
 	return next, nil
 }
 
-func (w *Worker) deliver(ctx context.Context, part extract.Part, d doc.Delivery) (doc.Receipt, error) {
+// submitPart submits one part of a container file as a new document.
+func (w *Worker) submitPart(ctx context.Context, part extract.Part, d doc.Delivery) (doc.Receipt, error) {
 	r, err := part.Open()
 	if err != nil {
 		return doc.Receipt{}, err

@@ -8,17 +8,17 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// load counts what this member reads: documents, shares of those of other members, and
-// pages that are read beside the first one of their document.
-type load struct {
+// slotUsage counts the processing slots in use on this node: for documents, for pages read on behalf of other
+// nodes, and for additional pages of a document that are read in parallel.
+type slotUsage struct {
 	slots     int
 	mu        sync.Mutex
 	busy      int
 	documents map[doc.ID]int
 }
 
-// begin counts a document until the function it gives is called.
-func (l *load) begin(id doc.ID) (end func()) {
+// beginDocument counts a slot as used by the document id until end is called.
+func (l *slotUsage) beginDocument(id doc.ID) (end func()) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.busy++
@@ -33,15 +33,15 @@ func (l *load) begin(id doc.ID) (end func()) {
 	}
 }
 
-// add counts slots that are taken, or given back by documents that only wait.
-func (l *load) add(n int) {
+// add changes the number of busy slots by n. A document that is only waiting releases its slot with -1.
+func (l *slotUsage) add(n int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.busy += n
 }
 
-// spare takes a slot that no document needs, if there is one.
-func (l *load) spare() (end func(), ok bool) {
+// tryAcquire takes a free slot if there is one. Calling end releases it.
+func (l *slotUsage) tryAcquire() (end func(), ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.busy >= l.slots {
@@ -55,14 +55,14 @@ func (l *load) spare() (end func(), ok bool) {
 	}, true
 }
 
-// Busy is how many slots are taken.
+// Busy returns the number of slots in use.
 func (w *Worker) Busy() int {
 	w.load.mu.Lock()
 	defer w.load.mu.Unlock()
 	return w.load.busy
 }
 
-// Reading gives the documents that this member reads now.
+// Reading returns the documents that this node is processing.
 func (w *Worker) Reading() []doc.ID {
 	w.load.mu.Lock()
 	defer w.load.mu.Unlock()

@@ -8,12 +8,12 @@ import (
 )
 
 const (
-	sharedFrom = 8        // pages of a document that is worth sharing
-	mostShared = 16       // pages asked for at once
-	maxShared  = 64 << 20 // bytes of an answer
+	minPagesToShare    = 8        // minimum pages for a document to be shared among nodes
+	maxPagesPerRequest = 16       // pages per request
+	maxPeerResponse    = 64 << 20 // bytes per response
 )
 
-// Where members ask each other. The paths are part of what versions agree on.
+// Routes for requests between nodes. The paths must stay the same across versions.
 const (
 	PathPages    = "/pages"
 	PathWords    = "/words/"
@@ -28,36 +28,36 @@ type PagesRequest struct {
 	Pages  []int  `json:"pages"`
 }
 
-// helpers gives the members that read pages of a long document along with this
-// one. An encrypted document is read where its password is.
-func (w *Worker) helpers(in extract.Input, pages int) []extract.Helper {
-	if in.Password != "" || pages < sharedFrom {
+// idlePeerReaders returns a helper for each idle node that can read pages of a long document in parallel with this
+// node. An encrypted document is never shared.
+func (w *Worker) idlePeerReaders(in extract.Input, pages int) []extract.Helper {
+	if in.Password != "" || pages < minPagesToShare {
 		return nil
 	}
 	var out []extract.Helper
 	for _, id := range w.cfg.Members.Idle() {
 		out = append(out, func(ctx context.Context, pages []int) ([]doc.Page, error) {
 			var got []doc.Page
-			err := w.cfg.Members.Post(ctx, id, PathPages, PagesRequest{SHA256: in.SHA256, Name: in.Name, Whole: in.Whole, Pages: pages}, maxShared, &got)
+			err := w.cfg.Members.Post(ctx, id, PathPages, PagesRequest{SHA256: in.SHA256, Name: in.Name, Whole: in.Whole, Pages: pages}, maxPeerResponse, &got)
 			return got, err
 		})
 	}
 	return out
 }
 
-// PagesFor reads pages for another member, while this one has a slot to spare.
+// PagesFor reads pages on behalf of another node. It returns Unavailable if no slot is free.
 func (w *Worker) PagesFor(ctx context.Context, ask PagesRequest) ([]doc.Page, error) {
-	if len(ask.Pages) > mostShared {
-		return nil, doc.Errorf(doc.Invalid, "%d pages are more than the %d that may be asked for at once", len(ask.Pages), mostShared)
+	if len(ask.Pages) > maxPagesPerRequest {
+		return nil, doc.Errorf(doc.Invalid, "%d pages are more than the %d that may be asked for at once", len(ask.Pages), maxPagesPerRequest)
 	}
-	end, ok := w.load.spare()
+	end, ok := w.load.tryAcquire()
 	if !ok {
 		return nil, doc.Errorf(doc.Unavailable, "no worker is free")
 	}
 	defer end()
 	ctx, cancel := context.WithTimeout(ctx, w.cfg.FileTimeout)
 	defer cancel()
-	f, done, err := w.files.get(ctx, ask.SHA256)
+	f, done, err := w.files.acquire(ctx, ask.SHA256)
 	if err != nil {
 		return nil, err
 	}
@@ -65,25 +65,25 @@ func (w *Worker) PagesFor(ctx context.Context, ask PagesRequest) ([]doc.Page, er
 	return w.cfg.Reader.SomePages(ctx, extract.Input{Name: ask.Name, R: f, Size: f.Size(), SHA256: ask.SHA256, Whole: ask.Whole}, ask.Pages)
 }
 
-// wordsElsewhere gives the words of a document from another member's cache.
-func (w *Worker) wordsElsewhere(ctx context.Context, key string) (doc.Reading, bool) {
+// fetchWordsFromPeers returns a document's page text from another node's cache.
+func (w *Worker) fetchWordsFromPeers(ctx context.Context, key string) (doc.Reading, bool) {
 	for _, id := range w.cfg.Members.Up() {
 		var got doc.Reading
-		if err := w.cfg.Members.Get(ctx, id, PathWords+key, maxShared, &got); err == nil {
+		if err := w.cfg.Members.Get(ctx, id, PathWords+key, maxPeerResponse, &got); err == nil {
 			return got, true
 		}
 	}
 	return doc.Reading{}, false
 }
 
-// Password is that of a document. It lives in memory only, on every member: whichever
-// reads the document needs it.
+// Password is the password of an encrypted document. It is kept in memory only, on every node, because any node
+// may process the document.
 type Password struct {
 	ID       doc.ID `json:"id"`
 	Password string `json:"password"`
 }
 
-// SetPassword keeps a password, and tells the members that are up.
+// SetPassword stores a document's password in memory and sends it to all reachable nodes.
 func (w *Worker) SetPassword(ctx context.Context, p Password) {
 	w.passwords.Store(p.ID, p.Password)
 	for _, id := range w.cfg.Members.Up() {
@@ -93,8 +93,8 @@ func (w *Worker) SetPassword(ctx context.Context, p Password) {
 	}
 }
 
-// HearPassword keeps a password that was given to another member.
-func (w *Worker) HearPassword(p Password) error {
+// ReceivePassword stores a password sent by another node.
+func (w *Worker) ReceivePassword(p Password) error {
 	if !p.ID.Valid() {
 		return doc.Errorf(doc.Invalid, "not a password of a document")
 	}

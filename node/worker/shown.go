@@ -8,66 +8,66 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// maxShown bounds the pages whose words are kept for whoever looks at them.
-const maxShown = 1000
+// maxViewCachePages is the number of pages whose text is cached for viewing.
+const maxViewCachePages = 1000
 
-// shown keeps the words of the documents that somebody looks at. One look asks for them again for each page
-// and each picture, and unpacking them takes longer the more pages there are.
-type shown struct {
-	mu   sync.Mutex
-	last []lookedAt // the one asked for last is last
+// viewCache is an LRU cache of the page text of documents that users are viewing. One view requests the text again
+// for every page and image, and decompressing it takes longer the more pages there are.
+type viewCache struct {
+	mu      sync.Mutex
+	entries []viewCacheEntry // most recently used last
 }
 
-type lookedAt struct {
+type viewCacheEntry struct {
 	sum   string
 	words doc.Reading
 	at    time.Time
 }
 
-func (s *shown) get(sum string) (doc.Reading, bool) {
+func (s *viewCache) get(sum string) (doc.Reading, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	i := s.index(sum)
 	if i < 0 {
 		return doc.Reading{}, false
 	}
-	found := s.last[i]
+	found := s.entries[i]
 	found.at = time.Now()
-	s.last = append(slices.Delete(s.last, i, i+1), found)
+	s.entries = append(slices.Delete(s.entries, i, i+1), found)
 	return found.words, true
 }
 
-// put keeps words, and forgets those that were asked for longest ago where there are too many pages. The
-// last ones stay, however many they are.
-func (s *shown) put(sum string, words doc.Reading) {
+// put caches words and evicts the least recently used documents while there are too many pages. The newest
+// document is kept whatever its size.
+func (s *viewCache) put(sum string, words doc.Reading) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if i := s.index(sum); i >= 0 {
-		s.last = slices.Delete(s.last, i, i+1)
+		s.entries = slices.Delete(s.entries, i, i+1)
 	}
-	s.last = append(s.last, lookedAt{sum, words, time.Now()})
+	s.entries = append(s.entries, viewCacheEntry{sum, words, time.Now()})
 	pages := 0
-	for i := len(s.last) - 1; i >= 0; i-- {
-		if pages += len(s.last[i].words.Pages); pages > maxShown && i < len(s.last)-1 {
-			s.last = slices.Delete(s.last, 0, i+1)
+	for i := len(s.entries) - 1; i >= 0; i-- {
+		if pages += len(s.entries[i].words.Pages); pages > maxViewCachePages && i < len(s.entries)-1 {
+			s.entries = slices.Delete(s.entries, 0, i+1)
 			return
 		}
 	}
 }
 
-func (s *shown) forget(sum string) {
+func (s *viewCache) remove(sum string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.last = slices.DeleteFunc(s.last, func(l lookedAt) bool { return l.sum == sum })
+	s.entries = slices.DeleteFunc(s.entries, func(l viewCacheEntry) bool { return l.sum == sum })
 }
 
-// expire forgets what nobody has asked for since a time.
-func (s *shown) expire(since time.Time) {
+// expire evicts the entries that were last used before since.
+func (s *viewCache) expire(since time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.last = slices.DeleteFunc(s.last, func(l lookedAt) bool { return l.at.Before(since) })
+	s.entries = slices.DeleteFunc(s.entries, func(l viewCacheEntry) bool { return l.at.Before(since) })
 }
 
-func (s *shown) index(sum string) int {
-	return slices.IndexFunc(s.last, func(l lookedAt) bool { return l.sum == sum })
+func (s *viewCache) index(sum string) int {
+	return slices.IndexFunc(s.entries, func(l viewCacheEntry) bool { return l.sum == sum })
 }

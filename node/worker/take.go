@@ -7,16 +7,16 @@ import (
 	"github.com/recto-edge/recto/node/queue"
 )
 
-// Start lets documents be taken from the log from now on: see Take.
+// Start allows the worker to consume jobs from the log; see SetConsuming.
 func (w *Worker) Start() {
 	w.taking.Lock()
 	defer w.taking.Unlock()
 	w.taking.open = true
 }
 
-// Take begins or ends to take documents from the log, and says whether that changed
-// anything. Ending waits for the documents that are being read.
-func (w *Worker) Take(yes bool) (changed bool) {
+// SetConsuming starts or stops consuming jobs from the log, and reports whether the state changed. Stopping waits
+// for the documents in progress.
+func (w *Worker) SetConsuming(yes bool) (changed bool) {
 	t := &w.taking
 	t.Lock()
 	defer t.Unlock()
@@ -29,17 +29,17 @@ func (w *Worker) Take(yes bool) (changed bool) {
 		return true
 	}
 	t.jobs = background.New()
-	w.begin(queue.WorkConfig{Slots: w.cfg.Slots}, w.work)
+	w.startConsumer(queue.WorkConfig{Slots: w.cfg.Slots}, w.handleLocalJob)
 	if w.cfg.Away != nil {
-		w.begin(queue.WorkConfig{Slot: w.cfg.Away.Slot}, w.workAway)
+		w.startConsumer(queue.WorkConfig{Slot: w.cfg.Away.Slot}, w.handleRemoteJob)
 	}
 	return true
 }
 
-// begin takes documents until the jobs of w.taking are stopped.
-func (w *Worker) begin(c queue.WorkConfig, handle func(context.Context, queue.Job) error) {
+// startConsumer consumes jobs with handle in the background until w.taking.jobs is stopped.
+func (w *Worker) startConsumer(c queue.WorkConfig, handle func(context.Context, queue.Job) error) {
 	c.Drain = w.cfg.Drain
-	c.Take = func() bool { return !w.cfg.Full() } // what is read could not be recorded
+	c.Take = func() bool { return !w.cfg.Full() } // on a full disk the result could not be recorded
 	w.taking.jobs.Retry(func(ctx context.Context) error {
 		return w.cfg.Log.Work(ctx, c, handle)
 	}, func(err error) {
@@ -47,7 +47,7 @@ func (w *Worker) begin(c queue.WorkConfig, handle func(context.Context, queue.Jo
 	})
 }
 
-// Stop ends to take documents for good, and waits for those that are being read.
+// Stop permanently stops consuming jobs and waits for the documents in progress.
 func (w *Worker) Stop() {
 	t := &w.taking
 	t.Lock()

@@ -10,38 +10,38 @@ import (
 	"github.com/recto-edge/recto/node/extract/lesson"
 )
 
-// Words gives the words of a document's pages: those that this member or another
-// remembers, or by reading them again. Nobody asks what they mean.
+// Words returns the text of a document's pages, from this or another node's cache or by reading them again. It
+// extracts no fields.
 func (w *Worker) Words(ctx context.Context, r doc.Record) (doc.Reading, error) {
-	if words, ok := w.shown.get(r.SHA256); ok {
+	if words, ok := w.viewed.get(r.SHA256); ok {
 		return words, nil
 	}
-	// Who looks at a document asks for its words and its pictures at once.
-	done, err := w.looked.begin(ctx, r.SHA256)
+	// A viewer requests a document's text and images at the same time.
+	done, err := w.viewLocks.lock(ctx, r.SHA256)
 	if err != nil {
 		return doc.Reading{}, err
 	}
 	defer done()
-	if words, ok := w.shown.get(r.SHA256); ok {
+	if words, ok := w.viewed.get(r.SHA256); ok {
 		return words, nil
 	}
-	words, err := w.find(ctx, r)
-	if _, encrypted := w.passwords.Load(r.ID); err == nil && !encrypted { // what a password opened is remembered apart
-		w.shown.put(r.SHA256, words)
+	words, err := w.loadWords(ctx, r)
+	if _, encrypted := w.passwords.Load(r.ID); err == nil && !encrypted { // decrypted pages are cached separately
+		w.viewed.put(r.SHA256, words)
 	}
 	return words, err
 }
 
-// find gives the words of a document from the cache, from another member, or by reading them.
-func (w *Worker) find(ctx context.Context, r doc.Record) (doc.Reading, error) {
+// loadWords returns a document's page text from the cache, from another node, or by reading the file.
+func (w *Worker) loadWords(ctx context.Context, r doc.Record) (doc.Reading, error) {
 	if words, ok := w.cfg.Reader.Remembered(r.SHA256); ok {
 		return words, nil
 	}
-	if words, ok := w.wordsElsewhere(ctx, w.cfg.Reader.WordsKey(r.SHA256)); ok {
+	if words, ok := w.fetchWordsFromPeers(ctx, w.cfg.Reader.WordsKey(r.SHA256)); ok {
 		w.cfg.Reader.Remember(r.SHA256, words)
 		return words, nil
 	}
-	in, done, err := w.open(ctx, r)
+	in, done, err := w.openInput(ctx, r)
 	if err != nil {
 		return doc.Reading{}, err
 	}
@@ -50,8 +50,8 @@ func (w *Worker) find(ctx context.Context, r doc.Record) (doc.Reading, error) {
 	return words.Reading, err
 }
 
-// Remembered gives the words of a document's pages if this member has them. What a password opened is nobody's to
-// keep: there are no words then, and no others to look for.
+// Remembered returns a document's page text if this node has it cached. The text of a password-protected file must
+// not be stored, so for such a file it returns an empty reading and true.
 func (w *Worker) Remembered(r doc.Record) (doc.Reading, bool) {
 	if _, encrypted := w.passwords.Load(r.ID); encrypted {
 		return doc.Reading{}, true
@@ -59,17 +59,17 @@ func (w *Worker) Remembered(r doc.Record) (doc.Reading, bool) {
 	return w.cfg.Reader.AnyWords(r.SHA256)
 }
 
-// ReadAgain reads a document's pages once more while this member has a worker to spare, and else is Unavailable. What
-// was read lately stays in the cache: nobody looks at this document.
+// ReadAgain reads a document's pages again, or returns Unavailable if no slot is free. It bypasses the cache, so
+// that a document that no user is viewing does not evict recent entries.
 func (w *Worker) ReadAgain(ctx context.Context, r doc.Record) (doc.Reading, error) {
-	end, ok := w.load.spare()
+	end, ok := w.load.tryAcquire()
 	if !ok {
 		return doc.Reading{}, doc.Errorf(doc.Unavailable, "no worker is free")
 	}
 	defer end()
 	ctx, cancel := context.WithTimeout(ctx, w.cfg.FileTimeout)
 	defer cancel()
-	in, done, err := w.open(ctx, r)
+	in, done, err := w.openInput(ctx, r)
 	if err != nil {
 		return doc.Reading{}, err
 	}
@@ -79,10 +79,9 @@ func (w *Worker) ReadAgain(ctx context.Context, r doc.Record) (doc.Reading, erro
 	return words.Reading, err
 }
 
-// Answer gives what a document is read as when its record says another type or model:
-// a person asked for that.
+// Answer extracts a document with the type or model in r, after a user has changed one of them.
 func (w *Worker) Answer(ctx context.Context, r doc.Record) (doc.Result, error) {
-	in, done, err := w.input(ctx, r)
+	in, done, err := w.extractionInput(ctx, r)
 	if err != nil {
 		return doc.Result{}, err
 	}
@@ -91,12 +90,12 @@ func (w *Worker) Answer(ctx context.Context, r doc.Record) (doc.Result, error) {
 	if err != nil {
 		return out.Result, err
 	}
-	return w.ask(ctx, r, out.Result), nil
+	return w.completeInteractively(ctx, r, out.Result), nil
 }
 
-// Answers gives what each of known reads from the words of a document of r's type.
+// Answers extracts fields from words as r's type, once with each of known.
 func (w *Worker) Answers(ctx context.Context, r doc.Record, words doc.Reading, known []lesson.Knowledge) ([]doc.Result, error) {
-	in, done, err := w.input(ctx, r)
+	in, done, err := w.extractionInput(ctx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -118,8 +117,8 @@ func (w *Worker) Answers(ctx context.Context, r doc.Record, words doc.Reading, k
 	return out, nil
 }
 
-// Picture gives the upright picture of a page as JPEG, at most width pixels wide (0:
-// as it was read).
+// Picture returns the upright image of a page as JPEG, at most width pixels wide (0: the size at which it was
+// read).
 func (w *Worker) Picture(ctx context.Context, r doc.Record, page, width int) ([]byte, error) {
 	key := fmt.Sprintf("%s/%d/%d", r.SHA256, page, width)
 	_, encrypted := w.passwords.Load(r.ID)
@@ -135,7 +134,7 @@ func (w *Worker) Picture(ctx context.Context, r doc.Record, page, width int) ([]
 			turn = words.Pages[page-1].Turned
 		}
 	}
-	in, done, err := w.open(ctx, r)
+	in, done, err := w.openInput(ctx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -149,8 +148,9 @@ func (w *Worker) Picture(ctx context.Context, r doc.Record, page, width int) ([]
 	return b, err
 }
 
-// input is open with what is asked about the document: as which types it can be read, and with which models.
-func (w *Worker) input(ctx context.Context, r doc.Record) (in extract.Input, done func(), err error) {
+// extractionInput is like openInput but also sets the candidate document types, the models and the organisation's
+// data.
+func (w *Worker) extractionInput(ctx context.Context, r doc.Record) (in extract.Input, done func(), err error) {
 	types, err := w.cfg.Types.List(ctx)
 	if err != nil {
 		return in, nil, err
@@ -159,22 +159,22 @@ func (w *Worker) input(ctx context.Context, r doc.Record) (in extract.Input, don
 	if err != nil {
 		return in, nil, err
 	}
-	if in, done, err = w.open(ctx, r); err == nil {
+	if in, done, err = w.openInput(ctx, r); err == nil {
 		in.Question = extract.Question{Type: r.Type, Types: types, Knowledge: extract.Known(known), Site: w.cfg.Books.Site()}
 	}
 	return in, done, err
 }
 
-// open opens a document's original; done gives it back. Words and pictures need no more: a document is
-// shown although the model that read it is gone.
-func (w *Worker) open(ctx context.Context, r doc.Record) (in extract.Input, done func(), err error) {
-	f, done, err := w.files.get(ctx, r.SHA256)
+// openInput opens a document's original; calling done releases it. That is enough for text and images, so a
+// document can be shown even if the model that extracted it is gone.
+func (w *Worker) openInput(ctx context.Context, r doc.Record) (in extract.Input, done func(), err error) {
+	f, done, err := w.files.acquire(ctx, r.SHA256)
 	if err != nil {
 		return in, nil, err
 	}
 	in = extract.Input{
 		Name: r.Name, R: f, Size: f.Size(), SHA256: r.SHA256,
-		Whole: r.Channel == fromBatch || r.Split == doc.SplitNever, // a document of a batch is one already
+		Whole: r.Channel == fromBatch || r.Split == doc.SplitNever, // a part of a batch is already a single document
 	}
 	if r.Cut != nil {
 		in.Cut = r.Cut.Documents

@@ -1,9 +1,9 @@
-// Package worker reads documents on this member: those that wait in the log, pages of
-// long ones for other members, and whatever a person looks at. It guarantees that a
-// document which was begun ends in a state that says why, that a full disk or a store
-// that is away costs no document, and that nothing but a job or a person's wish asks
-// what a document means: showing one needs its words alone. Passwords, and what they
-// opened, stay in memory.
+// Package worker processes documents on this node: queued jobs from the log, pages of long documents on behalf of
+// other nodes, and documents that users view.
+//
+// It guarantees that a started document ends in a state that gives the reason, that a full disk or an unreachable
+// store loses no document, and that fields are extracted only for a job or an explicit user request: viewing a
+// document needs only its text. Passwords and decrypted content stay in memory.
 package worker
 
 import (
@@ -26,39 +26,39 @@ import (
 
 // Log is the document log.
 type Log interface {
-	// Work gives documents that wait to be read to handle until ctx ends.
+	// Work calls handle for each queued document until ctx is done.
 	Work(ctx context.Context, cfg queue.WorkConfig, handle func(context.Context, queue.Job) error) error
 	// Append appends a document's next revision. Errors: Conflict, Full, Unavailable.
 	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
-	// Submit takes in a document that was found in another.
+	// Submit accepts a document that was extracted from another document.
 	Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error)
-	// Progress tells watchers how far a document is.
+	// Progress publishes a document's progress to watchers.
 	Progress(e doc.Event)
-	// DropIfErased removes what reading left of a document that was erased meanwhile.
+	// DropIfErased removes a document's cache entries if it was erased during processing.
 	DropIfErased(r doc.Record)
 }
 
-// Store has the bytes of documents.
+// Store holds the original files of documents.
 type Store interface {
-	// Open gives an object whose bytes are verified. Errors: NotFound, Unavailable.
+	// Open returns an object after verifying its bytes. Errors: NotFound, Unavailable.
 	Open(ctx context.Context, key string) (blob.File, error)
 }
 
-// Types are the document types.
+// Types lists the document types.
 type Types interface {
 	List(ctx context.Context) ([]doc.Type, error)
 }
 
-// Learner knows what documents are read with.
+// Learner supplies the models for extraction.
 type Learner interface {
-	// For gives what was learned, or the model that was asked for when the document
-	// was to be read again.
+	// For returns the learned knowledge for a document, by type, or the model that was requested when the document
+	// was queued for reprocessing.
 	For(ctx context.Context, r doc.Record) (map[string]lesson.Knowledge, error)
 }
 
-// Reviews keeps what people said.
+// Reviews preserves reviewers' corrections.
 type Reviews interface {
-	// KeepReview puts what a person said of a document over what was read again.
+	// KeepReview reapplies a document's earlier review to the reprocessed result in next.
 	KeepReview(ctx context.Context, before doc.Record, next *doc.Record)
 }
 
@@ -68,46 +68,47 @@ type Decider interface {
 	Decide(ctx context.Context, prev doc.Record, next *doc.Record, req decision.Request) error
 }
 
-// Books knows the organisation's companies and suppliers.
+// Books provides the organisation's companies and suppliers.
 type Books interface {
-	// Site gives what is known of the site and its suppliers.
+	// Site returns the organisation's own companies and its suppliers.
 	Site() *site.Site
 }
 
-// Asker completes documents by asking others than this reader.
-type Asker interface {
-	// Complete gives what was read of a document with what came of questions about it; as it
-	// was where there was nobody to ask. words gives those of its pages; rest is called before
-	// anything is waited for. An error says why and until when the document waits for answers.
+// Completer fills in uncertain fields by means of LLM requests.
+type Completer interface {
+	// Complete returns the result read, completed with LLM responses, or unchanged if no LLM is available. words
+	// returns the document's page text, and rest is called before any waiting. An error states why and until when
+	// the document must wait for a response.
 	Complete(ctx context.Context, r doc.Record, read doc.Result, words func(context.Context) (doc.Reading, error), rest func()) (doc.Result, *doc.Error)
 }
 
-// Members is the way to the other members.
+// Members provides access to the other nodes.
 type Members interface {
-	Up() []string   // IDs of those that answer
-	Idle() []string // of those that have a worker free to read pages
-	// Post asks a member with a JSON body for an answer of at most limit bytes.
+	Up() []string   // IDs of the reachable nodes
+	Idle() []string // IDs of the nodes with a worker free to read pages
+	// Post sends body as JSON to the node id and decodes a response of at most limit bytes.
 	Post(ctx context.Context, id, path string, body any, limit int64, into any) error
-	// Get asks a member for JSON of at most limit bytes.
+	// Get fetches JSON of at most limit bytes from the node id.
 	Get(ctx context.Context, id, path string, limit int64, into any) error
 }
 
-// Away are machines that only read pages, and have no part in the cluster.
-type Away interface {
-	// Slot waits until one of them has nothing to read, or ctx ends.
+// RemoteWorkers is a pool of machines that only read pages and are not cluster nodes.
+type RemoteWorkers interface {
+	// Slot waits until a remote worker is idle or ctx is done. Calling free releases the slot.
 	Slot(ctx context.Context) (free func())
-	// Read has one of them read a whole file, and calls begun when it has begun. None of the pages: it cannot read them.
-	// Errors: Unavailable when nobody has begun or it gave the file back; others when it was lost over the file.
+	// Read has a remote worker read a whole file, and calls begun when it starts. A result without pages means
+	// that the worker cannot read the file. Errors: Unavailable if no worker started or the worker returned the
+	// file; others if the worker was lost while reading it.
 	Read(ctx context.Context, ask PagesRequest, begun func()) (doc.Reading, error)
 }
 
-// Metrics counts what was read.
+// Metrics records processing times and outcomes.
 type Metrics interface {
 	Stage(stage string, d time.Duration)
 	Settled(outcome, docType string, pages int)
 }
 
-// Config is what a Worker works with.
+// Config holds the dependencies and limits of a Worker.
 type Config struct {
 	Reader   *reader.Reader
 	Log      Log
@@ -117,76 +118,76 @@ type Config struct {
 	Reviews  Reviews
 	Books    Books
 	Decider  Decider
-	Asker    Asker // nil: nobody is asked
+	Asker    Completer // nil: no LLM requests
 	Members  Members
-	Away     Away // nil: there are none
+	Away     RemoteWorkers // nil: no remote workers
 	Metrics  Metrics
-	Pictures *cache.Values         // keeps pictures of pages
-	Full     func() bool           // says that nothing can be recorded: no document is taken then
-	Before   func(context.Context) // called before each document is read: fault runs wait in it
+	Pictures *cache.Values         // caches page images
+	Full     func() bool           // reports that the disk is full; no jobs are taken then
+	Before   func(context.Context) // called before each document; fault-injection runs block in it
 
-	Slots       int           // documents that are read at the same time
-	FileTimeout time.Duration // for reading one document
-	Drain       time.Duration // for documents to end when this member takes no more
+	Slots       int           // documents processed concurrently
+	FileTimeout time.Duration // per document
+	Drain       time.Duration // time for documents in progress to finish when the node stops taking jobs
 	Logger      *slog.Logger
 }
 
-// Worker reads documents. Its methods may be called from any goroutine.
+// Worker processes documents. It is safe for concurrent use.
 type Worker struct {
-	cfg     Config
-	log     *slog.Logger
-	sources *sources
-	load    load
-	files   files
-	looked  *flights // documents that are read because somebody looks at them
-	shown   shown
-	tidying *background.Group
+	cfg       Config
+	log       *slog.Logger
+	sources   *sources
+	load      slotUsage
+	files     openFileCache
+	viewLocks *keyedMutex // serialises the loading of text for viewing, per document
+	viewed    viewCache
+	cleanup   *background.Group
 
-	resting   chan struct{} // one for each document that waits for an answer
-	passwords sync.Map      // of encrypted documents, by ID
+	awaitingLLM chan struct{} // one token per document that awaits an LLM response
+	passwords   sync.Map      // of encrypted documents, by ID
 
 	taking struct {
 		sync.Mutex
-		open bool              // the log is up, and the node does not stop yet
-		jobs *background.Group // nil while no documents are taken
+		open bool              // the log is up and the node is not stopping
+		jobs *background.Group // nil while no jobs are consumed
 	}
 }
 
-// New makes a worker that takes no documents yet. It can be asked for words.
+// New returns a Worker that consumes no jobs yet but can already serve page text.
 func New(c Config) *Worker {
 	w := &Worker{
-		cfg: c, log: c.Logger, sources: newSources(), load: load{slots: c.Slots, documents: map[doc.ID]int{}},
-		files: files{store: c.Store}, looked: newFlights(), tidying: background.New(), resting: make(chan struct{}, mostResting),
+		cfg: c, log: c.Logger, sources: newSources(), load: slotUsage{slots: c.Slots, documents: map[doc.ID]int{}},
+		files: openFileCache{store: c.Store}, viewLocks: newKeyedMutex(), cleanup: background.New(), awaitingLLM: make(chan struct{}, maxAwaitingLLM),
 	}
-	w.tidying.Every(keepOpen, func(context.Context) {
+	w.cleanup.Every(keepOpen, func(context.Context) {
 		w.files.expire(time.Now())
-		w.shown.expire(time.Now().Add(-keepOpen))
+		w.viewed.expire(time.Now().Add(-keepOpen))
 	})
 	return w
 }
 
-// Close gives back what is open. Nobody may ask for anything any more.
+// Close closes the cached files. The Worker must not be used afterwards.
 func (w *Worker) Close() error {
-	w.tidying.Stop()
+	w.cleanup.Stop()
 	return w.files.close()
 }
 
-// Heard takes in a revision of a document that the log has.
-func (w *Worker) Heard(r doc.Record) {
+// ObserveRevision updates the worker's state for a new revision in the log: it tracks the backlog per source and
+// forgets erased documents.
+func (w *Worker) ObserveRevision(r doc.Record) {
 	w.sources.hear(r)
 	if r.State == doc.StateErased {
 		w.Forget(r)
 	}
 }
 
-// ManyWaiting says whether the source of r has many documents waiting already.
+// ManyWaiting reports whether the source of r already has many documents queued.
 func (w *Worker) ManyWaiting(r doc.Record) bool { return w.sources.many(r) }
 
-// Forget drops what memory holds of a document: its password, what that opened, and
-// its open file.
+// Forget drops everything held in memory for a document: its password, its page text and its open file.
 func (w *Worker) Forget(r doc.Record) {
 	w.passwords.Delete(r.ID)
 	w.cfg.Reader.Forget(r.SHA256)
-	w.files.forget(r.SHA256)
-	w.shown.forget(r.SHA256)
+	w.files.invalidate(r.SHA256)
+	w.viewed.remove(r.SHA256)
 }

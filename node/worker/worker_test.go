@@ -165,7 +165,7 @@ func TestPageViews_ReadOnce(t *testing.T) {
 				t.Errorf("the original was opened %d times for four views", s.opened)
 			}
 			s.away = doc.Errorf(doc.Unavailable, "the store is away")
-			w.files.forget(rec.SHA256)
+			w.files.invalidate(rec.SHA256)
 			if _, err := w.Words(t.Context(), rec); err != nil {
 				t.Errorf("words that were read a moment ago: %v", err)
 			}
@@ -217,7 +217,7 @@ func TestJob_CostsNoAttemptWhenNothingIsWrongWithTheDocument(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w, rec := s.open(t), s.keep([]byte("%PDF-1.7"))
-			err := w.work(t.Context(), queue.Job{Record: rec, Attempt: 1})
+			err := w.handleLocalJob(t.Context(), queue.Job{Record: rec, Attempt: 1})
 			if err == nil || !strings.HasPrefix(err.Error(), "snoozed") || len(s.appended) != 0 {
 				t.Errorf("answered %v after %d revisions, want a snooze after none", err, len(s.appended))
 			}
@@ -238,7 +238,7 @@ func TestJob_OnlyWhatWasBegunCanHaveCrashedTheWorker(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if err := w.work(t.Context(), queue.Job{Record: rec, Attempt: 6, Exhausted: true}); err != nil {
+		if err := w.handleLocalJob(t.Context(), queue.Job{Record: rec, Attempt: 6, Exhausted: true}); err != nil {
 			t.Fatal(err)
 		}
 		last := s.appended[len(s.appended)-1]
@@ -271,7 +271,7 @@ func TestPagesFor_OpensTheDocumentOnce(t *testing.T) {
 	if s.closed != 1 {
 		t.Error("it stays open though nobody reads it any more")
 	}
-	end := w.load.begin(rec.ID)
+	end := w.load.beginDocument(rec.ID)
 	if _, err := w.PagesFor(t.Context(), PagesRequest{SHA256: rec.SHA256, Pages: []int{1}}); doc.CodeOf(err) != doc.Unavailable {
 		t.Errorf("asked while all slots are taken: %v", err)
 	}

@@ -1,9 +1,8 @@
-// Package licences holds the licence texts of everything inside the program, which
-// have to travel with it: those of Recto, its models, its engines, the Go library
-// and all Go modules.
+// Package licences embeds the licence texts that must be distributed with the program: those of Recto, its models,
+// its engines, the Go standard library and all Go modules.
 //
-// They are collected by `make licences` and committed, so that a program built by
-// `go install` carries them too. A test says when a module is missing.
+// `make licences` collects the texts. They are committed, so that a program built with `go install` includes them
+// too. A test fails if a module is missing.
 package licences
 
 import (
@@ -18,7 +17,7 @@ import (
 //go:embed texts.zst
 var packed []byte
 
-// Write writes all texts to w.
+// Write writes all licence texts to w.
 func Write(w io.Writer) error {
 	d, err := zstd.NewReader(bytes.NewReader(packed))
 	if err != nil {

@@ -12,20 +12,20 @@ import (
 	cdx "github.com/CycloneDX/cyclonedx-go"
 )
 
-// engines are the parts that are no Go modules.
+// enginesJSON lists the components that are not Go modules.
 //
 //go:embed parts.json
-var engines []byte
+var enginesJSON []byte
 
-// Parts writes what the running program is made of, as a CycloneDX bill of materials: its Go modules as the program
-// itself knows them, and its engines and models.
-func Parts(w io.Writer, version string) error {
+// WriteSBOM writes a CycloneDX software bill of materials for the running program: the Go modules from its build
+// information, and its engines and models.
+func WriteSBOM(w io.Writer, version string) error {
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return errors.New("this program does not know its modules: it was built without them")
 	}
 	var own []struct{ Name, Version, Licence string }
-	if err := json.Unmarshal(engines, &own); err != nil {
+	if err := json.Unmarshal(enginesJSON, &own); err != nil {
 		return fmt.Errorf("read the list of engines: %w", err)
 	}
 	all := []cdx.Component{{Type: cdx.ComponentTypeLibrary, BOMRef: "go", Name: "go", Version: strings.TrimPrefix(info.GoVersion, "go")}}

@@ -1,6 +1,6 @@
-// Package main compares how many documents a second Recto accepts, and has done, with what
-// Celery accepts and hands out with Redis as its broker, which syncs each write as Recto
-// does. Both get the same number of files of one size from as many producers, in turn.
+// Package main compares the documents per second that Recto accepts and completes with the tasks that Celery
+// accepts and dispatches. Celery's broker is Redis, set to sync every write as Recto does. They take turns, each
+// receiving the same number of equally sized files from the same number of producers.
 //
 //	go run ./lab/growth/queue -python VENV/bin/python -redis redis-server
 package main
@@ -37,8 +37,8 @@ type options struct {
 	turns, producers, each  int
 }
 
-// size is that of a file: an e-invoice of a page.
-const size = 5700
+// fileSize is the size in bytes of each file, that of a one-page e-invoice.
+const fileSize = 5700
 
 func main() {
 	var o options
@@ -59,16 +59,17 @@ func main() {
 	}
 }
 
-// rates are files a second: accepted, and done.
+// rates holds the files accepted and completed per second.
 type rates struct{ accepted, done float64 }
 
+// run measures Recto and Celery alternately and prints each turn's rates and the medians.
 func run(ctx context.Context, o options) error {
 	defer os.RemoveAll(o.dir)
 	var recto, peer []rates
 	for turn := range o.turns {
 		sides := []func() error{
-			func() error { r, err := o.recto(ctx, turn); recto = append(recto, r); return err },
-			func() error { r, err := o.celery(ctx, turn); peer = append(peer, r); return err },
+			func() error { r, err := o.measureRecto(ctx, turn); recto = append(recto, r); return err },
+			func() error { r, err := o.measureCelery(ctx, turn); peer = append(peer, r); return err },
 		}
 		for i := range sides {
 			if err := sides[(turn+i)%2](); err != nil {
@@ -92,10 +93,11 @@ func run(ctx context.Context, o options) error {
 	return nil
 }
 
-func (o options) all() int { return o.producers * o.each }
+// totalFiles returns the number of files sent in one turn.
+func (o options) totalFiles() int { return o.producers * o.each }
 
-// recto has a new node take and read the files.
-func (o options) recto(ctx context.Context, turn int) (r rates, err error) {
+// measureRecto starts a new node, submits the files to it and returns its throughput.
+func (o options) measureRecto(ctx context.Context, turn int) (r rates, err error) {
 	dir := filepath.Join(o.dir, fmt.Sprint("recto", turn))
 	if err := durable.MkdirAll(dir); err != nil {
 		return r, err
@@ -111,9 +113,9 @@ func (o options) recto(ctx context.Context, turn int) (r rates, err error) {
 	for p := range o.producers {
 		all.Go(func() {
 			for i := range o.each {
-				body := site.Paper{Vendor: fmt.Sprintf("Werk %d GmbH", p), Number: fmt.Sprintf("Q-%d-%d", p, i), Day: "2026-12-01", Gross: "11.90"}.XML()
-				body = append(body, bytes.Repeat([]byte{' '}, size-len(body))...)
-				if _, err := n.Submit(ctx, "q.xml", bytes.NewReader(body), size, client.SubmitOptions{}); err != nil {
+				body := site.Invoice{Vendor: fmt.Sprintf("Werk %d GmbH", p), Number: fmt.Sprintf("Q-%d-%d", p, i), Day: "2026-12-01", Gross: "11.90"}.XML()
+				body = append(body, bytes.Repeat([]byte{' '}, fileSize-len(body))...)
+				if _, err := n.Submit(ctx, "q.xml", bytes.NewReader(body), fileSize, client.SubmitOptions{}); err != nil {
 					failed <- err
 					return
 				}
@@ -121,7 +123,7 @@ func (o options) recto(ctx context.Context, turn int) (r rates, err error) {
 		})
 	}
 	all.Wait()
-	r.accepted = float64(o.all()) / time.Since(begin).Seconds()
+	r.accepted = float64(o.totalFiles()) / time.Since(begin).Seconds()
 	select {
 	case err := <-failed:
 		return r, err
@@ -129,14 +131,14 @@ func (o options) recto(ctx context.Context, turn int) (r rates, err error) {
 	}
 	err = site.Until(ctx, "all files are done", func() bool {
 		done, err := n.Settled(ctx)
-		return err == nil && done >= o.all()
+		return err == nil && done >= o.totalFiles()
 	})
-	r.done = float64(o.all()) / time.Since(begin).Seconds()
+	r.done = float64(o.totalFiles()) / time.Since(begin).Seconds()
 	return r, err
 }
 
-// celery has two workers of Celery take the files.
-func (o options) celery(ctx context.Context, turn int) (r rates, err error) {
+// measureCelery starts Redis and two Celery workers, submits the files and returns their throughput.
+func (o options) measureCelery(ctx context.Context, turn int) (r rates, err error) {
 	dir := filepath.Join(o.dir, fmt.Sprint("celery", turn))
 	if err := durable.MkdirAll(dir); err != nil {
 		return r, err
@@ -155,7 +157,7 @@ func (o options) celery(ctx context.Context, turn int) (r rates, err error) {
 	url := fmt.Sprintf("redis://%s/0", addr)
 	command := func(name string, args ...string) *exec.Cmd {
 		c := exec.CommandContext(ctx, name, args...)
-		c.Dir, c.SysProcAttr = dir, &syscall.SysProcAttr{Setpgid: true} // Celery makes processes of its own
+		c.Dir, c.SysProcAttr = dir, &syscall.SysProcAttr{Setpgid: true} // Celery starts child processes
 		c.Cancel = func() error { return syscall.Kill(-c.Process.Pid, syscall.SIGKILL) }
 		return c
 	}
@@ -163,23 +165,23 @@ func (o options) celery(ctx context.Context, turn int) (r rates, err error) {
 	if err := redis.Start(); err != nil {
 		return r, err
 	}
-	defer end(redis)
-	if err := site.Until(ctx, "Redis answers", func() bool { _, err := ask(addr, "PING"); return err == nil }); err != nil {
+	defer killAndWait(redis)
+	if err := site.Until(ctx, "Redis answers", func() bool { _, err := redisCommand(addr, "PING"); return err == nil }); err != nil {
 		return r, err
 	}
-	args := []string{url, strconv.Itoa(o.producers), strconv.Itoa(o.each), strconv.Itoa(size)}
-	worker := command(o.python, "-c", fmt.Sprintf("import sys; sys.argv = ['producers.py'] + %s; import producers; producers.app.worker_main(['worker', '-c', '2', '-l', 'ERROR'])", list(args)))
+	args := []string{url, strconv.Itoa(o.producers), strconv.Itoa(o.each), strconv.Itoa(fileSize)}
+	worker := command(o.python, "-c", fmt.Sprintf("import sys; sys.argv = ['producers.py'] + %s; import producers; producers.app.worker_main(['worker', '-c', '2', '-l', 'ERROR'])", pythonList(args)))
 	if err := worker.Start(); err != nil {
 		return r, err
 	}
-	defer end(worker)
-	// It works when it has taken the first task.
+	defer killAndWait(worker)
+	// The worker is ready once it has taken a first task.
 	if out, err := command(o.python, "producers.py", url, "1", "1", "10").CombinedOutput(); err != nil {
 		return r, fmt.Errorf("%w: %s", err, out)
 	}
 	empty := func() bool {
-		waiting, err1 := ask(addr, "LLEN celery")
-		taken, err2 := ask(addr, "HLEN unacked")
+		waiting, err1 := redisCommand(addr, "LLEN celery")
+		taken, err2 := redisCommand(addr, "HLEN unacked")
 		return err1 == nil && err2 == nil && waiting == ":0" && taken == ":0"
 	}
 	if err := site.Until(ctx, "Celery works", empty); err != nil {
@@ -194,22 +196,23 @@ func (o options) celery(ctx context.Context, turn int) (r rates, err error) {
 	if err != nil {
 		return r, err
 	}
-	r.accepted = float64(o.all()) / took
+	r.accepted = float64(o.totalFiles()) / took
 	err = site.Until(ctx, "all tasks are done", empty)
-	r.done = float64(o.all()) / (took + time.Since(sent).Seconds())
+	r.done = float64(o.totalFiles()) / (took + time.Since(sent).Seconds())
 	return r, err
 }
 
-func list(args []string) string { return "['" + strings.Join(args, "', '") + "']" }
+// pythonList formats args as a Python list literal, without escaping.
+func pythonList(args []string) string { return "['" + strings.Join(args, "', '") + "']" }
 
-// end ends a program with all that it started. What it holds is not needed any more.
-func end(c *exec.Cmd) {
+// killAndWait kills the process group of c and waits for c to exit.
+func killAndWait(c *exec.Cmd) {
 	_ = c.Cancel()
-	_ = c.Wait() // it says that it was ended
+	_ = c.Wait() // only reports the kill
 }
 
-// ask sends one command to Redis and gives the first line of the answer.
-func ask(addr *net.TCPAddr, command string) (string, error) {
+// redisCommand sends one command to Redis and returns up to 64 bytes of the reply, trimmed.
+func redisCommand(addr *net.TCPAddr, command string) (string, error) {
 	c, err := net.DialTimeout("tcp", addr.String(), time.Second)
 	if err != nil {
 		return "", err

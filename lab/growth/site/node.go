@@ -1,5 +1,4 @@
-// Package site runs the real program on a data folder, and draws the documents of a made-up
-// firm.
+// Package site runs the real binary on a data directory and generates the documents of a fictitious company.
 package site
 
 import (
@@ -22,20 +21,20 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Node is the real program on a data folder.
+// Node is a running recto process with a client for its API.
 type Node struct {
 	cmd   *exec.Cmd
 	addr  string
 	http  http.Client
-	Ready time.Duration // from the start on
+	Ready time.Duration // time from start until ready
 	*client.Client
 }
 
-// patience bounds the wait for anything that a node does.
-const patience = 10 * time.Minute
+// waitTimeout limits every wait for a node.
+const waitTimeout = 10 * time.Minute
 
-// Start starts the program bin on the data folder dir, and waits until it is ready. What it
-// logs stands beside the folder.
+// Start runs the binary bin on the data directory dir and waits until it is ready. Its output goes to the file dir
+// + ".log".
 func Start(ctx context.Context, bin, dir string) (*Node, error) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -74,6 +73,7 @@ func Start(ctx context.Context, bin, dir string) (*Node, error) {
 	return n, nil
 }
 
+// connect creates the node's API client with the key in the data directory's local.json.
 func (n *Node) connect(dir string) error {
 	raw, err := os.ReadFile(filepath.Join(dir, "local.json"))
 	if err != nil {
@@ -89,7 +89,7 @@ func (n *Node) connect(dir string) error {
 	return err
 }
 
-// Stop ends the program in order.
+// Stop shuts the process down gracefully and waits for it to exit.
 func (n *Node) Stop() error {
 	if n.Client != nil {
 		n.Close()
@@ -97,9 +97,9 @@ func (n *Node) Stop() error {
 	return errors.Join(n.cmd.Process.Signal(syscall.SIGTERM), n.cmd.Wait())
 }
 
-// Until polls ok until it holds.
+// Until polls ok until it returns true, ctx ends or waitTimeout passes. what describes the condition in the error.
 func Until(ctx context.Context, what string, ok func() bool) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, waitTimeout)
 	defer cancel()
 	for !ok() {
 		select {
@@ -111,13 +111,13 @@ func Until(ctx context.Context, what string, ok func() bool) error {
 	return nil
 }
 
-// CPU is what the process has used so far.
+// CPU returns the CPU time that the process has used so far.
 func (n *Node) CPU() (time.Duration, error) {
 	raw, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", n.cmd.Process.Pid))
 	if err != nil {
 		return 0, err
 	}
-	_, rest, _ := strings.Cut(string(raw), ") ") // the name may hold anything
+	_, rest, _ := strings.Cut(string(raw), ") ") // the process name may contain any character
 	f := strings.Fields(rest)
 	const user, system, tick = 11, 12, 10 * time.Millisecond
 	var sum time.Duration
@@ -131,7 +131,7 @@ func (n *Node) CPU() (time.Duration, error) {
 	return sum, nil
 }
 
-// Memory gives a value of /proc/PID/status in MB.
+// Memory returns the named value of /proc/PID/status in MB.
 func (n *Node) Memory(name string) (float64, error) {
 	raw, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", n.cmd.Process.Pid))
 	if err != nil {
@@ -146,7 +146,7 @@ func (n *Node) Memory(name string) (float64, error) {
 	return 0, fmt.Errorf("the system says nothing of %s", name)
 }
 
-// Settled says how many documents nothing will happen to by itself.
+// Settled returns the number of documents whose automatic processing has ended.
 func (n *Node) Settled(ctx context.Context) (int, error) {
 	done := 0
 	for _, state := range doc.States {
@@ -162,8 +162,8 @@ func (n *Node) Settled(ctx context.Context) (int, error) {
 	return done, nil
 }
 
-// Send sends a paper to the node.
-func (n *Node) Send(ctx context.Context, p Paper) (doc.Receipt, error) {
+// Send submits invoice p to the node as XML.
+func (n *Node) Send(ctx context.Context, p Invoice) (doc.Receipt, error) {
 	body := p.XML()
 	return n.Submit(ctx, p.Number+".xml", bytes.NewReader(body), int64(len(body)), client.SubmitOptions{})
 }

@@ -11,29 +11,30 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Site draws the documents of a made-up firm. The same number gives the same document.
+// Site generates the documents of a fictitious company. The same index always yields the same document.
 type Site struct {
-	sample  doc.Record // how an invoice of this kind is read
+	sample  doc.Record // template for extraction results
 	vendors []string
 	begin   time.Time
-	step    time.Duration // between two documents
+	step    time.Duration // interval between documents
 }
 
-const years = 3
+const historyYears = 3
 
-// Names of vendors to look for.
+// Vendor names to search for.
 const (
-	CommonWord = "gmbh"                // in the name of most
-	RareVendor = "Quandel und Zwirner" // makes out a document in 20,000
+	CommonWord = "gmbh"                // in the names of many vendors
+	RareVendor = "Quandel und Zwirner" // issues one document in 20,000
 )
 
-// New makes the site of a firm with so many documents until now, which are read as sample is.
+// New returns a Generator for the given number of documents, spread over the three years before now. Their
+// extraction results are modelled on sample.
 func New(sample doc.Record, documents int, now time.Time) Site {
 	r := rand.New(rand.NewPCG(7, 7))
 	first := []string{"Al", "Bre", "Cor", "Dun", "El", "Fris", "Gar", "Hol", "Ing", "Jan", "Kor", "Lind", "Mar", "Nor", "Ost", "Pel", "Rau", "Sil", "Tor", "Ul", "Ver", "Wes"}
 	second := []string{"berg", "dorf", "feld", "garten", "hausen", "kamp", "land", "mann", "metall", "papier", "stein", "tal", "tech", "wald", "werk"}
 	forms := []string{"GmbH", "GmbH", "GmbH & Co. KG", "AG", "Ltd.", "S.A."}
-	s := Site{sample: sample, begin: now.AddDate(-years, 0, 0)}
+	s := Site{sample: sample, begin: now.AddDate(-historyYears, 0, 0)}
 	for range 2000 {
 		name := first[r.IntN(len(first))] + second[r.IntN(len(second))] + " " + first[r.IntN(len(first))] + second[r.IntN(len(second))]
 		s.vendors = append(s.vendors, name+" "+forms[r.IntN(len(forms))])
@@ -42,37 +43,37 @@ func New(sample doc.Record, documents int, now time.Time) Site {
 	return s
 }
 
-// Paper is one document of the site before it is sent.
-type Paper struct {
+// Invoice is a generated invoice that has not been submitted yet.
+type Invoice struct {
 	Vendor, Number, Day, Gross string
-	At                         time.Time // when it is sent
-	ends                       doc.State
+	At                         time.Time // time of submission
+	finalState                 doc.State
 }
 
-// Paper gives the i-th document.
-func (s Site) Paper(i int) Paper {
+// Invoice returns the i-th generated invoice.
+func (s Site) Invoice(i int) Invoice {
 	r := rand.New(rand.NewPCG(uint64(i), 1))
-	p := Paper{At: s.begin.Add(time.Duration(i+1) * s.step), Number: fmt.Sprintf("R-%07d", i), Gross: fmt.Sprintf("%d.%02d", 5+r.IntN(4000), r.IntN(100)), ends: doc.StateDone}
+	p := Invoice{At: s.begin.Add(time.Duration(i+1) * s.step), Number: fmt.Sprintf("R-%07d", i), Gross: fmt.Sprintf("%d.%02d", 5+r.IntN(4000), r.IntN(100)), finalState: doc.StateDone}
 	p.Day = p.At.AddDate(0, 0, -r.IntN(9)).Format(time.DateOnly)
-	p.Vendor = s.vendors[min(r.IntN(len(s.vendors)), r.IntN(len(s.vendors)))] // some send more than others
+	p.Vendor = s.vendors[min(r.IntN(len(s.vendors)), r.IntN(len(s.vendors)))] // some vendors send more than others
 	if i%20_000 == 77 {
 		p.Vendor = RareVendor
 	}
 	switch {
 	case i%300 == 5:
-		p.ends = doc.StateReview
+		p.finalState = doc.StateReview
 	case i%2000 == 6:
-		p.ends = doc.StateFailed
+		p.finalState = doc.StateFailed
 	case i%5000 == 7:
-		p.ends = doc.StateErased
+		p.finalState = doc.StateErased
 	case i%20_000 == 8:
-		p.ends = doc.StateHeld
+		p.finalState = doc.StateHeld
 	}
 	return p
 }
 
-// XML is the file that the vendor sends.
-func (p Paper) XML() []byte {
+// XML returns the invoice as a UBL file.
+func (p Invoice) XML() []byte {
 	return fmt.Appendf(nil, `<?xml version="1.0" encoding="UTF-8"?>
 <Invoice xmlns="urn:oasis:names:specification:ubl:schema:xsd:Invoice-2" xmlns:cac="urn:oasis:names:specification:ubl:schema:xsd:CommonAggregateComponents-2" xmlns:cbc="urn:oasis:names:specification:ubl:schema:xsd:CommonBasicComponents-2">
 <cbc:CustomizationID>urn:cen.eu:en16931:2017</cbc:CustomizationID><cbc:ID>%s</cbc:ID><cbc:IssueDate>%s</cbc:IssueDate><cbc:InvoiceTypeCode>380</cbc:InvoiceTypeCode><cbc:DocumentCurrencyCode>EUR</cbc:DocumentCurrencyCode>
@@ -81,8 +82,8 @@ func (p Paper) XML() []byte {
 </Invoice>`, p.Number, p.Day, p.Vendor, p.Gross)
 }
 
-// Arrival is what intake notes of the document when a scanner sends it.
-func (p Paper) Arrival() doc.Arrival {
+// Arrival returns the intake data that the invoice would get if a scanner submitted it.
+func (p Invoice) Arrival() doc.Arrival {
 	body := p.XML()
 	sum := sha256.Sum256(body)
 	return doc.Arrival{
@@ -91,11 +92,11 @@ func (p Paper) Arrival() doc.Arrival {
 	}
 }
 
-// History gives all revisions of the document, as reading it would have made them.
-func (s Site) History(p Paper, a doc.Arrival) ([]doc.Record, error) {
+// History returns all the revisions that processing the invoice would have produced.
+func (s Site) History(p Invoice, a doc.Arrival) ([]doc.Record, error) {
 	all := []doc.Record{doc.First(a)}
-	states := []doc.State{doc.StateReading, p.ends}
-	switch p.ends {
+	states := []doc.State{doc.StateReading, p.finalState}
+	switch p.finalState {
 	case doc.StateHeld:
 		states = states[1:]
 	case doc.StateErased:
@@ -108,7 +109,7 @@ func (s Site) History(p Paper, a doc.Arrival) ([]doc.Record, error) {
 		}
 		switch state {
 		case doc.StateDone, doc.StateReview:
-			next.Result = s.result(p)
+			next.Result = s.resultFor(p)
 		case doc.StateFailed, doc.StateHeld:
 			next.Reason = doc.Errorf(doc.Invalid, "this file cannot be opened")
 		case doc.StateErased:
@@ -119,8 +120,8 @@ func (s Site) History(p Paper, a doc.Arrival) ([]doc.Record, error) {
 	return all, nil
 }
 
-// result is that of the sample with this document's values.
-func (s Site) result(p Paper) *doc.Result {
+// resultFor returns a copy of the sample's extraction result with the values of p.
+func (s Site) resultFor(p Invoice) *doc.Result {
 	r := *s.sample.Result
 	r.Fields = slices.Clone(r.Fields)
 	for i := range r.Fields {

@@ -1,9 +1,10 @@
-// Command transcripts reads receipts of which a labelled folder has the true words alone, and says how often the fields are right.
+// Command transcripts extracts fields from the receipts of a labelled folder that have a transcript but no image,
+// and prints the accuracy by field.
 //
 //	go run ./lab/papers/transcripts [-part look|last] [-model FILE] [-first] FOLDER
 //
-// No rule was written with pictures of these receipts in view. They are dealt by vendor: *look* may be looked at, and its misses are listed;
-// *last* is for a figure alone.
+// No rule was written with images of these receipts at hand. They are split by vendor: "look" is the development
+// set, whose errors are listed, and "last" is the held-out set, for which only totals are printed.
 package main
 
 import (
@@ -33,6 +34,7 @@ func main() {
 	}
 }
 
+// run scores the extraction of one part of the receipts in dir and writes the accuracy to w.
 func run(w io.Writer, dir, part, model string, first bool) error {
 	all, err := eval.Load(dir)
 	if err != nil {
@@ -46,8 +48,8 @@ func run(w io.Writer, dir, part, model string, first bool) error {
 	if err != nil {
 		return err
 	}
-	cases := dealt(all, part, first)
-	outcomes, err := read(cases, receipt, known)
+	cases := selectCases(all, part, first)
+	outcomes, err := extractTranscripts(cases, receipt, known)
 	if err != nil {
 		return err
 	}
@@ -63,8 +65,9 @@ func run(w io.Writer, dir, part, model string, first bool) error {
 	return nil
 }
 
-// dealt gives the cases of a part that have a transcript and no document.
-func dealt(all []eval.Case, part string, first bool) []eval.Case {
+// selectCases returns the cases of the named part that have a transcript and no document. If first is set, it
+// omits vendors of which the folder has any image.
+func selectCases(all []eval.Case, part string, first bool) []eval.Case {
 	pictured := map[string]bool{}
 	for _, c := range all {
 		pictured[c.Vendor] = pictured[c.Vendor] || c.Path != ""
@@ -79,7 +82,8 @@ func dealt(all []eval.Case, part string, first bool) []eval.Case {
 	return out
 }
 
-func read(cases []eval.Case, t doc.Type, known extract.Knowledge) ([]eval.Outcome, error) {
+// extractTranscripts extracts the fields of type t from each case's transcript.
+func extractTranscripts(cases []eval.Case, t doc.Type, known extract.Knowledge) ([]eval.Outcome, error) {
 	var out []eval.Outcome
 	for _, c := range cases {
 		words, err := eval.Transcript(c)

@@ -1,55 +1,57 @@
-// Package off leaves parts of the reading rules out. Only the copy of them that
-// lab/rules builds calls it.
+// Package off disables individual extraction rules at run time, for ablation studies. Only the instrumented copy
+// of the rules that lab/rules builds calls it.
 package off
 
-// Most bounds how many parts there are.
+// Most is the maximum number of rules.
 const Most = 1 << 16
 
 var (
-	left    [Most]bool // these are left out
-	reached [Most]bool
-	steps   int
-	making  int       // how many values of Once are being made
-	weights []float64 // see Weigh
-	last    = 1 << 62 // of the steps that a paper may take
+	disabled  [Most]bool
+	reached   [Most]bool
+	steps     int
+	building  int       // number of Once values being built
+	weights   []float64 // see SetWeights
+	stepLimit = 1 << 62 // most steps that one document may take
 )
 
-// Leave leaves the parts of a range of numbers out, or puts them back.
-func Leave(first, last int, out bool) {
+// SetDisabled disables the rules numbered first to last, inclusive, or enables them if out is false.
+func SetDisabled(first, last int, out bool) {
 	for n := first; n <= last; n++ {
-		left[n] = out
+		disabled[n] = out
 	}
 }
 
-// Within has what is read next take so many steps at most, and then fall; 0 for as many as it likes. It
-// gives how many were taken before.
-func Within(most int) int {
+// LimitSteps resets the step counter and makes extraction panic after most steps; 0 means no limit. It returns the
+// number of steps taken before the reset.
+func LimitSteps(most int) int {
 	before := steps
-	if steps, last = 0, most; most == 0 {
-		last = 1 << 62
+	if steps, stepLimit = 0, most; most == 0 {
+		stepLimit = 1 << 62
 	}
 	return before
 }
 
-// Goes says whether a part is there, and notes that a paper came to it.
+// Goes reports whether rule n is enabled, and records that it was reached. It panics if the step limit is
+// exceeded.
 func Goes(n int) bool {
-	if making > 0 { // what is kept would lack the part for good
+	if building > 0 { // a cached value would lack the rule permanently
 		return true
 	}
-	if steps++; steps > last {
+	if steps++; steps > stepLimit {
 		panic("it goes on for ever")
 	}
 	reached[n] = true
-	return !left[n]
+	return !disabled[n]
 }
 
-// Without says whether a condition is left out, and notes that a paper does not meet it.
+// Without reports whether condition n is disabled, and records that it was reached, which means that the document
+// does not meet it.
 func Without(n int) bool { return !Goes(n) }
 
-// Weigh has the weights be these values, by their numbers; nil for those of the product.
-func Weigh(values []float64) { weights = values }
+// SetWeights overrides the rules' weights with values, indexed by rule number. nil restores the product's weights.
+func SetWeights(values []float64) { weights = values }
 
-// Weight gives what a weight is now: nothing where it is left out.
+// Weight returns the current value of weight n: 0 if it is disabled, else its override if there is one, else is.
 func Weight(n int, is float64) float64 {
 	switch {
 	case !Goes(n):
@@ -60,7 +62,7 @@ func Weight(n int, is float64) float64 {
 	return is
 }
 
-// Reached gives the parts that were come to since it was last called.
+// Reached returns the numbers of the rules reached since the previous call, in ascending order.
 func Reached() []int32 {
 	var out []int32
 	for n := range reached {

@@ -7,28 +7,28 @@ import (
 )
 
 var (
-	begun bool
-	asked []int // lists of words that went into what is being made
+	begun     bool
+	usedLists []int // word lists used by the value being built
 )
 
-// Begin says that all files are read, and that one goroutine answers from now on.
+// Begin signals that all files have been read and that a single goroutine runs extraction from now on.
 func Begin() { begun = true }
 
-// Words is Goes for a list of words.
+// Words reports whether word list n is enabled and records that it was reached, like Goes.
 func Words(n int) bool {
-	if making > 0 && !slices.Contains(asked, n) {
-		asked = append(asked, n)
+	if building > 0 && !slices.Contains(usedLists, n) {
+		usedLists = append(usedLists, n)
 	}
 	reached[n] = true
-	return !left[n]
+	return !disabled[n]
 }
 
-// Once stands in for sync.OnceValue. What is made of lists of words is made again when one of them is left
-// out, and a paper that asks for it comes to them.
+// Once replaces sync.OnceValue in the instrumented rules. A value built from word lists is rebuilt when one of
+// those lists is disabled, and using the value counts as reaching the lists.
 func Once[T any](build func() T) func() T {
 	early := sync.OnceValue(build)
 	var lists []int
-	made := map[string]T{} // by the lists that are left out
+	made := map[string]T{} // keyed by the disabled lists
 	key := func() (out string) {
 		for _, n := range lists {
 			if !Words(n) {
@@ -43,12 +43,12 @@ func Once[T any](build func() T) func() T {
 		}
 		v, ok := made[key()]
 		if !ok {
-			outer := asked
-			asked = nil
-			making++
+			outer := usedLists
+			usedLists = nil
+			building++
 			v = build()
-			making--
-			lists, asked = asked, outer
+			building--
+			lists, usedLists = usedLists, outer
 			made[key()] = v
 		}
 		return v

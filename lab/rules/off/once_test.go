@@ -16,9 +16,9 @@ func TestOnceFollowsItsLists(t *testing.T) {
 	if outer(); !slices.Equal(Reached(), []int32{3}) {
 		t.Error("who asks for what was kept does not come to its list")
 	}
-	Leave(3, 3, true)
+	SetDisabled(3, 3, true)
 	without := outer()
-	Leave(3, 3, false)
+	SetDisabled(3, 3, false)
 	if without || !outer() || made != 2 {
 		t.Errorf("without the list %v, with it %v, made %d times", without, outer(), made)
 	}

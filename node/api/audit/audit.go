@@ -1,6 +1,6 @@
-// Package audit shows who did what and when: a page, its CSV, and a route for programs.
+// Package audit serves the audit log as a page, as CSV and through the JSON API.
 //
-// It names people as others know them, and never the keys they came with.
+// It identifies people by their display names and never shows the keys that they used.
 package audit
 
 import (
@@ -23,46 +23,48 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// Journal is the way to what was done.
-type Journal interface {
+// Log provides read access to the audit log.
+type Log interface {
 	Read(ctx context.Context, q doc.DeedQuery) (deeds []doc.Deed, more bool, err error)
 	// All is Read without a limit.
 	All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, error]
-	// Check reads all of it and says whether it is whole.
+	// Check reads the whole log and verifies that nothing is missing or altered.
 	Check(ctx context.Context) (doc.JournalCheck, error)
 }
 
-// People names those who sign in.
-type People interface {
+// UserLister lists the user accounts, for the page's name filter.
+type UserLister interface {
 	ListUsers() ([]auth.User, error)
 }
 
-// Documents is the way to the names of documents.
+// Documents looks up documents, to show their names and check the caller's access scope.
 type Documents interface {
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
 }
 
-// shown is how many deeds a page has.
-const shown = 200
+// defaultPageSize is the number of audit events on a page.
+const defaultPageSize = 200
 
-// kinds are the groups of actions that can be asked for: the part before the dot.
-var kinds = []string{"document", "session", "user", "key", "type", "model", "targets", "member", "cluster", "cloud", "bucket", "postgres", "backup", "restore", "suppliers", "site", "datev", "keeping", "audit"}
+// actionGroups are the groups of actions that the page can filter by. A group is the part of an action before the
+// dot.
+var actionGroups = []string{"document", "session", "user", "key", "type", "model", "targets", "member", "cluster", "cloud", "bucket", "postgres", "backup", "restore", "suppliers", "site", "datev", "keeping", "audit"}
 
-type pages struct {
-	journal   Journal
-	people    People
+// handlers holds the dependencies of the audit log's HTTP handlers.
+type handlers struct {
+	auditLog  Log
+	people    UserLister
 	documents Documents
 }
 
-// Answer is what programs get.
+// Answer is the JSON response that lists audit events.
 type Answer struct {
-	Deeds []doc.Deed `json:"deeds"`          // the latest first
-	More  bool       `json:"more,omitempty"` // there are older ones
+	Deeds []doc.Deed `json:"deeds"`          // newest first
+	More  bool       `json:"more,omitempty"` // older events exist
 }
 
-// Routes gives the page and routes over a journal.
-func Routes(j Journal, people People, documents Documents) []api.Route {
-	p := pages{j, people, documents}
+// Routes returns the page, CSV and API routes of the audit log.
+func Routes(j Log, people UserLister, documents Documents) []api.Route {
+	p := handlers{j, people, documents}
 	query := []api.Query{
 		{Name: "name", About: "only what this person did"}, {Name: "document", About: "only what was done to this document"},
 		{Name: "about", About: "only what was done to this, such as a type or a user"},
@@ -71,19 +73,19 @@ func Routes(j Journal, people People, documents Documents) []api.Route {
 		{Name: "limit", About: "at most this many; 200 when left out", Schema: openapi3.NewIntegerSchema().WithMin(1).WithMax(10_000)},
 	}
 	return []api.Route{
-		{Method: "GET", Path: "/audit", Perm: auth.Audit, Sees: "audit.view", Page: true, Summary: "who did what and when", Handle: p.page},
-		{Method: "GET", Path: "/audit.csv", Perm: auth.Audit, Sees: "audit.view", Page: true, Long: true, Summary: "who did what and when, as CSV", Handle: p.csv},
-		{Method: "GET", Path: "/api/v1/audit", Perm: auth.Users, Sees: "audit.view", Query: query, Summary: "who did what and when, the latest first", Answer: Answer{}, Handle: p.json},
-		{Method: "GET", Path: "/api/v1/audit/entries", Perm: auth.Audit, Sees: "audit.view", Query: query, Summary: "who did what and when, the latest first; also for auditors", Answer: Answer{}, Handle: p.json},
-		{Method: "GET", Path: "/api/v1/audit/check", Perm: auth.Audit, Long: true, Summary: "read the whole journal of who did what, and say whether any of it is missing or was changed", Answer: doc.JournalCheck{}, Handle: p.check},
-		{Method: "GET", Path: "/audit/check", Perm: auth.Audit, Page: true, Long: true, Summary: "say whether the journal of who did what is whole", Handle: p.checked},
+		{Method: "GET", Path: "/audit", Perm: auth.Audit, Sees: "audit.view", Page: true, Summary: "who did what and when", Handle: p.listPage},
+		{Method: "GET", Path: "/audit.csv", Perm: auth.Audit, Sees: "audit.view", Page: true, Long: true, Summary: "who did what and when, as CSV", Handle: p.exportCSV},
+		{Method: "GET", Path: "/api/v1/audit", Perm: auth.Users, Sees: "audit.view", Query: query, Summary: "who did what and when, the latest first", Answer: Answer{}, Handle: p.listJSON},
+		{Method: "GET", Path: "/api/v1/audit/entries", Perm: auth.Audit, Sees: "audit.view", Query: query, Summary: "who did what and when, the latest first; also for auditors", Answer: Answer{}, Handle: p.listJSON},
+		{Method: "GET", Path: "/api/v1/audit/check", Perm: auth.Audit, Long: true, Summary: "read the whole journal of who did what, and say whether any of it is missing or was changed", Answer: doc.JournalCheck{}, Handle: p.checkJSON},
+		{Method: "GET", Path: "/audit/check", Perm: auth.Audit, Page: true, Long: true, Summary: "say whether the journal of who did what is whole", Handle: p.checkPage},
 	}
 }
 
-// asked gives what a request asks for. Days are those of UTC.
-func asked(r *api.Request, limit int) (doc.DeedQuery, error) {
+// parseQuery parses the request's filters into an audit log query. Dates are in UTC.
+func parseQuery(r *api.Request, limit int) (doc.DeedQuery, error) {
 	q := doc.DeedQuery{Name: strings.TrimSpace(r.Query("name")), Document: doc.ID(strings.TrimSpace(r.Query("document"))), About: strings.TrimSpace(r.Query("about")), Action: r.Query("action"), Limit: limit}
-	if id := doc.ID(q.About); id.Valid() && q.Document == "" { // one field of the page is for both
+	if id := doc.ID(q.About); id.Valid() && q.Document == "" { // the page has one input for both
 		q.Document, q.About = id, ""
 	}
 	if q.Document != "" && !q.Document.Valid() {
@@ -107,13 +109,14 @@ func asked(r *api.Request, limit int) (doc.DeedQuery, error) {
 	return q, nil
 }
 
-// read returns the events that the caller may see. Hidden events count neither towards the limit nor as older ones.
-func (p pages) read(r *api.Request, q doc.DeedQuery) (deeds []doc.Deed, more bool, err error) {
+// visibleEvents returns the events that the caller may see. Hidden events count neither towards the limit nor as
+// older ones.
+func (p handlers) visibleEvents(r *api.Request, q doc.DeedQuery) (deeds []doc.Deed, more bool, err error) {
 	if !sight.Of(r.Context()).Limited() {
-		return p.journal.Read(r.Context(), q)
+		return p.auditLog.Read(r.Context(), q)
 	}
 	hidden := p.hidden(r.Context(), r.Who().String())
-	for d, err := range p.journal.All(r.Context(), q) {
+	for d, err := range p.auditLog.All(r.Context(), q) {
 		switch {
 		case err != nil:
 			return nil, false, err
@@ -129,7 +132,7 @@ func (p pages) read(r *api.Request, q doc.DeedQuery) (deeds []doc.Deed, more boo
 
 // hidden returns a function that reports whether an event is outside the caller's scope. An event without a document,
 // such as a search or a change of settings, is hidden unless it is the caller's own or kindInScope allows it.
-func (p pages) hidden(ctx context.Context, who string) func(doc.Deed) bool {
+func (p handlers) hidden(ctx context.Context, who string) func(doc.Deed) bool {
 	scope, seen := sight.Of(ctx), map[doc.ID]bool{}
 	return func(d doc.Deed) bool {
 		if !scope.Limited() {
@@ -159,20 +162,21 @@ func kindInScope(scope sight.Sight, d doc.Deed) bool {
 	return false
 }
 
-func (p pages) json(r *api.Request) error {
-	limit := shown
+// listJSON responds with the matching audit events as JSON.
+func (p handlers) listJSON(r *api.Request) error {
+	limit := defaultPageSize
 	if text := r.Query("limit"); text != "" {
 		var err error
 		if limit, err = strconv.Atoi(text); err != nil {
 			return doc.Errorf(doc.Invalid, "limit: %q is no number", text)
 		}
 	}
-	q, err := asked(r, limit)
+	q, err := parseQuery(r, limit)
 	if err != nil {
 		return err
 	}
 	out := Answer{}
-	if out.Deeds, out.More, err = p.read(r, q); err != nil {
+	if out.Deeds, out.More, err = p.visibleEvents(r, q); err != nil {
 		return err
 	}
 	if out.Deeds == nil {
@@ -181,35 +185,39 @@ func (p pages) json(r *api.Request) error {
 	return r.JSON(out)
 }
 
-func (p pages) check(r *api.Request) error {
-	found, err := p.journal.Check(r.Context())
+// checkJSON verifies the audit log's integrity and responds with the result as JSON.
+func (p handlers) checkJSON(r *api.Request) error {
+	found, err := p.auditLog.Check(r.Context())
 	if err != nil {
 		return err
 	}
 	return r.JSON(found)
 }
 
-// checked is the page with what a check found.
-func (p pages) checked(r *api.Request) error {
-	found, err := p.journal.Check(r.Context())
+// checkPage verifies the audit log's integrity and renders the page with the result.
+func (p handlers) checkPage(r *api.Request) error {
+	found, err := p.auditLog.Check(r.Context())
 	if err != nil {
 		return err
 	}
-	return p.show(r, &ui.Check{Deeds: found.Deeds, Problems: found.Problems[:min(len(found.Problems), mostProblems)]})
+	return p.renderPage(r, &ui.Check{Deeds: found.Deeds, Problems: found.Problems[:min(len(found.Problems), maxProblemsShown)]})
 }
 
-// mostProblems are shown on the page; programs get all.
-const mostProblems = 20
+// maxProblemsShown limits the integrity problems listed on the page. The API returns all of them.
+const maxProblemsShown = 20
 
-func (p pages) page(r *api.Request) error { return p.show(r, nil) }
+// listPage renders the audit log page.
+func (p handlers) listPage(r *api.Request) error { return p.renderPage(r, nil) }
 
-func (p pages) show(r *api.Request, found *ui.Check) error {
-	q, err := asked(r, shown)
+// renderPage renders the audit events that match the request and, if found is non-nil, the result of an integrity
+// check.
+func (p handlers) renderPage(r *api.Request, found *ui.Check) error {
+	q, err := parseQuery(r, defaultPageSize)
 	if err != nil {
 		return err
 	}
 	view := ui.Audit{Frame: r.Frame("people"), Name: q.Name, Document: string(q.Document), About: q.About, Action: q.Action, From: r.Query("from"), To: r.Query("to"), Check: found}
-	deeds, more, err := p.read(r, q)
+	deeds, more, err := p.visibleEvents(r, q)
 	if err != nil {
 		return err
 	}
@@ -218,7 +226,7 @@ func (p pages) show(r *api.Request, found *ui.Check) error {
 	for _, d := range deeds {
 		if _, known := names[d.Document]; !known && d.Document != "" {
 			rec, err := p.documents.Get(r.Context(), d.Document)
-			if names[d.Document] = rec.Name; err != nil || rec.Name == "" { // erased since, or never there
+			if names[d.Document] = rec.Name; err != nil || rec.Name == "" { // erased, or never existed
 				names[d.Document] = string(d.Document)
 			}
 		}
@@ -229,7 +237,7 @@ func (p pages) show(r *api.Request, found *ui.Check) error {
 		}
 		view.Deeds = append(view.Deeds, line)
 	}
-	all := slices.Clone(kinds)
+	all := slices.Clone(actionGroups)
 	for _, s := range r.Sections() {
 		all = append(all, s.Name)
 	}
@@ -243,7 +251,7 @@ func (p pages) show(r *api.Request, found *ui.Check) error {
 	for _, u := range users {
 		view.People = append(view.People, u.Name)
 	}
-	for _, d := range view.Deeds { // who came with a key, or is not there any more
+	for _, d := range view.Deeds { // API keys and deleted users
 		if !slices.Contains(view.People, d.Name) {
 			view.People = append(view.People, d.Name)
 		}
@@ -251,8 +259,9 @@ func (p pages) show(r *api.Request, found *ui.Check) error {
 	return r.Render(ui.PageAudit, view)
 }
 
-func (p pages) csv(r *api.Request) error {
-	q, err := asked(r, 0)
+// exportCSV streams all matching audit events that the caller may see as a CSV download.
+func (p handlers) exportCSV(r *api.Request) error {
+	q, err := parseQuery(r, 0)
 	if err != nil {
 		return err
 	}
@@ -262,9 +271,9 @@ func (p pages) csv(r *api.Request) error {
 		if err := w.Write([]string{"time", "person", "action", "document", "about", "status", "from", "detail"}); err != nil {
 			return err
 		}
-		for d, err := range p.journal.All(ctx, q) {
+		for d, err := range p.auditLog.All(ctx, q) {
 			if err == nil && !hidden(d) {
-				err = w.Write([]string{d.At.Format(time.RFC3339), api.Harmless(d.Name), d.Action, string(d.Document), api.Harmless(d.About), strconv.Itoa(outcome(d.Status)), d.From, api.Harmless(d.Detail)})
+				err = w.Write([]string{d.At.Format(time.RFC3339), api.EscapeFormula(d.Name), d.Action, string(d.Document), api.EscapeFormula(d.About), strconv.Itoa(normaliseStatus(d.Status)), d.From, api.EscapeFormula(d.Detail)})
 			}
 			if err != nil {
 				return err
@@ -275,8 +284,8 @@ func (p pages) csv(r *api.Request) error {
 	})
 }
 
-// outcome gives the status that people look for: 200 where a page went on to another one.
-func outcome(status int) int {
+// normaliseStatus maps every 2xx and 3xx status to 200, so that a form's redirect appears as a success.
+func normaliseStatus(status int) int {
 	if status >= 200 && status < 400 {
 		return 200
 	}

@@ -8,30 +8,31 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// How long the answer to who the site seems to be is used again.
+// How long a company proposal is cached.
 const (
-	askedFor = time.Minute
-	soon     = 5 * time.Second // where nobody is proposed yet: the first papers are being read
+	proposalTTL      = time.Minute
+	emptyProposalTTL = 5 * time.Second // no proposal yet: the first documents are being processed
 )
 
-// Ask gives what the first page asks about who the site is; nil while nobody needs to ask.
-func Ask(o Ours) func(ctx context.Context) *ui.Ours {
+// CompanyPrompt returns a function that supplies the home page's prompt to confirm or enter the organisation's own
+// company. The function caches its result, and returns nil if no prompt is needed.
+func CompanyPrompt(o CompanyStore) func(ctx context.Context) *ui.Ours {
 	var mu sync.Mutex
 	var last *ui.Ours
 	var at time.Time
 	return func(ctx context.Context) *ui.Ours {
 		mu.Lock()
 		defer mu.Unlock()
-		unknown, fresh := len(o.Companies()) == 0, askedFor
+		unknown, fresh := len(o.Companies()) == 0, proposalTTL
 		if last != nil && last.Name == "" {
-			fresh = soon
+			fresh = emptyProposalTTL
 		}
 		if time.Since(at) < fresh && (last == nil || unknown) {
 			return last
 		}
 		c, senders, err := o.Proposed(ctx)
 		if err != nil {
-			return nil // the index is being rebuilt: the rest of the page matters more
+			return nil // the index is being rebuilt; render the page without the prompt
 		}
 		last, at = nil, time.Now()
 		switch {

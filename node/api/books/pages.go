@@ -15,35 +15,39 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
+// values holds the fields of a submitted form.
 type values = url.Values
 
-// section is the entry of the menu under which these pages stand.
-const section = "suppliers"
+// menuSection is the menu entry that these pages belong to.
+const menuSection = "suppliers"
 
-// view is what the page of the suppliers shows beside them.
-type view struct {
-	wrong string
-	typed values
-	read  *doc.SupplierImport
+// listPageState is what the supplier list page shows in addition to the suppliers: a form error with the user's
+// input, or an import preview.
+type listPageState struct {
+	errorText string
+	input     values
+	preview   *doc.SupplierImport
 }
 
-func (p pages) again(r *api.Request, typed values, wrong string) error {
-	return p.show(r, view{wrong: wrong, typed: typed})
+// renderListWithError renders the supplier list page with the user's input and the error message wrong.
+func (p handlers) renderListWithError(r *api.Request, typed values, wrong string) error {
+	return p.renderList(r, listPageState{errorText: wrong, input: typed})
 }
 
-func (p pages) show(r *api.Request, x view) error {
+// renderList renders the page with the suppliers, the organisation's own companies and the imported lists.
+func (p handlers) renderList(r *api.Request, x listPageState) error {
 	found, err := p.books.Suppliers(r.Query("q"), r.Query("after"))
 	if err != nil {
 		return err
 	}
 	v := ui.Suppliers{
-		Frame: r.Frame(section), Edit: r.Who().May(auth.Suppliers), Error: x.wrong, Fresh: partyOf(typedParty(x.typed)), Text: r.Query("q"),
-		Total: found.Total, Matched: found.Matched, Unproven: found.Unproven, Next: found.Next, List: rows(found.Suppliers),
-		Conflicts: conflictsOf(found.Conflicts),
+		Frame: r.Frame(menuSection), Edit: r.Who().May(auth.Suppliers), Error: x.errorText, Fresh: partyView(parsePartyForm(x.input)), Text: r.Query("q"),
+		Total: found.Total, Matched: found.Matched, Unproven: found.Unproven, Next: found.Next, List: supplierRows(found.Suppliers),
+		Conflicts: conflictsView(found.Conflicts),
 	}
 	v.Fresh.At = -1
 	for i, c := range p.books.Companies() {
-		party := partyOf(site.Supplier{Identity: c.Identity})
+		party := partyView(site.Supplier{Identity: c.Identity})
 		party.At, party.Accounts = i, strings.Join(c.Accounts, "\n")
 		v.Ours = append(v.Ours, party)
 	}
@@ -52,35 +56,37 @@ func (p pages) show(r *api.Request, x view) error {
 		return err
 	}
 	if proposed != nil {
-		party := partyOf(site.Supplier{Identity: proposed.Identity})
+		party := partyView(site.Supplier{Identity: proposed.Identity})
 		v.Proposed, v.Senders = &party, senders
 	}
 	for _, l := range found.Lists {
 		v.Lists = append(v.Lists, ui.ImportedList{Digest: l.Digest, Name: l.Name, By: l.By, At: l.At, Count: l.Count, Used: l.Used})
 	}
-	if x.read != nil {
-		v.Import = importOf(*x.read)
+	if x.preview != nil {
+		v.Import = importPreviewView(*x.preview)
 	}
 	return r.Render(ui.PageSuppliers, v)
 }
 
-func rows(all []doc.SupplierLine) []ui.SupplierRow {
+// supplierRows converts suppliers to rows of the supplier table.
+func supplierRows(all []doc.SupplierLine) []ui.SupplierRow {
 	var out []ui.SupplierRow
 	for _, s := range all {
 		row := ui.SupplierRow{ID: s.ID, Number: s.Number, Name: s.Name, Also: strings.Join(s.Also, ", "), VAT: strings.Join(s.VAT, ", "), Learned: s.Learned, Blocked: s.Blocked}
 		for _, a := range s.Accounts {
-			row.Accounts = append(row.Accounts, ui.KnownAccount{Groups: fours(a.Account), Trusted: a.Trusted, Expired: a.Expired})
+			row.Accounts = append(row.Accounts, ui.KnownAccount{Groups: accountGroups(a.Account), Trusted: a.Trusted, Expired: a.Expired})
 		}
 		out = append(out, row)
 	}
 	return out
 }
 
-func importOf(s doc.SupplierImport) *ui.ListImport {
-	out := &ui.ListImport{Digest: s.Digest, Name: s.Name, Rows: s.Rows, Count: s.Count, New: s.New, Changed: s.Changed, Missing: s.Missing, First: rows(s.First)}
-	out.Conflicts = conflictsOf(s.Conflicts)
+// importPreviewView converts the preview of a supplier import to its view model.
+func importPreviewView(s doc.SupplierImport) *ui.ListImport {
+	out := &ui.ListImport{Digest: s.Digest, Name: s.Name, Rows: s.Rows, Count: s.Count, New: s.New, Changed: s.Changed, Missing: s.Missing, First: supplierRows(s.First)}
+	out.Conflicts = conflictsView(s.Conflicts)
 	for _, a := range s.Accounts {
-		out.Accounts = append(out.Accounts, ui.ChangedAccount{Supplier: a.Supplier, Before: grouped(a.Before), Now: grouped(a.Now)})
+		out.Accounts = append(out.Accounts, ui.ChangedAccount{Supplier: a.Supplier, Before: formatAccounts(a.Before), Now: formatAccounts(a.Now)})
 	}
 	for _, c := range s.Columns {
 		out.Columns = append(out.Columns, ui.Compared{Own: c.Heading, Title: c.Field, Other: c.Example})
@@ -95,23 +101,26 @@ func importOf(s doc.SupplierImport) *ui.ListImport {
 	return out
 }
 
-func conflictsOf(c *doc.SupplierConflicts) *ui.Conflicts {
+// conflictsView converts the invoices that conflict with supplier data to their view model. It returns nil for
+// nil.
+func conflictsView(c *doc.SupplierConflicts) *ui.Conflicts {
 	if c == nil {
 		return nil
 	}
 	out := &ui.Conflicts{Total: c.Total, More: c.Total - len(c.Invoices)}
 	for _, x := range c.Invoices {
 		out.Invoices = append(out.Invoices, ui.Conflict{
-			ID: string(x.Document), Number: cmp.Or(x.Number, string(x.Document)), Issued: x.Issued, Supplier: x.Supplier, Reason: string(x.Reason), Account: grouped([]string{x.Account}),
+			ID: string(x.Document), Number: cmp.Or(x.Number, string(x.Document)), Issued: x.Issued, Supplier: x.Supplier, Reason: string(x.Reason), Account: formatAccounts([]string{x.Account}),
 		})
 	}
 	return out
 }
 
-// fours parts an account into groups that the eye can compare.
-func fours(s string) []string {
+// accountGroups splits a bank account number into groups of four characters for display. A number that already
+// contains separators is not split.
+func accountGroups(s string) []string {
 	if strings.ContainsAny(s, " -/.") {
-		return []string{s} // a domestic number has its own groups
+		return []string{s} // a domestic number has its own grouping
 	}
 	var out []string
 	for group := range slices.Chunk([]rune(s), 4) {
@@ -120,42 +129,46 @@ func fours(s string) []string {
 	return out
 }
 
-func grouped(all []string) string {
+// formatAccounts formats bank account numbers in groups of four characters, separated by commas.
+func formatAccounts(all []string) string {
 	var out []string
 	for _, s := range all {
-		out = append(out, strings.Join(fours(s), " "))
+		out = append(out, strings.Join(accountGroups(s), " "))
 	}
 	return strings.Join(out, ", ")
 }
 
-func (p pages) readForm(r *api.Request) error {
-	name, raw, err := r.File(maxList)
+// previewImportForm parses an uploaded supplier list and renders the page with a preview of the changes.
+func (p handlers) previewImportForm(r *api.Request) error {
+	name, raw, err := r.File(maxListBytes)
 	var out doc.SupplierImport
 	if err == nil {
 		out, err = p.books.Import(r.Context(), name, raw)
 	}
 	if err != nil {
-		wrong, err := r.Explain(err)
+		wrong, err := r.FormError(err)
 		if err != nil {
 			return err
 		}
-		return p.again(r, nil, wrong)
+		return p.renderListWithError(r, nil, wrong)
 	}
-	return p.show(r, view{read: &out})
+	return p.renderList(r, listPageState{preview: &out})
 }
 
-func (p pages) useForm(r *api.Request, typed values) (string, error) {
+// applyListForm applies the supplier list that the form names and returns the URL to redirect to.
+func (p handlers) applyListForm(r *api.Request, typed values) (string, error) {
 	return "/suppliers", p.books.Use(r.Context(), typed.Get("digest"), typed.Get("name"), r.Who().String())
 }
 
-// usForm changes one of the site's companies, adds one, or answers "Is this you?".
-func (p pages) usForm(r *api.Request, typed values) (string, error) {
+// companyForm adds, changes or removes one of the organisation's own companies, or accepts or declines the
+// proposed company. It returns the URL to redirect to.
+func (p handlers) companyForm(r *api.Request, typed values) (string, error) {
 	all := slices.Clone(p.books.Companies())
 	at, err := strconv.Atoi(typed.Get("at"))
 	if err != nil || at >= len(all) {
 		at = -1
 	}
-	next := site.Company{Identity: typedParty(typed).Identity, Accounts: lines(typed.Get("accounts"))}
+	next := site.Company{Identity: parsePartyForm(typed).Identity, Accounts: splitLines(typed.Get("accounts"))}
 	switch do := typed.Get("do"); {
 	case do == "decline":
 		return "/suppliers", p.books.Decline(r.Context(), typed.Get("name"))
@@ -164,7 +177,7 @@ func (p pages) usForm(r *api.Request, typed values) (string, error) {
 	case do == "proposed":
 		c, _, err := p.books.Proposed(r.Context())
 		if err != nil || c == nil || c.Name != typed.Get("name") {
-			return "/suppliers", err // answered on another page
+			return "/suppliers", err // already answered on another page
 		}
 		next = *c
 	}
@@ -176,13 +189,15 @@ func (p pages) usForm(r *api.Request, typed values) (string, error) {
 	return "/suppliers#us", p.books.SetCompanies(r.Context(), all)
 }
 
-func (p pages) addForm(r *api.Request, typed values) (string, error) {
-	id, err := p.books.SetSupplier(r.Context(), "", typedParty(typed))
+// addSupplierForm creates a supplier from the form and returns the URL of its page.
+func (p handlers) addSupplierForm(r *api.Request, typed values) (string, error) {
+	id, err := p.books.SetSupplier(r.Context(), "", parsePartyForm(typed))
 	return "/suppliers/" + id, err
 }
 
-// one is a form on the page of a supplier.
-func (p pages) one(path, action, summary string, do func(*api.Request, string, values) (string, error)) api.Route {
+// supplierFormRoute returns the route of a form on a supplier's page. do receives the supplier's ID and returns
+// the URL to redirect to.
+func (p handlers) supplierFormRoute(path, action, summary string, do func(*api.Request, string, values) (string, error)) api.Route {
 	return forms.Form{
 		Path: "/suppliers/:supplier" + path, Perm: auth.Suppliers, Action: action, Summary: summary,
 		Do: func(r *api.Request, typed values) (string, error) {
@@ -192,18 +207,20 @@ func (p pages) one(path, action, summary string, do func(*api.Request, string, v
 			}
 			return do(r, id, typed)
 		},
-		Again: p.showOne,
+		Again: p.renderSupplier,
 	}.Route()
 }
 
-func (p pages) changeForm(r *api.Request, id string, typed values) (string, error) {
+// updateSupplierForm updates supplier id from the form, keeping the data that the form does not show. It returns
+// the URL to redirect to.
+func (p handlers) updateSupplierForm(r *api.Request, id string, typed values) (string, error) {
 	old, _, err := p.books.Supplier(id)
 	if err != nil {
 		return "", err
 	}
-	next := typedParty(typed)
+	next := parsePartyForm(typed)
 	next.Street, next.Postcode, next.Town, next.Dates, next.Numbers = old.Street, old.Postcode, old.Town, old.Dates, old.Numbers
-	for i, a := range next.Accounts { // who vouches for an account stays
+	for i, a := range next.Accounts { // keep the trust and origin of existing accounts
 		if k := slices.IndexFunc(old.Accounts, func(x site.Account) bool { return site.SameAccount(x.Number, a.Number) }); k >= 0 {
 			next.Accounts[i] = old.Accounts[k]
 			next.Accounts[i].Number = a.Number
@@ -213,8 +230,9 @@ func (p pages) changeForm(r *api.Request, id string, typed values) (string, erro
 	return "/suppliers/" + id, err
 }
 
-// trustForm vouches for an account that was only seen on papers.
-func (p pages) trustForm(r *api.Request, id string, typed values) (string, error) {
+// trustAccountForm marks as trusted a bank account that was only seen on documents. It returns the URL to redirect
+// to.
+func (p handlers) trustAccountForm(r *api.Request, id string, typed values) (string, error) {
 	s, _, err := p.books.Supplier(id)
 	if err != nil {
 		return "", err
@@ -228,7 +246,9 @@ func (p pages) trustForm(r *api.Request, id string, typed values) (string, error
 	return "/suppliers/" + id, err
 }
 
-func (p pages) sameForm(r *api.Request, id string, typed values) (string, error) {
+// mergeSupplierForm merges supplier id into the one other supplier that matches the form's search text, and
+// returns that supplier's URL.
+func (p handlers) mergeSupplierForm(r *api.Request, id string, typed values) (string, error) {
 	found, err := p.books.Suppliers(typed.Get("as"), "")
 	if err != nil {
 		return "", err
@@ -240,11 +260,14 @@ func (p pages) sameForm(r *api.Request, id string, typed values) (string, error)
 	return "/suppliers/" + others[0].ID, p.books.SameSupplier(r.Context(), id, others[0].ID)
 }
 
-func (p pages) forgetForm(r *api.Request, id string, _ values) (string, error) {
+// deleteSupplierForm deletes supplier id and returns the URL of the supplier list.
+func (p handlers) deleteSupplierForm(r *api.Request, id string, _ values) (string, error) {
 	return "/suppliers", p.books.Forget(r.Context(), id)
 }
 
-func (p pages) showOne(r *api.Request, typed values, wrong string) error {
+// renderSupplier renders the page of the supplier named in the path. After a form error, typed is the user's input
+// and wrong is the message.
+func (p handlers) renderSupplier(r *api.Request, typed values, wrong string) error {
 	id, err := r.Param("supplier")
 	if err != nil {
 		return err
@@ -253,23 +276,24 @@ func (p pages) showOne(r *api.Request, typed values, wrong string) error {
 	if err != nil {
 		return err
 	}
-	v := ui.Supplier{Frame: r.Frame(section), ID: id, Edit: r.Who().May(auth.Suppliers), Error: wrong, Party: partyOf(s)}
+	v := ui.Supplier{Frame: r.Frame(menuSection), ID: id, Edit: r.Who().May(auth.Suppliers), Error: wrong, Party: partyView(s)}
 	if typed.Has("name") {
-		v.Party = partyOf(typedParty(typed))
+		v.Party = partyView(parsePartyForm(typed))
 	}
 	for _, a := range s.Accounts {
-		v.Known = append(v.Known, ui.KnownAccount{Groups: fours(a.Number), Trusted: a.Trusted, Expired: a.ExpiredOn(site.Today()), ValidUntil: a.ValidUntil})
+		v.Known = append(v.Known, ui.KnownAccount{Groups: accountGroups(a.Number), Trusted: a.Trusted, Expired: a.ExpiredOn(site.Today()), ValidUntil: a.ValidUntil})
 	}
-	for _, d := range papers[:min(len(papers), mostPapers)] {
+	for _, d := range papers[:min(len(papers), maxSourceDocuments)] {
 		v.Papers = append(v.Papers, string(d))
 	}
 	return r.Render(ui.PageSupplier, v)
 }
 
-// mostPapers is how many documents that taught something are listed.
-const mostPapers = 20
+// maxSourceDocuments limits the source documents listed on a supplier's page.
+const maxSourceDocuments = 20
 
-func partyOf(s site.Supplier) ui.Party {
+// partyView converts a supplier to the values of its edit form.
+func partyView(s site.Supplier) ui.Party {
 	var accounts []string
 	for _, a := range s.Accounts {
 		accounts = append(accounts, a.Number)
@@ -281,10 +305,10 @@ func partyOf(s site.Supplier) ui.Party {
 	}
 }
 
-// typedParty gives what a form says of a company.
-func typedParty(v values) site.Supplier {
+// parsePartyForm builds a supplier or company from the submitted form values.
+func parsePartyForm(v values) site.Supplier {
 	s := site.Supplier{Number: v.Get("number"), Identity: site.Identity{
-		Name: v.Get("name"), Also: lines(v.Get("also")), VAT: lines(v.Get("vat")), Domains: lines(v.Get("domains")), Phones: lines(v.Get("phones")),
+		Name: v.Get("name"), Also: splitLines(v.Get("also")), VAT: splitLines(v.Get("vat")), Domains: splitLines(v.Get("domains")), Phones: splitLines(v.Get("phones")),
 		Country: strings.TrimSpace(v.Get("country")), Currency: strings.ToUpper(strings.TrimSpace(v.Get("currency"))),
 	}}
 	if v.Has("blocked") { // the form sends an empty value, and "yes" as well if the box is ticked
@@ -294,17 +318,17 @@ func typedParty(v values) site.Supplier {
 	if days := strings.TrimSpace(v.Get("days")); days != "" {
 		var err error
 		if s.DaysToPay, err = strconv.Atoi(days); err != nil {
-			s.DaysToPay = -1 // which is refused with what to write
+			s.DaysToPay = -1 // validation rejects this and explains the format
 		}
 	}
-	for _, a := range lines(v.Get("accounts")) {
+	for _, a := range splitLines(v.Get("accounts")) {
 		s.Accounts = append(s.Accounts, site.Account{Number: a, From: site.FromPerson})
 	}
 	return s
 }
 
-// lines parts what was typed into its lines.
-func lines(s string) []string {
+// splitLines splits s at line breaks and semicolons and returns the trimmed, non-empty parts.
+func splitLines(s string) []string {
 	var out []string
 	for _, l := range strings.FieldsFunc(s, func(r rune) bool { return r == '\n' || r == '\r' || r == ';' }) {
 		if l = strings.TrimSpace(l); l != "" {

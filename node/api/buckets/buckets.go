@@ -1,5 +1,5 @@
-// Package buckets owns the routes to the buckets that documents are taken from. No answer
-// holds a secret.
+// Package buckets serves the API routes that manage the S3 buckets from which documents are imported. No response
+// contains a secret.
 package buckets
 
 import (
@@ -11,27 +11,29 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Buckets is what the routes need.
+// Buckets manages the buckets from which documents are imported.
 type Buckets interface {
 	List(ctx context.Context) []doc.Bucket
-	// Set has documents taken from a bucket, after a trial. Invalid when the setting is
-	// wrong; Unavailable, with the reason, when the trial fails and Anyway is false.
+	// Set tests the connection and starts importing from a bucket. Errors: Invalid if the setting is wrong;
+	// Unavailable, with the reason, if the test fails and Anyway is false.
 	Set(ctx context.Context, name string, s doc.BucketSetting, by string) (doc.BucketTrial, error)
-	// Test says what the server of a bucket can do, or NotFound.
+	// Test reports which features the bucket's server supports. Errors: NotFound.
 	Test(ctx context.Context, name string) (doc.BucketTrial, error)
-	// Remove has no documents taken any more; what stands in the bucket stays. NotFound.
+	// Remove stops importing from a bucket. It deletes no objects. Errors: NotFound.
 	Remove(ctx context.Context, name string) error
-	// Pause has nothing taken until that ends, or answers NotFound.
+	// Pause pauses or resumes importing. Errors: NotFound.
 	Pause(ctx context.Context, name string, paused bool) error
-	// Happened has all members look into the bucket now, or answers NotFound.
-	Happened(ctx context.Context, name string) error
-	// Events says how its server is set up to tell of new objects, or NotFound.
+	// ScanNow makes all nodes check the bucket for new objects now. Errors: NotFound.
+	ScanNow(ctx context.Context, name string) error
+	// Events describes how the bucket's server is configured to send notifications of new objects. Errors:
+	// NotFound.
 	Events(name string) (string, error)
-	// ApplyEvents has the server of a bucket tell of new objects, where the key may set that.
+	// ApplyEvents configures the bucket's server to send notifications of new objects, if the access key permits
+	// that.
 	ApplyEvents(ctx context.Context, name string) (doc.BucketEvents, error)
 }
 
-// Routes gives the routes.
+// Routes returns the API routes for buckets.
 func Routes(b Buckets) []api.Route {
 	const all, one = "/api/v1/buckets", "/api/v1/buckets/:name"
 	return []api.Route{
@@ -41,33 +43,33 @@ func Routes(b Buckets) []api.Route {
 		},
 		{
 			Method: "PUT", Path: one, Perm: auth.Maintain, Action: "bucket.set", Summary: "take documents from a bucket, after a trial", Body: doc.BucketSetting{}, Answer: doc.BucketTrial{},
-			Handle: named(func(r *api.Request, name string) error {
+			Handle: withBucketName(func(r *api.Request, name string) error {
 				out, err := b.Set(r.Context(), name, *r.Input().(*doc.BucketSetting), r.Who().String())
-				return answer(r, out, err)
+				return sendTestResult(r, out, err)
 			}),
 		},
 		{
 			Method: "DELETE", Path: one, Perm: auth.Maintain, Action: "bucket.remove", Status: http.StatusNoContent, Summary: "take no more documents from a bucket; what is there stays",
-			Handle: named(func(r *api.Request, name string) error { return b.Remove(r.Context(), name) }),
+			Handle: withBucketName(func(r *api.Request, name string) error { return b.Remove(r.Context(), name) }),
 		},
 		{
 			Method: "POST", Path: one + "/test", Perm: auth.Maintain, Action: "bucket.test", Summary: "what the server of a bucket can do", Answer: doc.BucketTrial{},
-			Handle: named(func(r *api.Request, name string) error {
+			Handle: withBucketName(func(r *api.Request, name string) error {
 				out, err := b.Test(r.Context(), name)
-				return answer(r, out, err)
+				return sendTestResult(r, out, err)
 			}),
 		},
 		{
 			Method: "POST", Path: one + "/pause", Perm: auth.Maintain, Action: "bucket.pause", Status: http.StatusNoContent, Summary: "take nothing for now; results are still written",
-			Handle: named(func(r *api.Request, name string) error { return b.Pause(r.Context(), name, true) }),
+			Handle: withBucketName(func(r *api.Request, name string) error { return b.Pause(r.Context(), name, true) }),
 		},
 		{
 			Method: "POST", Path: one + "/resume", Perm: auth.Maintain, Action: "bucket.resume", Status: http.StatusNoContent, Summary: "take documents again",
-			Handle: named(func(r *api.Request, name string) error { return b.Pause(r.Context(), name, false) }),
+			Handle: withBucketName(func(r *api.Request, name string) error { return b.Pause(r.Context(), name, false) }),
 		},
 		{
 			Method: "PUT", Path: one + "/events", Perm: auth.Maintain, Action: "bucket.events", Summary: "have the server of a bucket tell of new objects, where its key may set that", Answer: doc.BucketEvents{},
-			Handle: named(func(r *api.Request, name string) error {
+			Handle: withBucketName(func(r *api.Request, name string) error {
 				out, err := b.ApplyEvents(r.Context(), name)
 				if err != nil {
 					return err
@@ -77,11 +79,11 @@ func Routes(b Buckets) []api.Route {
 		},
 		{
 			Method: "POST", Path: one + "/events", Perm: auth.Submit, Action: "bucket.event", Status: http.StatusNoContent, Summary: "look into a bucket now: for the notifications of its server, whatever they say",
-			Handle: named(func(r *api.Request, name string) error { return b.Happened(r.Context(), name) }),
+			Handle: withBucketName(func(r *api.Request, name string) error { return b.ScanNow(r.Context(), name) }),
 		},
 		{
 			Method: "GET", Path: one + "/events", Perm: auth.StatusRead, Summary: "how the server of a bucket is set up to tell of new objects", Media: "text/plain",
-			Handle: named(func(r *api.Request, name string) error {
+			Handle: withBucketName(func(r *api.Request, name string) error {
 				text, err := b.Events(name)
 				if err != nil {
 					return err
@@ -92,7 +94,8 @@ func Routes(b Buckets) []api.Route {
 	}
 }
 
-func named(fn func(r *api.Request, name string) error) func(*api.Request) error {
+// withBucketName wraps fn in a handler that passes it the bucket name from the path.
+func withBucketName(fn func(r *api.Request, name string) error) func(*api.Request) error {
 	return func(r *api.Request) error {
 		name, err := r.Param("name")
 		if err != nil {
@@ -102,7 +105,8 @@ func named(fn func(r *api.Request, name string) error) func(*api.Request) error 
 	}
 }
 
-func answer(r *api.Request, out doc.BucketTrial, err error) error {
+// sendTestResult responds with the result of a connection test as JSON, or returns err if it is non-nil.
+func sendTestResult(r *api.Request, out doc.BucketTrial, err error) error {
 	if err != nil {
 		return err
 	}

@@ -1,9 +1,8 @@
-// Package catalogue holds the pages on which a site changes its document types, and
-// the routes by which programs do the same: edit, try on documents that are there,
-// look back and put back.
+// Package catalogue serves the pages and API routes that manage document types: editing, dry runs on existing
+// documents, history and reverting.
 //
-// It guarantees that a type is tried before it is stored from a page, that what a form
-// does not show is kept as it was, and that all of it works without scripts.
+// A type edited on a page always gets a dry run before it is saved. Properties that the form does not show are
+// preserved, and the pages work without JavaScript.
 package catalogue
 
 import (
@@ -18,75 +17,78 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// section is the entry of the menu under which these pages stand.
-const section = "types"
+// menuSection is the menu entry that these pages belong to.
+const menuSection = "types"
 
-// trialTime bounds a trial by the clock: what it has by then is shown.
-const trialTime = 20 * time.Second
+// dryRunTimeout limits a dry run. The results obtained by then are shown.
+const dryRunTimeout = 20 * time.Second
 
-// Types is the way to document types and how they changed.
+// Types stores document types and their history.
 type Types interface {
 	Get(ctx context.Context, name string) (doc.Type, error)
 	Put(ctx context.Context, t doc.Type, by string) error
 	Delete(ctx context.Context, name, by string) error
-	// Changes gives the latest first; the last of a shipped type has no time.
+	// Changes returns a type's history, newest first. The oldest entry of a built-in type has no time.
 	Changes(ctx context.Context, name string) ([]doc.TypeChange, error)
-	// PutBack makes a type what it was after the change with this digest.
+	// PutBack reverts a type to the version with the given digest.
 	PutBack(ctx context.Context, name, digest, by string) error
 }
 
-// Trials is the way to what a type that is not stored would do.
-type Trials interface {
-	// Try reads documents of the type, or of type like when it is new, as they are
-	// read now and as draft has it. It stops when ctx ends, with what it has.
+// DryRunner tests draft document types on existing documents, and reprocesses documents once a type is saved.
+type DryRunner interface {
+	// Try compares the current extraction with the extraction under draft, on documents of the type or, for a new
+	// type, of the type like. When ctx ends, it returns the results so far.
 	Try(ctx context.Context, draft doc.Type, like string, examples ...doc.ID) (doc.TypeTrial, error)
-	// Draft gives a type that somebody described the captions and kinds that its values have on an example.
+	// Draft completes a described type with the labels and field types that its values have in an example
+	// document.
 	Draft(ctx context.Context, t doc.Type, example doc.ID) (doc.Type, error)
-	// ReadAgain has documents read again that wait and may be of a stored type, but for some, and counts them.
+	// ReadAgain reprocesses the waiting documents that may be of the saved type, except those in but, and returns
+	// their number.
 	ReadAgain(ctx context.Context, typeName, by string, but ...doc.ID) (int, error)
 }
 
-// Documents is the way to the examples of a new type.
+// Documents provides the example documents for a new type.
 type Documents interface {
 	List(ctx context.Context, q doc.Query) (doc.List, error)
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
-	// Retry has a document read again.
+	// Retry reprocesses a document.
 	Retry(ctx context.Context, id doc.ID, o api.RetryOptions) (doc.Record, error)
 }
 
-type pages struct {
-	types     Types
-	trials    Trials
-	documents Documents
-	named     func(by string) string
+// handlers implements the document type routes.
+type handlers struct {
+	types       Types
+	dryRunner   DryRunner
+	documents   Documents
+	displayName func(by string) string
 }
 
-// TrialRequest is a type to try.
+// TrialRequest is the request body for a dry run of a document type.
 type TrialRequest struct {
 	Type doc.Type `json:"type"`
-	Like string   `json:"like,omitempty"` // of a new type: try it on documents of this one
-	// Examples are documents of which all is shown that would be read.
+	Like string   `json:"like,omitempty"` // for a new type: run on documents of this type
+	// Examples are documents for which every extracted value is returned.
 	Examples []doc.ID `json:"examples,omitempty"`
 }
 
-// Routes gives the pages and routes over a node's types; named gives the name of who
-// made a change.
-func Routes(types Types, trials Trials, documents Documents, named func(by string) string) []api.Route {
-	p := pages{types, trials, documents, named}
+// Routes returns the pages and API routes for document types. named returns the display name of a change's author.
+func Routes(types Types, trials DryRunner, documents Documents, named func(by string) string) []api.Route {
+	p := handlers{types, trials, documents, named}
 	const base = "/api/v1/types/:type"
 	return []api.Route{
-		{Method: "GET", Path: "/types/:type/edit", Perm: auth.TypesWrite, Page: true, Summary: "change a document type", Handle: p.edit},
-		{Method: "POST", Path: "/types/:type/edit", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "try or store a document type", Handle: p.change},
-		{Method: "GET", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Long: true, Summary: "a new document type", Handle: p.fresh},
-		{Method: "POST", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "try or store a new document type", Handle: p.change},
-		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "how a type changed", Handle: p.changes},
-		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Action: "type.put_back", Summary: "put a type back", Handle: p.putBack},
+		{Method: "GET", Path: "/types/:type/edit", Perm: auth.TypesWrite, Page: true, Summary: "change a document type", Handle: p.editPage},
+		{Method: "POST", Path: "/types/:type/edit", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "try or store a document type", Handle: p.submitForm},
+		{Method: "GET", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Long: true, Summary: "a new document type", Handle: p.newTypePage},
+		{Method: "POST", Path: "/new-type", Perm: auth.TypesWrite, Page: true, Action: "type.put", Summary: "try or store a new document type", Handle: p.submitForm},
+		{Method: "GET", Path: "/types/:type/changes", Perm: auth.TypesRead, Page: true, Summary: "how a type changed", Handle: p.historyPage},
+		{Method: "POST", Path: "/types/:type/changes", Perm: auth.TypesWrite, Page: true, Action: "type.put_back", Summary: "put a type back", Handle: p.revertForm},
 		{Method: "GET", Path: base + "/changes", Perm: auth.TypesRead, Summary: "how a document type changed, the latest first", Answer: []doc.TypeChange{}, Handle: p.listChanges},
-		{Method: "POST", Path: base + "/try", Perm: auth.TypesWrite, Action: "type.try", Summary: "read documents that are there as with another type, and keep nothing of it", Body: TrialRequest{}, Answer: doc.TypeTrial{}, Handle: p.try},
+		{Method: "POST", Path: base + "/try", Perm: auth.TypesWrite, Action: "type.try", Summary: "read documents that are there as with another type, and keep nothing of it", Body: TrialRequest{}, Answer: doc.TypeTrial{}, Handle: p.dryRunJSON},
 	}
 }
 
-func (p pages) listChanges(r *api.Request) error {
+// listChanges responds with the history of the type named in the path as JSON.
+func (p handlers) listChanges(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err
@@ -98,7 +100,8 @@ func (p pages) listChanges(r *api.Request) error {
 	return r.JSON(changes)
 }
 
-func (p pages) try(r *api.Request) error {
+// dryRunJSON runs a dry run of the type in the JSON body and responds with the result.
+func (p handlers) dryRunJSON(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err
@@ -107,24 +110,25 @@ func (p pages) try(r *api.Request) error {
 	if in.Type.Name != name {
 		return doc.Errorf(doc.Invalid, "the body says type %q, the address %q", in.Type.Name, name)
 	}
-	if len(in.Examples) > mostExamples || slices.ContainsFunc(in.Examples, func(id doc.ID) bool { return !id.Valid() }) {
-		return doc.Errorf(doc.Invalid, "give at most %d examples, each the ID of a document", mostExamples)
+	if len(in.Examples) > maxExamplesPerType || slices.ContainsFunc(in.Examples, func(id doc.ID) bool { return !id.Valid() }) {
+		return doc.Errorf(doc.Invalid, "give at most %d examples, each the ID of a document", maxExamplesPerType)
 	}
-	out, err := p.trial(r, in.Type, in.Like, in.Examples)
+	out, err := p.dryRun(r, in.Type, in.Like, in.Examples)
 	if err != nil {
 		return err
 	}
 	return r.JSON(out)
 }
 
-func (p pages) trial(r *api.Request, draft doc.Type, like string, examples []doc.ID) (doc.TypeTrial, error) {
-	ctx, cancel := context.WithTimeout(r.Context(), trialTime)
+// dryRun tests draft on existing documents for at most dryRunTimeout, storing nothing.
+func (p handlers) dryRun(r *api.Request, draft doc.Type, like string, examples []doc.ID) (doc.TypeTrial, error) {
+	ctx, cancel := context.WithTimeout(r.Context(), dryRunTimeout)
 	defer cancel()
-	return p.trials.Try(ctx, draft, like, examples...)
+	return p.dryRunner.Try(ctx, draft, like, examples...)
 }
 
-// changes shows how a type changed, with a way back to each step.
-func (p pages) changes(r *api.Request) error {
+// historyPage renders a type's history, with the option to revert to each version.
+func (p handlers) historyPage(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err
@@ -133,27 +137,28 @@ func (p pages) changes(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	view := ui.TypeChanges{Frame: r.Frame(section), Name: name, Caption: titleOf(all[0].Type)}
+	view := ui.TypeChanges{Frame: r.Frame(menuSection), Name: name, Caption: typeTitle(all[0].Type)}
 	now, err := p.types.Get(r.Context(), name)
 	if err == nil {
-		view.Caption = titleOf(now)
+		view.Caption = typeTitle(now)
 	}
 	current := false
 	for i, c := range all {
-		v := ui.TypeChange{Digest: c.Digest, By: p.named(c.By), At: c.At, Removed: c.Removed, Shipped: c.At.IsZero()}
-		// After a type was taken away, the shipped one holds, whoever once stored the same.
+		v := ui.TypeChange{Digest: c.Digest, By: p.displayName(c.By), At: c.At, Removed: c.Removed, Shipped: c.At.IsZero()}
+		// After a type is deleted the built-in version is current, even if someone once saved an identical one.
 		if !current && err == nil && !c.Removed && c.Digest == now.Revision() && (!all[0].Removed || v.Shipped) {
 			v.Current, current = true, true
 		}
 		if i+1 < len(all) && !c.Removed {
-			v.What = difference(all[i+1].Type, c.Type)
+			v.What = summariseChanges(all[i+1].Type, c.Type)
 		}
 		view.List = append(view.List, v)
 	}
 	return r.Render(ui.PageTypeChanges, view)
 }
 
-func (p pages) putBack(r *api.Request) error {
+// revertForm reverts the type named in the path to the version that the form names.
+func (p handlers) revertForm(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err
@@ -168,15 +173,16 @@ func (p pages) putBack(r *api.Request) error {
 	return r.Redirect("/types/" + name + "/changes")
 }
 
-func titleOf(t doc.Type) string {
+// typeTitle returns the title of t, or else one derived from its name.
+func typeTitle(t doc.Type) string {
 	if t.Title != "" {
 		return t.Title
 	}
-	return readable(t.Name)
+	return titleFromName(t.Name)
 }
 
-// readable makes a title out of a name: gross_total becomes Gross total.
-func readable(name string) string {
+// titleFromName derives a title from a name: gross_total becomes Gross total.
+func titleFromName(name string) string {
 	s := strings.ReplaceAll(name, "_", " ")
 	if s == "" {
 		return ""

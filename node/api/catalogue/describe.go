@@ -12,24 +12,27 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// People describe a type before they have a paper at hand: "Payslips: employee, month, net pay, and all deductions as a
-// table". The words that tell what a value is stand in describe.json, for all languages together.
+// Users can describe a type before they have an example document: "Payslips: employee, month, net pay, and all
+// deductions as a table". describe.json holds the keywords for parsing such descriptions, for all languages
+// together.
 
 //go:embed describe.json
-var describing []byte
+var describeJSON []byte
 
-var said = sync.OnceValue(func() (w struct {
+// descriptionKeywords returns the parsed content of describe.json.
+var descriptionKeywords = sync.OnceValue(func() (w struct {
 	Table, Between, Before []string
 	Kinds                  map[doc.FieldType][]string
 }) {
-	if err := json.Unmarshal(describing, &w); err != nil {
+	if err := json.Unmarshal(describeJSON, &w); err != nil {
 		panic("catalogue: describe.json: " + err.Error())
 	}
 	return w
 })
 
-// describe makes a draft of a type: what stands before a colon is its title, what follows are its fields.
-func describe(text string) doc.Type {
+// parseDescription builds a draft type from a description. The text before the colon is the title, and the rest
+// lists the fields.
+func parseDescription(text string) doc.Type {
 	title, list, ok := strings.Cut(strings.Join(strings.Fields(text), " "), ":")
 	if !ok {
 		title, list = "", title
@@ -38,27 +41,29 @@ func describe(text string) doc.Type {
 	if t.Title != "" {
 		t.Keywords = []string{t.Title}
 	}
-	t.Fields = described(list, false)
+	t.Fields = parseFieldList(list, false)
 	return t
 }
 
-func described(list string, columns bool) []doc.FieldSpec {
+// parseFieldList builds field specifications from a free-text list. If columns is set, the items are table columns
+// and cannot be tables themselves.
+func parseFieldList(list string, columns bool) []doc.FieldSpec {
 	var out []doc.FieldSpec
 	taken := map[string]bool{}
-	for _, piece := range pieces(list) {
+	for _, piece := range splitFieldList(list) {
 		f := doc.FieldSpec{Type: doc.Text}
 		rest, inner, ok := cutTable(piece)
 		switch {
 		case ok && !columns:
 			piece, f.Type = rest, doc.Table
-			if f.Columns = described(inner, true); len(f.Columns) == 0 {
+			if f.Columns = parseFieldList(inner, true); len(f.Columns) == 0 {
 				f.Columns = []doc.FieldSpec{{Name: "description", Type: doc.Text}, {Name: "amount", Type: doc.Money}}
 			}
-		case inner != "": // what is printed: "net pay (Auszahlung)"
+		case inner != "": // the printed label: "net pay (Auszahlung)"
 			piece, f.Labels = rest, []string{inner}
 		}
 		words := strings.Fields(piece)
-		for len(words) > 1 && slices.Contains(said().Before, strings.ToLower(words[0])) {
+		for len(words) > 1 && slices.Contains(descriptionKeywords().Before, strings.ToLower(words[0])) {
 			words = words[1:]
 		}
 		if piece = strings.Trim(strings.Join(words, " "), " .;"); piece == "" {
@@ -69,15 +74,15 @@ func described(list string, columns bool) []doc.FieldSpec {
 		f.Title, f.Name, f.Labels = string(first), slug(piece, taken), append(f.Labels, string(first))
 		taken[f.Name] = true
 		if f.Type != doc.Table {
-			f.Type = kindSaid(piece)
+			f.Type = guessFieldType(piece)
 		}
 		out = append(out, f)
 	}
 	return out
 }
 
-// pieces takes a list apart at commas and at words such as "and", but not within brackets.
-func pieces(list string) []string {
+// splitFieldList splits a list at commas, semicolons and words such as "and", except inside brackets.
+func splitFieldList(list string) []string {
 	var out []string
 	depth, from := 0, 0
 	cut := func(at, next int) {
@@ -96,7 +101,7 @@ func pieces(list string) []string {
 			}
 		case ' ':
 			word, _, _ := strings.Cut(list[i+1:], " ")
-			if depth == 0 && i > from && slices.Contains(said().Between, strings.ToLower(word)) {
+			if depth == 0 && i > from && slices.Contains(descriptionKeywords().Between, strings.ToLower(word)) {
 				cut(i, i+1+len(word))
 			}
 		}
@@ -107,9 +112,10 @@ func pieces(list string) []string {
 
 var brackets = regexp.MustCompile(`\s*\(([^()]*)\)\s*`)
 
-// cutTable says whether a piece of the list is a table, and gives the columns that stand in brackets.
+// cutTable reports whether a list item describes a table. It also returns the item without its table keywords and
+// brackets, and the text inside the brackets.
 func cutTable(piece string) (rest, columns string, ok bool) {
-	for _, words := range said().Table {
+	for _, words := range descriptionKeywords().Table {
 		if i := strings.Index(strings.ToLower(piece), words); i >= 0 && i+len(words) <= len(piece) {
 			piece, ok = piece[:i]+piece[i+len(words):], true
 			break
@@ -122,13 +128,13 @@ func cutTable(piece string) (rest, columns string, ok bool) {
 	return piece, columns, ok
 }
 
-// kindSaid tells from the words of a field what its values are. The last word that says something counts: a "customer
-// number" is a number.
-func kindSaid(piece string) doc.FieldType {
+// guessFieldType infers a field's type from the keywords in its description. The last keyword wins: a "customer
+// number" is a number. The default is Text.
+func guessFieldType(piece string) doc.FieldType {
 	text := " " + strings.ToLower(piece) + " "
 	best, at := doc.Text, -1
-	for _, kind := range kinds {
-		for _, word := range said().Kinds[kind] {
+	for _, kind := range fieldTypes {
+		for _, word := range descriptionKeywords().Kinds[kind] {
 			if i := strings.LastIndex(text, " "+word+" "); i >= 0 && i+len(word) > at {
 				best, at = kind, i+len(word)
 			}

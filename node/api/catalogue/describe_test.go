@@ -19,7 +19,7 @@ func TestDescribe(t *testing.T) {
 		"":                                                                                      ": ",
 		"Waybill: from, until, <script>":                                                        "Waybill: from date, until date, script text",
 	} {
-		d := describe(text)
+		d := parseDescription(text)
 		if got := d.Title + ": " + write(d.Fields); got != want {
 			t.Errorf("%q:\n got %s\nwant %s", text, got, want)
 		}

@@ -8,8 +8,8 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// difference says in a few words what a change did to a type.
-func difference(before, after doc.Type) []ui.Difference {
+// summariseChanges lists what differs between two versions of a type, for the history page.
+func summariseChanges(before, after doc.Type) []ui.Difference {
 	var out []ui.Difference
 	say := func(what string, names ...string) { out = append(out, ui.Difference{What: what, Names: names}) }
 	var added, changed, removed []string
@@ -49,9 +49,10 @@ func difference(before, after doc.Type) []ui.Difference {
 	return out
 }
 
+// fieldTitle returns the title of f, or else one derived from its name.
 func fieldTitle(f doc.FieldSpec) string {
 	if f.Title != "" {
 		return f.Title
 	}
-	return readable(f.Name)
+	return titleFromName(f.Name)
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// edit shows a type as a form.
-func (p pages) edit(r *api.Request) error {
+// editPage renders the edit form of the type named in the path.
+func (p handlers) editPage(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err
@@ -22,30 +22,32 @@ func (p pages) edit(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return p.form(r, show(t))
+	return p.renderForm(r, typeFormView(t))
 }
 
-func (p pages) form(r *api.Request, view ui.TypeEdit) error {
-	view.Frame = r.Frame(section)
+// renderForm renders the type edit form, with an empty row added for a new field and for a new column of each
+// table.
+func (p handlers) renderForm(r *api.Request, view ui.TypeEdit) error {
+	view.Frame = r.Frame(menuSection)
 	if view.New && r.Who().May(auth.Read) {
-		sheets, err := p.sheets(r)
+		sheets, err := p.examplePages(r)
 		if err != nil {
 			return err
 		}
 		view.Sheets = sheets
 	}
-	view.Fields = append(view.Fields, ui.FieldEdit{Key: strconv.Itoa(len(view.Fields)), Kinds: kindOptions(doc.Text, false), Empty: true})
+	view.Fields = append(view.Fields, ui.FieldEdit{Key: strconv.Itoa(len(view.Fields)), Kinds: fieldTypeOptions(doc.Text, false), Empty: true})
 	for i := range view.Fields {
 		if f := &view.Fields[i]; f.Table {
-			f.Columns = append(f.Columns, ui.FieldEdit{Key: f.Key + "." + strconv.Itoa(len(f.Columns)), Kinds: kindOptions(doc.Text, true), Empty: true})
+			f.Columns = append(f.Columns, ui.FieldEdit{Key: f.Key + "." + strconv.Itoa(len(f.Columns)), Kinds: fieldTypeOptions(doc.Text, true), Empty: true})
 		}
 	}
 	return r.Render(ui.PageTypeEdit, view)
 }
 
-// change takes the form: it moves a field, tries the type, or stores it. What was not
-// tried as it stands is tried first.
-func (p pages) change(r *api.Request) error {
+// submitForm handles the type edit form: it moves or removes a field, runs a dry run, or saves the type. A draft
+// is saved only if this exact revision has had a dry run; otherwise the dry run is shown first.
+func (p handlers) submitForm(r *api.Request) error {
 	v, err := r.Form()
 	if err != nil {
 		return err
@@ -60,58 +62,61 @@ func (p pages) change(r *api.Request) error {
 			return err
 		}
 	}
-	draft := read(v, base)
+	draft := parseTypeForm(v, base)
 	do, at, _ := strings.Cut(v.Get("do"), ":")
 	saves := do == "save" && v.Get("tried") == draft.Revision()
 	if !saves {
-		r.Did("type.try")
+		r.SetAuditAction("type.try")
 	}
 	if do == "up" || do == "drop" {
-		draft.Fields = move(draft.Fields, do, at)
-		return p.again(r, draft, fresh, ui.TypeEdit{})
+		draft.Fields = moveOrDropField(draft.Fields, do, at)
+		return p.renderDraft(r, draft, fresh, ui.TypeEdit{})
 	}
 	if fresh {
 		if _, err := p.types.Get(r.Context(), draft.Name); err == nil {
-			return p.refuse(r, draft, fresh, doc.Errorf(doc.Conflict, "there is a document type %q already: choose another title", draft.Name))
+			return p.renderDraftError(r, draft, fresh, doc.Errorf(doc.Conflict, "there is a document type %q already: choose another title", draft.Name))
 		}
 	}
-	if err := cmp.Or(draft.Validate(), checkSums(draft)); err != nil {
-		return p.refuse(r, draft, fresh, err)
+	if err := cmp.Or(draft.Validate(), validateSumChecks(draft)); err != nil {
+		return p.renderDraftError(r, draft, fresh, err)
 	}
 	if saves {
-		if !fresh && draft.Revision() == base.Revision() { // a shipped one that nobody changed goes on getting better with Recto
+		if !fresh && draft.Revision() == base.Revision() { // an unchanged built-in type keeps receiving updates
 			return r.Redirect("/types/" + draft.Name)
 		}
 		if err := p.types.Put(r.Context(), draft, r.Who().String()); err != nil {
 			return err
 		}
-		return p.stored(r, draft, fresh)
+		return p.reprocessAfterSave(r, draft, fresh)
 	}
-	r.Saw(examplesOf(r)...)
-	trial, err := p.trial(r, draft, v.Get("like"), examplesOf(r))
+	r.AuditViews(exampleIDs(r)...)
+	trial, err := p.dryRun(r, draft, v.Get("like"), exampleIDs(r))
 	if err != nil {
-		return p.refuse(r, draft, fresh, err)
+		return p.renderDraftError(r, draft, fresh, err)
 	}
-	return p.again(r, draft, fresh, ui.TypeEdit{Trial: trialView(trial, draft), Tried: draft.Revision()})
+	return p.renderDraft(r, draft, fresh, ui.TypeEdit{Trial: dryRunView(trial, draft), Tried: draft.Revision()})
 }
 
-// refuse shows what is wrong with a draft, with the draft.
-func (p pages) refuse(r *api.Request, draft doc.Type, fresh bool, err error) error {
-	text, err := r.Explain(err)
+// renderDraftError renders the form again with draft and the message of err. It returns errors that the user
+// cannot correct.
+func (p handlers) renderDraftError(r *api.Request, draft doc.Type, fresh bool, err error) error {
+	text, err := r.FormError(err)
 	if err != nil {
 		return err
 	}
-	return p.again(r, draft, fresh, ui.TypeEdit{Error: text})
+	return p.renderDraft(r, draft, fresh, ui.TypeEdit{Error: text})
 }
 
-func (p pages) again(r *api.Request, draft doc.Type, fresh bool, with ui.TypeEdit) error {
-	view := show(draft)
+// renderDraft renders the form with draft, and with the error or dry run result in with. fresh marks a new type.
+func (p handlers) renderDraft(r *api.Request, draft doc.Type, fresh bool, with ui.TypeEdit) error {
+	view := typeFormView(draft)
 	view.New, view.Error, view.Trial, view.Tried = fresh, with.Error, with.Trial, with.Tried
-	return p.form(r, view)
+	return p.renderForm(r, view)
 }
 
-// move takes a field up or away; at is its place, and that of its column after a point.
-func move(fields []doc.FieldSpec, do, at string) []doc.FieldSpec {
+// moveOrDropField returns fields with one field removed, if do is "drop", or else moved up. at is the field's
+// index, optionally followed by a dot and a column index.
+func moveOrDropField(fields []doc.FieldSpec, do, at string) []doc.FieldSpec {
 	first, rest, inner := strings.Cut(at, ".")
 	i, err := strconv.Atoi(first)
 	if err != nil || i < 0 || i >= len(fields) {
@@ -120,7 +125,7 @@ func move(fields []doc.FieldSpec, do, at string) []doc.FieldSpec {
 	fields = slices.Clone(fields)
 	switch {
 	case inner:
-		fields[i].Columns = move(fields[i].Columns, do, rest)
+		fields[i].Columns = moveOrDropField(fields[i].Columns, do, rest)
 	case do == "drop":
 		return slices.Delete(fields, i, i+1)
 	case i > 0:
@@ -129,7 +134,8 @@ func move(fields []doc.FieldSpec, do, at string) []doc.FieldSpec {
 	return fields
 }
 
-func trialView(t doc.TypeTrial, draft doc.Type) *ui.Trial {
+// dryRunView converts the result of a dry run of draft to its view model.
+func dryRunView(t doc.TypeTrial, draft doc.Type) *ui.Trial {
 	out := &ui.Trial{Documents: t.Documents, Of: t.Of, Same: t.Same, Better: t.Better, Worse: t.Worse, Different: t.Different}
 	if x := t.Through; x != nil && x.Documents > 0 {
 		out.Latest, out.Through, out.ThroughBefore = x.Documents, x.Now, x.Before
@@ -148,7 +154,7 @@ func trialView(t doc.TypeTrial, draft doc.Type) *ui.Trial {
 	for _, d := range t.Changed {
 		v := ui.Tried{ID: string(d.ID), Name: d.Name, Verdict: string(d.Verdict)}
 		for _, f := range d.Fields {
-			title := readable(f.Name)
+			title := titleFromName(f.Name)
 			if spec, ok := draft.Field(f.Name); ok {
 				title = fieldTitle(spec)
 			}

@@ -12,15 +12,16 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// kinds are the kinds of values in the order in which people look for them.
-var kinds = []doc.FieldType{
+// fieldTypes lists the field types in the order in which the form offers them.
+var fieldTypes = []doc.FieldType{
 	doc.Text, doc.Money, doc.Date, doc.Number, doc.Identifier, doc.Name, doc.Address, doc.Percent, doc.Currency,
 	doc.YesNo, doc.Choice, doc.IBAN, doc.VATID, doc.Country, doc.Email, doc.Phone, doc.Duration, doc.Table,
 }
 
-func kindOptions(selected doc.FieldType, inTable bool) []ui.Option {
+// fieldTypeOptions returns the options of the field type selector. Inside a table, the table type is omitted.
+func fieldTypeOptions(selected doc.FieldType, inTable bool) []ui.Option {
 	var out []ui.Option
-	for _, k := range kinds {
+	for _, k := range fieldTypes {
 		if k != doc.Table || !inTable {
 			out = append(out, ui.Option{Value: string(k), Selected: k == selected})
 		}
@@ -28,42 +29,44 @@ func kindOptions(selected doc.FieldType, inTable bool) []ui.Option {
 	return out
 }
 
-// show gives a type as a form has it.
-func show(t doc.Type) ui.TypeEdit {
+// typeFormView converts a type to the view model of its edit form.
+func typeFormView(t doc.Type) ui.TypeEdit {
 	return ui.TypeEdit{
 		Name: t.Name, Caption: t.Title, Keywords: strings.Join(t.Keywords, ", "), Checks: strings.Join(t.Checks, "\n"), TwoFrom: t.TwoFrom,
-		Fields: showFields(t.Fields, "", t.Needs),
+		Fields: fieldFormViews(t.Fields, "", t.Needs),
 	}
 }
 
-func showFields(fields []doc.FieldSpec, under string, needs func(string) bool) []ui.FieldEdit {
+// fieldFormViews converts fields to rows of the edit form. under is the key prefix of a table's columns; needs,
+// which may be nil, reports whether a field is required for automatic approval.
+func fieldFormViews(fields []doc.FieldSpec, under string, needs func(string) bool) []ui.FieldEdit {
 	var out []ui.FieldEdit
 	for i, f := range fields {
 		key := under + strconv.Itoa(i)
 		v := ui.FieldEdit{
-			Key: key, Name: f.Name, Title: f.Title, Kinds: kindOptions(f.Type, under != ""), Table: f.Type == doc.Table,
+			Key: key, Name: f.Name, Title: f.Title, Kinds: fieldTypeOptions(f.Type, under != ""), Table: f.Type == doc.Table,
 			Required: f.Required, Needed: needs != nil && needs(f.Name), Repeated: f.Repeated, Labels: strings.Join(f.Labels, ", "), Pattern: f.Pattern, Hint: f.Hint,
 		}
 		if v.Title == "" {
-			v.Title = readable(f.Name)
+			v.Title = titleFromName(f.Name)
 		}
 		if v.Table {
-			v.Columns = showFields(f.Columns, key+".", nil)
+			v.Columns = fieldFormViews(f.Columns, key+".", nil)
 		}
 		out = append(out, v)
 	}
 	return out
 }
 
-// read makes a type of what a form sent. What the form does not show is taken from
-// base: other names of a field, and labels that nobody touched, letter by letter.
-func read(v url.Values, base doc.Type) doc.Type {
+// parseTypeForm builds a type from the submitted form. Whatever the form does not show, such as a field's aliases,
+// is copied from base, and unedited labels are preserved exactly.
+func parseTypeForm(v url.Values, base doc.Type) doc.Type {
 	t := base
 	t.Title = strings.TrimSpace(v.Get("title"))
 	if t.Name == "" {
 		t.Name = slug(t.Title, nil)
 	}
-	t.Keywords = words(v.Get("keywords"), base.Keywords)
+	t.Keywords = parseWordList(v.Get("keywords"), base.Keywords)
 	t.Checks = nil
 	for _, line := range strings.Split(v.Get("checks"), "\n") {
 		if line = strings.Join(strings.Fields(line), ""); line != "" {
@@ -72,12 +75,12 @@ func read(v url.Values, base doc.Type) doc.Type {
 	}
 	t.TwoFrom = strings.TrimSpace(v.Get("two_people_from"))
 	var needed []string
-	t.Fields, needed = readFields(v, "", base.Fields)
+	t.Fields, needed = parseFieldRows(v, "", base.Fields)
 	switch t.Needed = needed; {
 	case len(base.Needed) == 0 && len(needed) == len(t.Fields):
-		t.Needed = nil // every value, also of fields that come later
+		t.Needed = nil // all fields, including those added later
 	case slices.Equal(slices.Sorted(slices.Values(needed)), slices.Sorted(slices.Values(base.Needed))):
-		t.Needed = base.Needed // in its order
+		t.Needed = base.Needed // keep the original order
 	}
 	return t
 }
@@ -86,7 +89,9 @@ func read(v url.Values, base doc.Type) doc.Type {
 // fields is refused by validation and not cut short.
 const maxFields = 1000
 
-func readFields(v url.Values, under string, base []doc.FieldSpec) (out []doc.FieldSpec, needed []string) {
+// parseFieldRows parses the form's field rows under a key prefix, taking hidden properties from base. It also
+// returns the names of the fields required for automatic approval.
+func parseFieldRows(v url.Values, under string, base []doc.FieldSpec) (out []doc.FieldSpec, needed []string) {
 	taken := map[string]bool{}
 	for i := range maxFields {
 		at := "f." + under + strconv.Itoa(i) + "."
@@ -105,17 +110,17 @@ func readFields(v url.Values, under string, base []doc.FieldSpec) (out []doc.Fie
 			f.Name = slug(title, taken)
 		}
 		taken[f.Name] = true
-		if title != readable(f.Name) || f.Title != "" {
+		if title != titleFromName(f.Name) || f.Title != "" {
 			f.Title = title
 		}
 		f.Type = doc.FieldType(v.Get(at + "kind"))
-		f.Labels = words(v.Get(at+"labels"), f.Labels)
+		f.Labels = parseWordList(v.Get(at+"labels"), f.Labels)
 		f.Required, f.Repeated, f.Pattern, f.Hint = v.Has(at+"required"), v.Has(at+"repeated"), strings.TrimSpace(v.Get(at+"pattern")), strings.TrimSpace(v.Get(at+"hint"))
 		f.Optional = f.Optional && !f.Required
 		if v.Has(at + "needed") {
 			needed = append(needed, f.Name)
 		}
-		columns, _ := readFields(v, under+strconv.Itoa(i)+".", f.Columns)
+		columns, _ := parseFieldRows(v, under+strconv.Itoa(i)+".", f.Columns)
 		if f.Columns = columns; f.Type != doc.Table {
 			f.Columns = nil
 		} else if len(columns) == 0 {
@@ -126,8 +131,9 @@ func readFields(v url.Values, under string, base []doc.FieldSpec) (out []doc.Fie
 	return out, needed
 }
 
-// words takes a list apart; the one that stood there stays as it was.
-func words(typed string, before []string) []string {
+// parseWordList splits typed at commas and line breaks, dropping duplicates. If typed is just the unedited
+// rendering of before, it returns before.
+func parseWordList(typed string, before []string) []string {
 	typed = strings.ReplaceAll(typed, "\r\n", "\n")
 	if typed == strings.Join(before, ", ") {
 		return before
@@ -141,13 +147,13 @@ func words(typed string, before []string) []string {
 	return out
 }
 
-var notName = regexp.MustCompile(`[^a-z0-9]+`)
+var nonNameChars = regexp.MustCompile(`[^a-z0-9]+`)
 
-var plain = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "ß", "ss", "é", "e", "è", "e", "ê", "e", "à", "a", "â", "a", "ç", "c", "ô", "o", "î", "i", "û", "u")
+var asciiReplacer = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "ß", "ss", "é", "e", "è", "e", "ê", "e", "à", "a", "â", "a", "ç", "c", "ô", "o", "î", "i", "û", "u")
 
-// slug makes a name that programs can use out of a title.
+// slug derives a snake_case ASCII identifier from title, adding a numeric suffix if the name is in taken.
 func slug(title string, taken map[string]bool) string {
-	s := strings.Trim(notName.ReplaceAllString(plain.Replace(strings.ToLower(title)), "_"), "_")
+	s := strings.Trim(nonNameChars.ReplaceAllString(asciiReplacer.Replace(strings.ToLower(title)), "_"), "_")
 	if s == "" || s[0] < 'a' {
 		s = strings.TrimSuffix("x_"+s, "_")
 	}
@@ -159,17 +165,18 @@ func slug(title string, taken map[string]bool) string {
 	return name
 }
 
-var term = regexp.MustCompile(`^([a-z][a-z0-9_]*)\??$`)
+var checkTermPattern = regexp.MustCompile(`^([a-z][a-z0-9_]*)\??$`)
 
-// checkSums says which check names what is no amount of the type.
-func checkSums(t doc.Type) error {
+// validateSumChecks returns an error if one of the type's sum checks is malformed or names a field that is not an
+// amount.
+func validateSumChecks(t doc.Type) error {
 	for _, c := range t.Checks {
 		left, right, ok := strings.Cut(strings.Replace(c, "~=", "=", 1), "=")
 		if !ok {
 			return doc.Errorf(doc.Invalid, "check %q: write a sum of fields, such as net+tax=total", c)
 		}
 		for _, name := range append(strings.FieldsFunc(left, func(r rune) bool { return r == '+' || r == '-' }), right) {
-			m := term.FindStringSubmatch(name)
+			m := checkTermPattern.FindStringSubmatch(name)
 			if m == nil {
 				return doc.Errorf(doc.Invalid, "check %q: %q is no name of a field", c, name)
 			}

@@ -44,7 +44,7 @@ func send(view ui.TypeEdit) url.Values {
 func TestFormKeepsWhatNobodyTouched(t *testing.T) {
 	t.Parallel()
 	for _, shipped := range types.Shipped() {
-		got := read(send(show(shipped)), shipped)
+		got := parseTypeForm(send(typeFormView(shipped)), shipped)
 		if got.Revision() != shipped.Revision() {
 			for i, f := range got.Fields {
 				if !reflect.DeepEqual(f, shipped.Fields[i]) {
@@ -53,7 +53,7 @@ func TestFormKeepsWhatNobodyTouched(t *testing.T) {
 			}
 			t.Errorf("%s is not the same any more", shipped.Name)
 		}
-		if err := checkSums(shipped); err != nil {
+		if err := validateSumChecks(shipped); err != nil {
 			t.Errorf("%s: %v", shipped.Name, err)
 		}
 	}
@@ -61,7 +61,7 @@ func TestFormKeepsWhatNobodyTouched(t *testing.T) {
 
 func TestFormMakesANewType(t *testing.T) {
 	t.Parallel()
-	got := read(url.Values{
+	got := parseTypeForm(url.Values{
 		"title": {"Lieferschein für Öl"}, "keywords": {"Lieferschein, delivery note"}, "checks": {" goods + freight = total \r\n\r\n"},
 		"f.0.title": {"Größe"}, "f.0.kind": {"number"}, "f.0.labels": {"Größe,\nsize"}, "f.0.needed": {"on"},
 		"f.1.title": {"Größe"}, "f.1.kind": {"text"}, "f.2.title": {""}, "f.2.kind": {"text"},
@@ -73,7 +73,7 @@ func TestFormMakesANewType(t *testing.T) {
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("%+v, want %+v", got, want)
 	}
-	if err := checkSums(got); doc.CodeOf(err) != doc.Invalid {
+	if err := validateSumChecks(got); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("a sum of amounts that do not exist: %v", err)
 	}
 }

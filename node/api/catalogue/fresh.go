@@ -12,12 +12,11 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// A new type comes from words, from examples, or from both: then its fields have the captions of the example, and what would
-// be read of it stands beside them at once.
-
-// fresh shows the form of a new type: with the fields that a description names, or else a model that saw the example.
-func (p pages) fresh(r *api.Request) error {
-	examples := examplesOf(r)
+// newTypePage renders the form for a new type. The fields come from the user's description, or else from an LLM's
+// description of the first example document. With examples, the fields get the labels found there and the
+// extracted values are shown beside them.
+func (p handlers) newTypePage(r *api.Request) error {
+	examples := exampleIDs(r)
 	text := r.Query("describe")
 	if text == "" && len(examples) > 0 && r.Who().May(auth.Read) {
 		d, err := p.documents.Get(r.Context(), examples[0])
@@ -31,18 +30,18 @@ func (p pages) fresh(r *api.Request) error {
 	text = text[:min(len(text), maxDescription)]
 	view := ui.TypeEdit{New: true}
 	if text != "" {
-		draft := describe(text)
+		draft := parseDescription(text)
 		var with ui.TypeEdit
 		if len(examples) > 0 && len(draft.Fields) > 0 && r.Who().May(auth.Read) {
-			r.Saw(examples...)
-			draft, with = p.onExamples(r, draft, examples)
+			r.AuditViews(examples...)
+			draft, with = p.refineWithExamples(r, draft, examples)
 		}
-		view = show(draft)
+		view = typeFormView(draft)
 		view.New, view.Name, view.Trial, view.Tried, view.Error = true, "", with.Trial, with.Tried, with.Error
 	}
 	view.Describe, view.Described = true, text
 	if len(examples) == 0 && r.Who().May(auth.Read) {
-		latest, err := p.documents.List(r.Context(), doc.Query{Limit: maxExamples})
+		latest, err := p.documents.List(r.Context(), doc.Query{Limit: maxExampleCandidates})
 		if err != nil {
 			return err
 		}
@@ -52,23 +51,24 @@ func (p pages) fresh(r *api.Request) error {
 			}
 		}
 	}
-	return p.form(r, view)
+	return p.renderForm(r, view)
 }
 
 const maxDescription = 4000 // bytes
 
-// onExamples gives a described type the captions of its examples, and shows what would be read of these.
-func (p pages) onExamples(r *api.Request, draft doc.Type, examples []doc.ID) (doc.Type, ui.TypeEdit) {
+// refineWithExamples adds the labels found in the examples to a described type and runs a dry run on them. It
+// returns the refined draft and a view with the result or an error.
+func (p handlers) refineWithExamples(r *api.Request, draft doc.Type, examples []doc.ID) (doc.Type, ui.TypeEdit) {
 	draft.Name = slug(draft.Title, nil)
 	wrong := func(err error) (doc.Type, ui.TypeEdit) {
-		text, err := r.Explain(err)
+		text, err := r.FormError(err)
 		if err != nil {
 			text = ""
 		}
 		return draft, ui.TypeEdit{Error: text}
 	}
 	for _, id := range examples {
-		better, err := p.trials.Draft(r.Context(), draft, id)
+		better, err := p.dryRunner.Draft(r.Context(), draft, id)
 		if err != nil {
 			return wrong(err)
 		}
@@ -77,23 +77,24 @@ func (p pages) onExamples(r *api.Request, draft doc.Type, examples []doc.ID) (do
 	if draft.Title == "" {
 		return draft, ui.TypeEdit{}
 	}
-	draft.Fields = asSent(draft.Fields)
-	trial, err := p.trial(r, draft, "", examples)
+	draft.Fields = normaliseLikeForm(draft.Fields)
+	trial, err := p.dryRun(r, draft, "", examples)
 	if err != nil {
 		return wrong(err)
 	}
-	return draft, ui.TypeEdit{Trial: trialView(trial, draft), Tried: draft.Revision()}
+	return draft, ui.TypeEdit{Trial: dryRunView(trial, draft), Tried: draft.Revision()}
 }
 
-// asSent gives fields as the form sends them when nobody changed anything: what was tried can be stored then.
-func asSent(fields []doc.FieldSpec) []doc.FieldSpec {
+// normaliseLikeForm returns fields as the unedited form would submit them, so that the revision that had the dry
+// run can be saved directly.
+func normaliseLikeForm(fields []doc.FieldSpec) []doc.FieldSpec {
 	out := slices.Clone(fields)
 	for i := range out {
 		f := &out[i]
-		if f.Title == readable(f.Name) {
+		if f.Title == titleFromName(f.Name) {
 			f.Title = ""
 		}
-		f.Labels, f.Columns = slices.Clone(f.Labels), asSent(f.Columns)
+		f.Labels, f.Columns = slices.Clone(f.Labels), normaliseLikeForm(f.Columns)
 		for k, l := range f.Labels {
 			f.Labels[k] = strings.Join(strings.Fields(strings.ReplaceAll(l, ",", " ")), " ")
 		}
@@ -102,16 +103,16 @@ func asSent(fields []doc.FieldSpec) []doc.FieldSpec {
 }
 
 const (
-	maxExamples  = 12 // of the latest documents, from which examples are chosen
-	mostExamples = 3  // of one type
-	mostSheets   = 4  // pages of an example that can be clicked
+	maxExampleCandidates = 12 // recent documents offered as examples
+	maxExamplesPerType   = 3
+	maxExamplePages      = 4 // clickable pages per example
 )
 
-// examplesOf gives the documents of the address that a new type is made from: "from", or those that were
-// ticked in the list.
-func examplesOf(r *api.Request) []doc.ID {
+// exampleIDs returns the example documents for a new type from the query: the parameter "from" and the documents
+// selected in the list.
+func exampleIDs(r *api.Request) []doc.ID {
 	var out []doc.ID
-	for i := -1; i < maxExamples && len(out) < mostExamples; i++ {
+	for i := -1; i < maxExampleCandidates && len(out) < maxExamplesPerType; i++ {
 		name := "from"
 		if i >= 0 {
 			name = "d" + strconv.Itoa(i)
@@ -123,16 +124,16 @@ func examplesOf(r *api.Request) []doc.ID {
 	return out
 }
 
-// sheets gives the pages of the examples to click values on.
-func (p pages) sheets(r *api.Request) ([]ui.ExampleSheet, error) {
+// examplePages returns the pages of the example documents on which the user can click values.
+func (p handlers) examplePages(r *api.Request) ([]ui.ExampleSheet, error) {
 	var out []ui.ExampleSheet
-	for _, id := range examplesOf(r) {
+	for _, id := range exampleIDs(r) {
 		d, err := p.documents.Get(r.Context(), id)
 		if err != nil {
 			return nil, err
 		}
 		s := ui.ExampleSheet{ID: string(id), Name: d.Name, Pages: []int{1}}
-		for n := 2; d.Result != nil && n <= min(d.Result.Pages, mostSheets); n++ {
+		for n := 2; d.Result != nil && n <= min(d.Result.Pages, maxExamplePages); n++ {
 			s.Pages = append(s.Pages, n)
 		}
 		out = append(out, s)
@@ -140,25 +141,26 @@ func (p pages) sheets(r *api.Request) ([]ui.ExampleSheet, error) {
 	return out, nil
 }
 
-// stored goes on after a type was stored: its examples are read as what they are, and so is what waits and may be of its kind.
-func (p pages) stored(r *api.Request, t doc.Type, fresh bool) error {
+// reprocessAfterSave reprocesses a new type's examples as that type, and the waiting documents that may be of type
+// t, if the caller is permitted to. It then redirects.
+func (p handlers) reprocessAfterSave(r *api.Request, t doc.Type, fresh bool) error {
 	if !r.Who().May(auth.Retry) {
 		return r.Redirect("/types/" + t.Name)
 	}
 	next, by := "/types/"+t.Name, r.Who().String()
 	var examples []doc.ID
 	if fresh {
-		examples = examplesOf(r)
+		examples = exampleIDs(r)
 	}
 	for i, id := range examples {
-		if _, err := p.documents.Retry(r.Context(), id, api.RetryOptions{Type: t.Name, By: by}); err != nil && doc.CodeOf(err) != doc.Conflict { // it is being read already
+		if _, err := p.documents.Retry(r.Context(), id, api.RetryOptions{Type: t.Name, By: by}); err != nil && doc.CodeOf(err) != doc.Conflict { // Conflict: already being processed
 			return err
 		}
 		if i == 0 {
 			next = "/documents/" + string(id)
 		}
 	}
-	n, err := p.trials.ReadAgain(r.Context(), t.Name, by, examples...)
+	n, err := p.dryRunner.ReadAgain(r.Context(), t.Name, by, examples...)
 	if err != nil {
 		return err
 	}

@@ -7,8 +7,8 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// Costs gives what models outside the site cost, as the overview shows it. It is nil as
-// long as none is on and nothing was spent this month.
+// Costs returns a function that supplies the cost of external LLMs for the overview page. The function returns nil
+// while no external provider is enabled and nothing was spent this month.
 func Costs(g Gate) func() (*ui.Costs, error) {
 	return func() (*ui.Costs, error) {
 		st, err := g.Status()
@@ -20,14 +20,14 @@ func Costs(g Gate) func() (*ui.Costs, error) {
 			return nil, nil
 		}
 		currency := st.Settings.Currency
-		out := &ui.Costs{Today: money(st.Spent.Today, currency), Month: money(st.Spent.Month, currency), Stopped: st.Stopped != nil}
+		out := &ui.Costs{Today: formatMicros(st.Spent.Today, currency), Month: formatMicros(st.Spent.Month, currency), Stopped: st.Stopped != nil}
 		for _, c := range st.Caps {
 			if c.Type != "" || c.Source != "" {
 				continue
 			}
 			out.Reached = out.Reached || c.Spent >= c.Micros
 			if out.Cap == "" || c.Per == doc.CapMonth {
-				out.Cap, out.PerDay = money(c.Micros, currency), c.Per == doc.CapDay
+				out.Cap, out.PerDay = formatMicros(c.Micros, currency), c.Per == doc.CapDay
 			}
 		}
 		return out, nil

@@ -9,8 +9,8 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// ahead gives the forecast that a query asks for.
-func (h handlers) ahead(r *api.Request) (doc.ModelForecast, error) {
+// forecastFromQuery returns the cost forecast for the number and type of documents in the request's query.
+func (h handlers) forecastFromQuery(r *api.Request) (doc.ModelForecast, error) {
 	n, err := strconv.Atoi(r.Query("documents"))
 	if err != nil {
 		return doc.ModelForecast{}, doc.Errorf(doc.Invalid, "%q is no number of documents", r.Query("documents"))
@@ -18,29 +18,30 @@ func (h handlers) ahead(r *api.Request) (doc.ModelForecast, error) {
 	return h.Forecast(r.Context(), r.Query("type"), n)
 }
 
-func (h handlers) forecast(r *api.Request) error {
-	out, err := h.ahead(r)
+// getForecast responds with a cost forecast as JSON.
+func (h handlers) getForecast(r *api.Request) error {
+	out, err := h.forecastFromQuery(r)
 	if err != nil {
 		return err
 	}
 	return r.JSON(out)
 }
 
-// page shows the page, with a forecast where its form asked for one.
-func (h handlers) page(r *api.Request) error {
+// settingsPage renders the LLM settings page, with a cost forecast if the query requests one.
+func (h handlers) settingsPage(r *api.Request) error {
 	if r.Query("documents") == "" {
-		return h.show(r, ui.Cloud{})
+		return h.renderPage(r, ui.Cloud{})
 	}
-	f, err := h.ahead(r)
+	f, err := h.forecastFromQuery(r)
 	if doc.CodeOf(err) == doc.Invalid {
-		return h.show(r, ui.Cloud{Error: r.Reason(err)})
+		return h.renderPage(r, ui.Cloud{Error: r.Reason(err)})
 	}
 	if err != nil {
 		return err
 	}
-	view := ui.CloudForecast{Type: f.Type, Documents: f.Documents, Seen: f.Seen, Questions: f.Questions, Cost: money(f.Micros, f.Currency), Minutes: int(math.Ceil(f.Minutes)), Enough: f.Enough}
+	view := ui.CloudForecast{Type: f.Type, Documents: f.Documents, Seen: f.Seen, Questions: f.Questions, Cost: formatMicros(f.Micros, f.Currency), Minutes: int(math.Ceil(f.Minutes)), Enough: f.Enough}
 	if f.Left != nil {
-		view.Left = money(*f.Left, f.Currency)
+		view.Left = formatMicros(*f.Left, f.Currency)
 	}
-	return h.show(r, ui.Cloud{Forecast: &view})
+	return h.renderPage(r, ui.Cloud{Forecast: &view})
 }

@@ -14,14 +14,15 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// section is the entry of the menu under which the page stands, latest how many lines of
-// the ledger it shows.
+// menuSection is the menu entry that the page belongs to, and ledgerRows is the number of egress ledger entries
+// that it shows.
 const (
-	section = "destinations"
-	latest  = 20
+	menuSection = "destinations"
+	ledgerRows  = 20
 )
 
-func (h handlers) pages() []api.Route {
+// pageRoutes returns the routes of the LLM settings page and its forms.
+func (h handlers) pageRoutes() []api.Route {
 	form := func(path, action, about string, do func(*api.Request, url.Values) error) api.Route {
 		return api.Route{Method: "POST", Path: "/cloud" + path, Perm: auth.Maintain, Page: true, Action: action, Summary: about, Long: action == "cloud.test" || action == "cloud.trial", Handle: func(r *api.Request) error {
 			v, err := r.Form()
@@ -30,10 +31,10 @@ func (h handlers) pages() []api.Route {
 			}
 			var known *doc.Error
 			switch {
-			case errors.Is(err, errShown):
+			case errors.Is(err, errRendered):
 				return nil
 			case errors.As(err, &known):
-				return h.show(r, ui.Cloud{Error: r.Reason(err)})
+				return h.renderPage(r, ui.Cloud{Error: r.Reason(err)})
 			case err != nil:
 				return err
 			}
@@ -41,12 +42,12 @@ func (h handlers) pages() []api.Route {
 		}}
 	}
 	return []api.Route{
-		{Method: "GET", Path: "/cloud", Perm: auth.Maintain, Page: true, Long: true, Summary: "models that are asked", Handle: h.page},
+		{Method: "GET", Path: "/cloud", Perm: auth.Maintain, Page: true, Long: true, Summary: "models that are asked", Handle: h.settingsPage},
 		form("/stop", "cloud.stop", "let nothing leave any more", func(r *api.Request, _ url.Values) error { return h.Stop(r.Context(), r.Who().String()) }),
 		form("/resume", "cloud.resume", "end a stop", func(r *api.Request, _ url.Values) error { return h.Resume(r.Context()) }),
 		form("/models", "cloud.set", "add a model", h.addModel),
 		form("/models/:name/test", "cloud.test", "ask a model a test question", h.testModel),
-		form("/models/:name/plan", "cloud.test", "say what a trial of a model would take", h.showPlan),
+		form("/models/:name/plan", "cloud.test", "say what a trial of a model would take", h.planEvaluationForm),
 		form("/models/:name/try", "cloud.trial", "try a model on reviewed documents", func(r *api.Request, _ url.Values) error {
 			name, err := r.Param("name")
 			if err == nil {
@@ -54,24 +55,25 @@ func (h handlers) pages() []api.Route {
 			}
 			return err
 		}),
-		form("/models/:name/approve", "cloud.approve", "switch a model on as it was tried", h.tried(h.ApproveTrial)),
-		form("/models/:name/drop", "cloud.drop", "drop a model that was tried", h.tried(h.DropTrial)),
-		form("/again", "cloud.again", "ask again about documents that went unanswered", h.askAgain),
+		form("/models/:name/approve", "cloud.approve", "switch a model on as it was tried", h.providerActionForm(h.ApproveTrial)),
+		form("/models/:name/drop", "cloud.drop", "drop a model that was tried", h.providerActionForm(h.DropTrial)),
+		form("/again", "cloud.again", "ask again about documents that went unanswered", h.retryUnansweredForm),
 		form("/back", "cloud.back", "put the models back as they were", func(r *api.Request, _ url.Values) error { _, err := h.StepBack(r.Context()); return err }),
-		form("/models/:name/key", "cloud.key", "give a model its key", h.keyOf),
+		form("/models/:name/key", "cloud.key", "give a model its key", h.setProviderKeyForm),
 		form("/models/:name/on", "cloud.set", "switch a model on", func(r *api.Request, _ url.Values) error { return h.switchModel(r, true) }),
 		form("/models/:name/off", "cloud.set", "switch a model off", func(r *api.Request, _ url.Values) error { return h.switchModel(r, false) }),
 		form("/models/:name/remove", "cloud.set", "remove a model", h.removeModel),
-		form("/rules", "cloud.set", "say what may leave", h.setRule),
-		form("/caps", "cloud.set", "say what it may cost", h.setCap),
+		form("/rules", "cloud.set", "say what may leave", h.setEgressRule),
+		form("/caps", "cloud.set", "say what it may cost", h.setMonthlyLimit),
 	}
 }
 
-// errShown says that a form has answered with a page of its own.
-var errShown = errors.New("shown")
+// errRendered signals that a form handler has rendered its own page, so no redirect follows.
+var errRendered = errors.New("shown")
 
-// change adapts the settings; somebody else's change in the same moment is a Conflict.
-func (h handlers) change(r *api.Request, fn func(*doc.CloudSettings) error) error {
+// updateSettings applies fn to the current LLM settings and saves them. A concurrent change causes a Conflict
+// error.
+func (h handlers) updateSettings(r *api.Request, fn func(*doc.CloudSettings) error) error {
 	now, err := h.Gate.Status()
 	if err != nil {
 		return err
@@ -83,6 +85,8 @@ func (h handlers) change(r *api.Request, fn func(*doc.CloudSettings) error) erro
 	return err
 }
 
+// addModel adds a provider from the form, based on the preset of that name or else as an OpenAI-compatible server
+// on the LAN.
 func (h handlers) addModel(r *api.Request, v url.Values) error {
 	now, err := h.Gate.Status()
 	if err != nil {
@@ -102,12 +106,13 @@ func (h handlers) addModel(r *api.Request, v url.Values) error {
 	if model := strings.TrimSpace(v.Get("model")); model != "" {
 		p.Model = model
 	}
-	return h.change(r, func(s *doc.CloudSettings) error {
+	return h.updateSettings(r, func(s *doc.CloudSettings) error {
 		s.Providers = append(s.Providers, p)
 		return nil
 	})
 }
 
+// testModel runs a connection test of the provider named in the path and renders the page with the result.
 func (h handlers) testModel(r *api.Request, _ url.Values) error {
 	name, err := r.Param("name")
 	if err != nil {
@@ -117,24 +122,27 @@ func (h handlers) testModel(r *api.Request, _ url.Values) error {
 	if err != nil {
 		return err
 	}
-	if err := h.show(r, ui.Cloud{Trial: &ui.CloudTrial{Name: t.Provider, Answer: t.Answer, Right: t.Right, Took: t.TookMS, Pages: string(t.Pages)}}); err != nil {
+	if err := h.renderPage(r, ui.Cloud{Trial: &ui.CloudTrial{Name: t.Provider, Answer: t.Answer, Right: t.Right, Took: t.TookMS, Pages: string(t.Pages)}}); err != nil {
 		return err
 	}
-	return errShown
+	return errRendered
 }
 
-func (h handlers) askAgain(r *api.Request, _ url.Values) error {
+// retryUnansweredForm retries the documents whose LLM requests got no response and renders the page with their
+// number.
+func (h handlers) retryUnansweredForm(r *api.Request, _ url.Values) error {
 	got, err := h.AskAgain(r.Context())
 	if err != nil {
 		return err
 	}
-	if err := h.show(r, ui.Cloud{AskedAgain: true, Again: got.Documents}); err != nil {
+	if err := h.renderPage(r, ui.Cloud{AskedAgain: true, Again: got.Documents}); err != nil {
 		return err
 	}
-	return errShown
+	return errRendered
 }
 
-func (h handlers) keyOf(r *api.Request, v url.Values) error {
+// setProviderKeyForm stores the form's API key for the provider named in the path.
+func (h handlers) setProviderKeyForm(r *api.Request, v url.Values) error {
 	name, err := r.Param("name")
 	if err != nil {
 		return err
@@ -142,13 +150,13 @@ func (h handlers) keyOf(r *api.Request, v url.Values) error {
 	return h.SetKey(r.Context(), name, v.Get("key"))
 }
 
-// model changes one model of the settings.
-func (h handlers) model(r *api.Request, fn func(s *doc.CloudSettings, i int)) error {
+// updateProvider calls fn with the settings and the index of the provider named in the path, and saves the result.
+func (h handlers) updateProvider(r *api.Request, fn func(s *doc.CloudSettings, i int)) error {
 	name, err := r.Param("name")
 	if err != nil {
 		return err
 	}
-	return h.change(r, func(s *doc.CloudSettings) error {
+	return h.updateSettings(r, func(s *doc.CloudSettings) error {
 		i := slices.IndexFunc(s.Providers, func(p doc.Provider) bool { return p.Name == name })
 		if i < 0 {
 			return doc.Errorf(doc.NotFound, "there is no model called %s", name)
@@ -158,29 +166,32 @@ func (h handlers) model(r *api.Request, fn func(s *doc.CloudSettings, i int)) er
 	})
 }
 
+// switchModel enables or disables the provider named in the path.
 func (h handlers) switchModel(r *api.Request, on bool) error {
-	return h.model(r, func(s *doc.CloudSettings, i int) { s.Providers[i].On = on })
+	return h.updateProvider(r, func(s *doc.CloudSettings, i int) { s.Providers[i].On = on })
 }
 
 func (h handlers) removeModel(r *api.Request, _ url.Values) error {
-	return h.model(r, func(s *doc.CloudSettings, i int) { s.Providers = slices.Delete(s.Providers, i, i+1) })
+	return h.updateProvider(r, func(s *doc.CloudSettings, i int) { s.Providers = slices.Delete(s.Providers, i, i+1) })
 }
 
-func (h handlers) setRule(r *api.Request, v url.Values) error {
+// setEgressRule replaces the rule for what may be sent to an LLM for the form's document type.
+func (h handlers) setEgressRule(r *api.Request, v url.Values) error {
 	rule := doc.CloudRule{Type: v.Get("type"), Allow: doc.CloudForm(v.Get("form"))}
-	return h.change(r, func(s *doc.CloudSettings) error {
+	return h.updateSettings(r, func(s *doc.CloudSettings) error {
 		s.Policy.Rules = slices.DeleteFunc(s.Policy.Rules, func(o doc.CloudRule) bool { return o.Type == rule.Type && o.Field == "" && o.Source == "" })
 		s.Policy.Rules = append(s.Policy.Rules, rule)
 		return nil
 	})
 }
 
-func (h handlers) setCap(r *api.Request, v url.Values) error {
+// setMonthlyLimit replaces the overall monthly spending limit with the form's amount.
+func (h handlers) setMonthlyLimit(r *api.Request, v url.Values) error {
 	amount, err := strconv.ParseFloat(strings.Replace(v.Get("month"), ",", ".", 1), 64)
 	if err != nil || amount < 0 || amount > 1e9 || math.IsNaN(amount) {
 		return doc.Errorf(doc.Invalid, "%q is no amount like 10.00", v.Get("month"))
 	}
-	return h.change(r, func(s *doc.CloudSettings) error {
+	return h.updateSettings(r, func(s *doc.CloudSettings) error {
 		s.Caps = slices.DeleteFunc(s.Caps, func(o doc.CloudCap) bool { return o.Per == doc.CapMonth && o.Type == "" && o.Source == "" })
 		s.Caps = append(s.Caps, doc.CloudCap{Per: doc.CapMonth, Micros: int64(math.Round(amount * 1e6))})
 		return nil

@@ -10,25 +10,25 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// show renders the page with what a form had to say.
-func (h handlers) show(r *api.Request, view ui.Cloud) error {
+// renderPage renders the LLM settings page. view carries a form's result or error; renderPage fills in the rest.
+func (h handlers) renderPage(r *api.Request, view ui.Cloud) error {
 	st, err := h.Gate.Status()
 	if err != nil {
 		return err
 	}
-	left, err := h.Departures(r.Context(), "", latest)
+	left, err := h.Departures(r.Context(), "", ledgerRows)
 	if err != nil {
 		return err
 	}
 	s := st.Settings
-	view.Frame = r.Frame(section)
+	view.Frame = r.Frame(menuSection)
 	for _, w := range st.Warnings {
 		view.Warnings = append(view.Warnings, r.Said(w))
 	}
 	if st.Stopped != nil {
 		view.Stopped, view.StoppedBy, view.StoppedAt = true, st.Stopped.By, st.Stopped.At
 	}
-	view.Trials, view.Back = trials(st), s.Before != nil
+	view.Trials, view.Back = evaluationViews(st), s.Before != nil
 	for _, p := range slices.Concat(s.Providers, s.Trying) {
 		m := ui.CloudModel{Name: p.Name, Model: p.Model, At: p.URL, On: p.On, LAN: p.LAN}
 		if len(view.Models) >= len(s.Providers) {
@@ -42,7 +42,7 @@ func (h handlers) show(r *api.Request, view ui.Cloud) error {
 			}
 		}
 		if p.Prices != nil {
-			m.In, m.Out = money(p.Prices.In, s.Currency), money(p.Prices.Out, s.Currency)
+			m.In, m.Out = formatMicros(p.Prices.In, s.Currency), formatMicros(p.Prices.Out, s.Currency)
 		}
 		view.Models = append(view.Models, m)
 	}
@@ -50,14 +50,14 @@ func (h handlers) show(r *api.Request, view ui.Cloud) error {
 		view.Presets = append(view.Presets, ui.Option{Value: p.Name})
 	}
 	for _, rule := range s.Policy.Rules {
-		view.Rules = append(view.Rules, ui.CloudRule{What: selector(rule.Type, rule.Field, rule.Source), Form: string(rule.Allow)})
+		view.Rules = append(view.Rules, ui.CloudRule{What: formatSelector(rule.Type, rule.Field, rule.Source), Form: string(rule.Allow)})
 	}
 	for _, c := range st.Caps {
 		what := c.Per
 		if c.Type != "" || c.Source != "" {
-			what += ", " + selector(c.Type, "", c.Source)
+			what += ", " + formatSelector(c.Type, "", c.Source)
 		}
-		view.Caps = append(view.Caps, ui.CloudCap{What: what, Amount: money(c.Micros, s.Currency), Spent: money(c.Spent, s.Currency)})
+		view.Caps = append(view.Caps, ui.CloudCap{What: what, Amount: formatMicros(c.Micros, s.Currency), Spent: formatMicros(c.Spent, s.Currency)})
 	}
 	types, err := h.types(r.Context())
 	if err != nil {
@@ -77,18 +77,19 @@ func (h handlers) show(r *api.Request, view ui.Cloud) error {
 			Model: p.Provider, Type: p.Type, Answers: p.Answers, Right: p.Right, Vendors: p.Vendors, Missing: p.Missing, Holds: p.Holds, Accepted: int(hundred * p.Accepted),
 		})
 	}
-	if view.Share, err = h.share(r, types); err != nil {
+	if view.Share, err = h.usageTable(r, types); err != nil {
 		return err
 	}
 	for _, d := range left {
-		view.Left = append(view.Left, departure(d, s.Currency))
+		view.Left = append(view.Left, ledgerEntryView(d, s.Currency))
 	}
 	return r.Render(ui.PageCloud, view)
 }
 
-// share is how often models were asked, for people: one line a type, one cell a week.
-func (h handlers) share(r *api.Request, types []doc.Type) (out ui.AskedShare, err error) {
-	share, err := h.Share(r.Context(), sharedWeeks)
+// usageTable returns the view of how many documents needed an LLM request, with a row per type and a cell per
+// week.
+func (h handlers) usageTable(r *api.Request, types []doc.Type) (out ui.AskedShare, err error) {
+	share, err := h.Share(r.Context(), defaultUsageWeeks)
 	if err != nil {
 		return out, err
 	}
@@ -108,15 +109,18 @@ func (h handlers) share(r *api.Request, types []doc.Type) (out ui.AskedShare, er
 	return out, nil
 }
 
-func departure(d doc.Departure, currency string) ui.Departure {
+// ledgerEntryView converts an egress ledger entry to its view model.
+func ledgerEntryView(d doc.Departure, currency string) ui.Departure {
 	out := ui.Departure{At: d.At, Document: string(d.Document), Fields: strings.Join(d.Fields, ", "), Model: d.Model, Why: d.Why, Bytes: int64(d.Bytes), Open: d.Outcome == nil}
 	if d.Outcome != nil {
-		out.Cost, out.Error = money(d.Outcome.Cost.Micros, currency), d.Outcome.Error
+		out.Cost, out.Error = formatMicros(d.Outcome.Cost.Micros, currency), d.Outcome.Error
 	}
 	return out
 }
 
-func selector(docType, field, source string) string {
+// formatSelector joins the non-empty parts that a rule or spending limit applies to, or returns "*" if all are
+// empty.
+func formatSelector(docType, field, source string) string {
 	var parts []string
 	for _, p := range []string{docType, field, source} {
 		if p != "" {
@@ -129,8 +133,9 @@ func selector(docType, field, source string) string {
 	return strings.Join(parts, " · ")
 }
 
-// money writes an amount with two digits, or as many as it needs to be seen.
-func money(micros int64, currency string) string {
+// formatMicros formats an amount in millionths of a currency unit, with two decimal places or as many as are
+// needed, up to six.
+func formatMicros(micros int64, currency string) string {
 	digits := 2
 	for unit := int64(10_000); digits < 6 && micros%unit != 0; unit /= 10 {
 		digits++

@@ -28,8 +28,8 @@ func TestCrop_WholeLabels(t *testing.T) {
 		"far away":     {page(doc.Box{100, 500, 160, 520}, doc.Box{166, 500, 260, 520}), 100, true},
 	} {
 		c.page.Words = append(c.page.Words, doc.Word{Box: value})
-		b := builder{pages: []doc.Page{c.page}}
-		got := b.crop(doc.Field{Page: 1, Box: &value})
+		b := viewBuilder{pages: []doc.Page{c.page}}
+		got := b.cropAround(doc.Field{Page: 1, Box: &value})
 		if got == nil || (got.Label != nil) != c.own {
 			t.Errorf("%s: %+v", name, got)
 			continue

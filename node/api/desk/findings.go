@@ -7,7 +7,7 @@ import (
 
 // showFindings adds the findings about a waiting document to its review screen. It checks them again,
 // because the companies and the supplier list may have changed since the document was processed.
-func (w Workplace) showFindings(v *ui.Review, rec doc.Record) {
+func (w Handlers) showFindings(v *ui.Review, rec doc.Record) {
 	if rec.State == doc.StateDone {
 		return
 	}
@@ -16,7 +16,7 @@ func (w Workplace) showFindings(v *ui.Review, rec doc.Record) {
 	}
 	if rec.Safeguards != nil {
 		for _, a := range rec.Safeguards.Acknowledged {
-			v.Findings = append(v.Findings, ui.Finding{Code: string(a.Code), By: person(a.By)})
+			v.Findings = append(v.Findings, ui.Finding{Code: string(a.Code), By: principalName(a.By)})
 		}
 	}
 	for _, reason := range rec.ReviewReasons {

@@ -10,17 +10,18 @@ import (
 	"github.com/recto-edge/recto/node/review"
 )
 
-// form takes what a browser without scripts sends, and shows the next document.
-func (w Workplace) form(r *api.Request) error {
+// submitReviewForm handles the review form of a browser without JavaScript. It performs the chosen action,
+// approval by default, and redirects to the next document, or back to this one if its review continues.
+func (w Handlers) submitReviewForm(r *api.Request) error {
 	v, err := r.Form()
 	if err != nil {
 		return err
 	}
 	id, by := r.Document(), r.Who().String()
 	if !id.Valid() {
-		return &doc.Error{Code: doc.NotFound, Message: errNowhere.Error()}
+		return &doc.Error{Code: doc.NotFound, Message: errNoSuchDocument.Error()}
 	}
-	m := review.Move{Revision: revisionOf(v), Once: v.Get("once"), By: by}
+	m := review.ActionRequest{Revision: formRevision(v), Once: v.Get("once"), By: by}
 	switch v.Get("do") {
 	case "reopen":
 		if _, err := w.Desk.Reopen(r.Context(), id, m); err != nil {
@@ -35,32 +36,32 @@ func (w Workplace) form(r *api.Request) error {
 		if _, err := w.Desk.Review(r.Context(), id, doc.Correction{Type: v.Get("type"), Seen: []string{}, Revision: m.Revision, Once: m.Once}, by); err != nil {
 			return err
 		}
-		return r.Redirect("/review/" + string(id) + asked(wishIn(v), ""))
+		return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(v), ""))
 	case "tag":
 		if _, err := w.Desk.Tag(r.Context(), id, m, strings.Split(v.Get("tag"), ","), nil); err != nil {
 			return err
 		}
-		return r.Redirect("/review/" + string(id) + asked(wishIn(v), ""))
+		return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(v), ""))
 	case "skip":
 	default:
 		var rec doc.Record
 		if rec, err = w.Desk.Records.Get(r.Context(), id); err == nil && rec.Result != nil {
-			rec, err = w.Desk.Review(r.Context(), id, correction(*rec.Result, v, m), by)
+			rec, err = w.Desk.Review(r.Context(), id, correctionFromForm(*rec.Result, v, m), by)
 		}
 		if err == nil && rec.State == doc.StateReview && len(w.Desk.Decider.OpenFindings(rec)) > 0 {
-			return r.Redirect("/review/" + string(id) + asked(wishIn(v), ""))
+			return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(v), ""))
 		}
 	}
 	if err != nil {
 		return err
 	}
-	w.Desk.Free(r.Context(), id, who(r))
-	return w.next(r, wishIn(v, id))
+	w.Desk.Free(r.Context(), id, reviewerOf(r))
+	return w.redirectToNext(r, filterFromForm(v, id))
 }
 
-// correction gives what differs in a form from what was read; the rest is approved. Values stand under
-// v.NAME, those of a repeated field as many times.
-func correction(r doc.Result, v url.Values, m review.Move) doc.Correction {
+// correctionFromForm returns an approval that corrects the fields whose form values differ from the extracted
+// result. A field's value is in the form key v.NAME, once per value for a repeated field.
+func correctionFromForm(r doc.Result, v url.Values, m review.ActionRequest) doc.Correction {
 	c := doc.Correction{Approve: true, Whole: v.Get("whole") != "", Revision: m.Revision, Once: m.Once, Fields: map[string]*string{}, Values: map[string][]string{}}
 	c.Acknowledge = []doc.ReasonCode{} // not nil: the approval alone acknowledges nothing
 	for _, code := range v["acknowledge"] {

@@ -4,23 +4,24 @@ import (
 	"github.com/recto-edge/recto/node/api"
 )
 
-// Learned is what a review taught: what later documents are read with that those before were not.
+// Learned describes what the system learned from a review and applies to later documents.
 type Learned struct {
 	Vendor   string         `json:"vendor,omitempty"`
-	New      bool           `json:"new,omitempty"`       // nothing was known of the vendor before
-	DayFirst *bool          `json:"day_first,omitempty"` // how the vendor writes dates, when that is known since
+	New      bool           `json:"new,omitempty"`       // the vendor was unknown before
+	DayFirst *bool          `json:"day_first,omitempty"` // the vendor's date order, if newly learned
 	Labels   []LearnedLabel `json:"labels,omitempty"`
-	Places   []string       `json:"places,omitempty"` // titles of fields of which a person showed where they stand
+	Places   []string       `json:"places,omitempty"` // titles of fields whose position the reviewer marked
 }
 
-// LearnedLabel is printed words that lead to a field from now on.
+// LearnedLabel is a printed label that now identifies a field.
 type LearnedLabel struct {
 	Label string `json:"label"`
 	Field string `json:"field"`
 	Title string `json:"title"`
 }
 
-func (w Workplace) learned(r *api.Request) error {
+// getLearned responds with what was learned from the last review of the document in the path.
+func (w Handlers) getLearned(r *api.Request) error {
 	id := r.Document()
 	rec, err := w.Desk.Records.Get(r.Context(), id)
 	if err != nil {
@@ -28,14 +29,14 @@ func (w Workplace) learned(r *api.Request) error {
 	}
 	l := w.Desk.Learned(id)
 	out := Learned{Vendor: l.Vendor, New: l.New, DayFirst: l.DayFirst}
-	title := readable
+	title := titleFromName
 	if rec.Result != nil {
 		if t, err := w.Desk.Types.Get(r.Context(), rec.Result.Type); err == nil {
 			title = func(name string) string {
 				if spec, ok := t.Field(name); ok {
-					return titleOf(spec)
+					return fieldTitle(spec)
 				}
-				return readable(name)
+				return titleFromName(name)
 			}
 		}
 	}

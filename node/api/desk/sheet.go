@@ -9,9 +9,10 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// sheet is a table with all columns of its type, so that what was not found can be put in.
-func (b *builder) sheet(key string, f doc.Field, spec doc.FieldSpec, r doc.Result, check bool) ui.Sheet {
-	s := ui.Sheet{Table: ui.Table{Name: f.Name, Title: titleOf(spec), Confidence: f.Confidence, Source: string(f.Source), Page: f.Page}, Key: key, Check: check}
+// tableView returns the view model of a table field. It has all columns of the type, so that the reviewer can fill
+// in missing cells. check marks a table that must be reviewed.
+func (b *viewBuilder) tableView(key string, f doc.Field, spec doc.FieldSpec, r doc.Result, check bool) ui.Sheet {
+	s := ui.Sheet{Table: ui.Table{Name: f.Name, Title: fieldTitle(spec), Confidence: f.Confidence, Source: string(f.Source), Page: f.Page}, Key: key, Check: check}
 	s.Doubt = !check && len(f.Rows) > 0 && (!f.Accepted || f.Passed)
 	columns := spec.Columns
 	for _, row := range f.Rows {
@@ -22,9 +23,9 @@ func (b *builder) sheet(key string, f doc.Field, spec doc.FieldSpec, r doc.Resul
 		}
 	}
 	for _, c := range columns {
-		s.Columns = append(s.Columns, ui.Column{Name: c.Name, Title: titleOf(c), Numeric: slices.Contains([]doc.FieldType{doc.Money, doc.Number, doc.Percent}, c.Type)})
+		s.Columns = append(s.Columns, ui.Column{Name: c.Name, Title: fieldTitle(c), Numeric: slices.Contains([]doc.FieldType{doc.Money, doc.Number, doc.Percent}, c.Type)})
 		s.Kinds = append(s.Kinds, string(c.Type))
-		s.Sums = append(s.Sums, sum(f.Rows, c))
+		s.Sums = append(s.Sums, sumColumn(f.Rows, c))
 	}
 	for n, row := range f.Rows {
 		cells := make([]ui.Field, len(columns))
@@ -35,7 +36,7 @@ func (b *builder) sheet(key string, f doc.Field, spec doc.FieldSpec, r doc.Resul
 			}
 			k := fmt.Sprintf("%sr%dc%d", key, n, at)
 			cells[at] = ui.Field{Key: k, Name: cell.Name, Kind: string(cell.Type), Value: cell.Value, Page: cell.Page, Failed: cell.FailedChecks, Confidence: cell.Confidence}
-			b.box(k, titleOf(columns[at]), cell, true)
+			b.addBox(k, fieldTitle(columns[at]), cell, true)
 		}
 		s.Rows = append(s.Rows, cells)
 	}
@@ -53,8 +54,8 @@ func (b *builder) sheet(key string, f doc.Field, spec doc.FieldSpec, r doc.Resul
 	return s
 }
 
-// sum adds up a column of amounts; "" where nothing can be added.
-func sum(rows [][]doc.Field, column doc.FieldSpec) string {
+// sumColumn returns the total of a column of amounts, or "" if the column has none.
+func sumColumn(rows [][]doc.Field, column doc.FieldSpec) string {
 	if column.Type != doc.Money {
 		return ""
 	}

@@ -11,13 +11,14 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// fromBatch is the channel of documents that were cut out of a file of several.
-const fromBatch = "batch"
+// batchChannel is the channel of documents that were split out of a multi-document file.
+const batchChannel = "batch"
 
-// stackOf names the file whose pages a document's belong to, when there is anything to cut or join.
-func stackOf(rec doc.Record) string {
+// splittableFileID returns the ID of the file whose pages can be split or joined for rec: its parent batch, or rec
+// itself if it has several pages. Otherwise it returns "".
+func splittableFileID(rec doc.Record) string {
 	switch {
-	case rec.Parent != "" && rec.Channel == fromBatch:
+	case rec.Parent != "" && rec.Channel == batchChannel:
 		return string(rec.Parent)
 	case rec.Result != nil && rec.Result.Pages > 1:
 		return string(rec.ID)
@@ -26,7 +27,7 @@ func stackOf(rec doc.Record) string {
 }
 
 // visibleID returns the ID of a batch, or "" if the batch is outside the caller's scope, so that no page links to it.
-func (w Workplace) visibleID(r *api.Request, id string) string {
+func (w Handlers) visibleID(r *api.Request, id string) string {
 	if id != "" && sight.Of(r.Context()).Limited() {
 		if _, err := w.Desk.Records.Get(r.Context(), doc.ID(id)); err != nil {
 			return ""
@@ -35,22 +36,23 @@ func (w Workplace) visibleID(r *api.Request, id string) string {
 	return id
 }
 
-func (w Workplace) cut(r *api.Request) error {
+// splitFile splits the file in the path into the documents in the JSON body, or undoes the last split.
+func (w Handlers) splitFile(r *api.Request) error {
 	in := r.Input().(*Cutting)
 	if in.Undo == (len(in.Documents) > 0) {
 		return doc.Errorf(doc.Invalid, "send \"documents\", or \"undo\"")
 	}
-	return w.answer(r, func() (doc.Record, error) {
+	return w.applyAndRespond(r, func() (doc.Record, error) {
 		if in.Undo {
-			return w.Desk.Uncut(r.Context(), r.Document(), in.move(r))
+			return w.Desk.UndoSplit(r.Context(), r.Document(), in.toMove(r))
 		}
-		return w.Desk.Cut(r.Context(), r.Document(), in.move(r), in.Documents)
+		return w.Desk.Cut(r.Context(), r.Document(), in.toMove(r), in.Documents)
 	})
 }
 
-// begins gives the first pages of the documents of a file, as it is cut or, where it is whole, as was
-// proposed.
-func begins(r doc.Result) map[int]bool {
+// documentStartPages returns the set of page numbers on which a document starts, according to the file's current
+// or proposed split.
+func documentStartPages(r doc.Result) map[int]bool {
 	out := map[int]bool{1: true}
 	if r.Split == nil {
 		return out
@@ -64,11 +66,11 @@ func begins(r doc.Result) map[int]bool {
 	return out
 }
 
-// stack shows all pages of a file, with the places where documents begin.
-func (w Workplace) stack(r *api.Request) error {
+// splitPage renders all pages of a file and marks where each document starts.
+func (w Handlers) splitPage(r *api.Request) error {
 	id := r.Document()
 	if !id.Valid() {
-		return &doc.Error{Code: doc.NotFound, Message: errNowhere.Error()}
+		return &doc.Error{Code: doc.NotFound, Message: errNoSuchDocument.Error()}
 	}
 	rec, err := w.Desk.Records.Get(r.Context(), id)
 	if err != nil {
@@ -77,8 +79,8 @@ func (w Workplace) stack(r *api.Request) error {
 	if rec.Result == nil || rec.Result.Pages < 2 {
 		return r.Redirect("/documents/" + string(id))
 	}
-	begin := begins(*rec.Result)
-	v := ui.Stack{Frame: r.Frame("review"), Way: wayOf(wish(r)), ID: string(id), Name: rec.Name, Revision: rec.Revision}
+	begin := documentStartPages(*rec.Result)
+	v := ui.Stack{Frame: r.Frame("review"), Way: filterView(filterFromQuery(r)), ID: string(id), Name: rec.Name, Revision: rec.Revision}
 	v.Asked = rec.Result.Split != nil && len(rec.Result.Split.Proposed) > 0
 	for n := 1; n <= rec.Result.Pages; n++ {
 		sheet := rec.Result.Split != nil && slices.Contains(rec.Result.Split.Sheets, n)
@@ -87,22 +89,22 @@ func (w Workplace) stack(r *api.Request) error {
 	return r.Render(ui.PageStack, v)
 }
 
-// cutForm takes what a person said of the pages of a file, and shows the next document.
-func (w Workplace) cutForm(r *api.Request) error {
+// submitSplitForm applies or undoes the split in the form and redirects, usually to the next document.
+func (w Handlers) submitSplitForm(r *api.Request) error {
 	v, err := r.Form()
 	if err != nil {
 		return err
 	}
 	id := r.Document()
 	if !id.Valid() {
-		return &doc.Error{Code: doc.NotFound, Message: errNowhere.Error()}
+		return &doc.Error{Code: doc.NotFound, Message: errNoSuchDocument.Error()}
 	}
-	m := review.Move{Revision: revisionOf(v), Once: v.Get("once"), By: r.Who().String()}
+	m := review.ActionRequest{Revision: formRevision(v), Once: v.Get("once"), By: r.Who().String()}
 	switch v.Get("do") {
 	case "stay":
-		return r.Redirect("/review/" + string(id) + "/pages" + asked(wishIn(v), ""))
+		return r.Redirect("/review/" + string(id) + "/pages" + filterQueryString(filterFromForm(v), ""))
 	case "undo":
-		if _, err := w.Desk.Uncut(r.Context(), id, m); err != nil {
+		if _, err := w.Desk.UndoSplit(r.Context(), id, m); err != nil {
 			return err
 		}
 		return r.Redirect("/review")
@@ -116,19 +118,20 @@ func (w Workplace) cutForm(r *api.Request) error {
 	if whole {
 		begin = nil
 	}
-	now, err := w.Desk.Cut(r.Context(), id, m, documentsOf(rec, begin))
+	now, err := w.Desk.Cut(r.Context(), id, m, splitAtPages(rec, begin))
 	if err != nil {
 		return err
 	}
-	if whole && now.State.Settled() { // it goes on where it was
-		return r.Redirect("/review/" + string(id) + asked(wishIn(v), ""))
+	if whole && now.State.Settled() { // its review continues
+		return r.Redirect("/review/" + string(id) + filterQueryString(filterFromForm(v), ""))
 	}
-	w.Desk.Free(r.Context(), id, who(r))
-	return w.nextAfterCut(r, wishIn(v, id), id)
+	w.Desk.Free(r.Context(), id, reviewerOf(r))
+	return w.redirectToNextAfterSplit(r, filterFromForm(v, id), id)
 }
 
-// documentsOf gives the documents that begin on the named pages. Separator sheets stay out.
-func documentsOf(rec doc.Record, begin []string) []doc.SplitDocument {
+// splitAtPages groups the pages of rec into documents that start on the page numbers in begin. Separator sheets
+// are omitted.
+func splitAtPages(rec doc.Record, begin []string) []doc.SplitDocument {
 	var out []doc.SplitDocument
 	if rec.Result == nil {
 		return nil

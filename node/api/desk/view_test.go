@@ -39,7 +39,7 @@ func TestView_ThreeLists(t *testing.T) {
 		at("note", 1, 10, 30, doc.Field{Accepted: true, Passed: true, Confidence: 0.4}),
 		at("city", 1, 10, 50, doc.Field{Accepted: true, Confidence: 1}),
 	}}}
-	v := view(rec, typ, []doc.Page{{Number: 1}, {Number: 2}})
+	v := reviewView(rec, typ, []doc.Page{{Number: 1}, {Number: 2}})
 	for _, box := range v.Pages[0].Boxes {
 		if sure := box.Title == "City"; sure != (box.Level == "high") {
 			t.Errorf("on the page %s looks %s", box.Title, box.Level)
@@ -64,11 +64,11 @@ func TestView_UnknownKind(t *testing.T) {
 		Fields: []doc.Field{{Name: "nace_rev", Value: "2)", Type: doc.Text}},
 	}}
 	typ := doc.Type{Name: "generic", OpenKeys: true}
-	if v := view(rec, typ, []doc.Page{{Number: 1}}); !v.Unknown || len(v.Check) != 0 || len(v.Doubt) != 1 {
+	if v := reviewView(rec, typ, []doc.Page{{Number: 1}}); !v.Unknown || len(v.Check) != 0 || len(v.Doubt) != 1 {
 		t.Errorf("unknown %v, to check %q, in doubt %q", v.Unknown, names(v.Check), names(v.Doubt))
 	}
 	rec.Result.Guess = &doc.Guess{About: "a waste note"}
-	if v := view(rec, typ, []doc.Page{{Number: 1}}); len(v.Check) != 1 {
+	if v := reviewView(rec, typ, []doc.Page{{Number: 1}}); len(v.Check) != 1 {
 		t.Errorf("read by a model, to check %q", names(v.Check))
 	}
 }

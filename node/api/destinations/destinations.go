@@ -1,8 +1,8 @@
-// Package destinations holds the page about all other systems, and that of the buckets that documents
-// come from by themselves.
+// Package destinations serves the overview page of all connections to other systems, and the page of the buckets
+// from which documents are imported.
 //
-// It guarantees that no page shows a secret twice, that what was typed is tried before it
-// counts and the outcome said in a sentence, and that all of it works without scripts.
+// A secret is never shown again after it is entered. Settings are tested before they take effect, and the result
+// is reported in one sentence. The pages work without JavaScript.
 package destinations
 
 import (
@@ -17,40 +17,43 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-type pages struct {
+// handlers implements the connection overview and the buckets page.
+type handlers struct {
 	buckets buckets.Buckets
-	site    connect.Site // of which the types and the state of all connections are used
+	site    connect.Site // supplies document types and connection states
 }
 
-// Routes gives the pages.
+// Routes returns the routes of the connection overview and the buckets page.
 func Routes(b buckets.Buckets, site connect.Site) []api.Route {
-	p := pages{b, site}
+	p := handlers{b, site}
 	out := []api.Route{
-		{Method: "GET", Path: connect.Base, Perm: auth.Maintain, Page: true, Summary: "other systems, and how it stands with each", Handle: p.all},
-		{Method: "GET", Path: atBuckets, Perm: auth.Maintain, Page: true, Summary: "buckets that documents are taken from", Handle: p.listBuckets},
+		{Method: "GET", Path: connect.Base, Perm: auth.Maintain, Page: true, Summary: "other systems, and how it stands with each", Handle: p.overviewPage},
+		{Method: "GET", Path: bucketsPath, Perm: auth.Maintain, Page: true, Summary: "buckets that documents are taken from", Handle: p.listBuckets},
 	}
 	return append(out, p.bucketForms()...)
 }
 
-// all shows all other systems, a line each.
-func (p pages) all(r *api.Request) error {
+// overviewPage renders all connections, grouped by kind.
+func (p handlers) overviewPage(r *api.Request) error {
 	view := ui.Destinations{Frame: r.Frame(connect.Menu), Of: map[string][]ui.Connection{}}
 	for _, c := range p.site.How() {
-		view.Of[c.Kind] = append(view.Of[c.Kind], api.ViewOf(c))
+		view.Of[c.Kind] = append(view.Of[c.Kind], api.ConnectionView(c))
 		view.Stopped = view.Stopped || c.Kind == doc.KindModel && c.State == doc.ConnectionPaused
 	}
 	return r.Render(ui.PageDestinations, view)
 }
 
-func timeOf(t *time.Time) time.Time {
+// timeOrZero returns *t, or the zero time if t is nil.
+func timeOrZero(t *time.Time) time.Time {
 	if t == nil {
 		return time.Time{}
 	}
 	return *t
 }
 
-// reason is the text of an error that the other side caused; others are given back.
-func reason(err error) (string, error) {
+// unavailableMessage returns the message of err if it is an Unavailable error, which the remote system caused. It
+// returns any other error unchanged.
+func unavailableMessage(err error) (string, error) {
 	var known *doc.Error
 	if errors.As(err, &known) && known.Code == doc.Unavailable {
 		return known.Message, nil

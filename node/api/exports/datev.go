@@ -15,8 +15,8 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// Bookings makes files for DATEV from what bookkeepers said in the browser.
-type Bookings struct {
+// DatevPages serves the pages on which bookkeepers configure and download DATEV booking batches.
+type DatevPages struct {
 	Settings  datev.Settings
 	Documents interface {
 		datev.Documents
@@ -24,45 +24,48 @@ type Bookings struct {
 	}
 }
 
-// Routes gives the pages.
-func (b Bookings) Routes() []api.Route {
+// Routes returns the routes of the DATEV pages.
+func (b DatevPages) Routes() []api.Route {
 	month := []api.Query{{Name: "month", About: "of the invoices: 2026-11; left out: the last one"}}
 	return []api.Route{
-		{Method: "GET", Path: "/datev", Perm: auth.Read, Of: doc.TypeBooked, Page: true, Long: true, Summary: "bookings of a month for DATEV, and what is missing", Query: month, Handle: b.page},
-		{Method: "POST", Path: "/datev", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Action: "datev.set", Summary: "set whose bookings these are", Handle: b.set},
-		{Method: "POST", Path: "/datev/vendors", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Action: "datev.vendors", Summary: "give suppliers their accounts", Handle: b.vendors},
-		{Method: "GET", Path: "/datev/file", Perm: auth.Read, Of: doc.TypeBooked, Sees: "document.export", Page: true, Long: true, Summary: "the file for DATEV", Query: month, Handle: b.file},
+		{Method: "GET", Path: "/datev", Perm: auth.Read, Of: doc.TypeBooked, Page: true, Long: true, Summary: "bookings of a month for DATEV, and what is missing", Query: month, Handle: b.monthPage},
+		{Method: "POST", Path: "/datev", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Action: "datev.set", Summary: "set whose bookings these are", Handle: b.saveSettings},
+		{Method: "POST", Path: "/datev/vendors", Perm: auth.Review, Of: doc.TypeBooked, Page: true, Action: "datev.vendors", Summary: "give suppliers their accounts", Handle: b.saveSupplierAccounts},
+		{Method: "GET", Path: "/datev/file", Perm: auth.Read, Of: doc.TypeBooked, Sees: "document.export", Page: true, Long: true, Summary: "the file for DATEV", Query: month, Handle: b.downloadBatch},
 	}
 }
 
-const monthForm = "2006-01"
+const monthLayout = "2006-01"
 
-// asked gives the invoices of the month that is asked for, and the settings of its year.
-func (b Bookings) asked(r *api.Request) (month time.Time, q doc.Query, set doc.Datev, err error) {
+// monthSelection returns the requested month (by default the previous one), the query for its invoices, and the
+// DATEV settings for its fiscal year.
+func (b DatevPages) monthSelection(r *api.Request) (month time.Time, q doc.Query, set doc.Datev, err error) {
 	now := time.Now()
 	month = time.Date(now.Year(), now.Month()-1, 1, 0, 0, 0, 0, time.UTC)
 	if said := r.Query("month"); said != "" {
-		if month, err = time.Parse(monthForm, said); err != nil {
+		if month, err = time.Parse(monthLayout, said); err != nil {
 			return month, q, set, doc.Errorf(doc.Invalid, "%q is no month: write it as 2026-11", said)
 		}
 	}
 	q.IssuedFrom, q.IssuedTo = month.Format(time.DateOnly), month.AddDate(0, 1, -1).Format(time.DateOnly)
 	set, err = b.Settings.Load()
-	return month, q, datev.In(set, month), err
+	return month, q, datev.ForFinancialYear(set, month), err
 }
 
-func (b Bookings) page(r *api.Request) error {
-	month, q, set, err := b.asked(r)
+// monthPage renders a month's bookings, the suppliers that lack an account, and the invoices that cannot be
+// booked.
+func (b DatevPages) monthPage(r *api.Request) error {
+	month, q, set, err := b.monthSelection(r)
 	if err != nil {
 		return err
 	}
-	v := ui.Datev{Frame: r.Frame("documents"), Month: month.Format(monthForm), Set: set.Consultant > 0, Year: set.Year, Expense: set.Expense, Keys: set.Keys == nil}
+	v := ui.Datev{Frame: r.Frame("documents"), Month: month.Format(monthLayout), Set: set.Consultant > 0, Year: set.Year, Expense: set.Expense, Keys: set.Keys == nil}
 	if !v.Set {
 		v.Year = month.Format("2006") + "-01-01"
 		return r.Render(ui.PageDatev, v)
 	}
 	v.Consultant, v.Client = strconv.Itoa(set.Consultant), strconv.Itoa(set.Client)
-	bookings, left, err := datev.Look(r.Context(), b.Documents, q, set)
+	bookings, left, err := datev.Preview(r.Context(), b.Documents, q, set)
 	if err != nil {
 		return err
 	}
@@ -85,7 +88,9 @@ func (b Bookings) page(r *api.Request) error {
 	return r.Render(ui.PageDatev, v)
 }
 
-func (b Bookings) set(r *api.Request) error {
+// saveSettings stores the form's consultant and client numbers, fiscal year, default expense account and tax key
+// option.
+func (b DatevPages) saveSettings(r *api.Request) error {
 	form, err := r.Form()
 	if err != nil {
 		return err
@@ -93,7 +98,7 @@ func (b Bookings) set(r *api.Request) error {
 	number := func(name string) int {
 		n, err := strconv.Atoi(form.Get(name))
 		if err != nil {
-			return 0 // which is refused
+			return 0 // validation rejects this
 		}
 		return n
 	}
@@ -109,7 +114,8 @@ func (b Bookings) set(r *api.Request) error {
 	return r.Redirect("/datev")
 }
 
-func (b Bookings) vendors(r *api.Request) error {
+// saveSupplierAccounts stores the creditor and expense accounts that the form assigns to suppliers.
+func (b DatevPages) saveSupplierAccounts(r *api.Request) error {
 	form, err := r.Form()
 	if err != nil {
 		return err
@@ -121,7 +127,7 @@ func (b Bookings) vendors(r *api.Request) error {
 	err = b.Settings.Change(r.Context(), func(set *doc.Datev) {
 		for i, account := range accounts {
 			if account != "" {
-				datev.Give(set, doc.DatevVendor{Name: names[i], TaxID: ids[i], Account: account, Expense: expenses[i]})
+				datev.SetVendor(set, doc.DatevVendor{Name: names[i], TaxID: ids[i], Account: account, Expense: expenses[i]})
 			}
 		}
 	})
@@ -129,15 +135,16 @@ func (b Bookings) vendors(r *api.Request) error {
 		return err
 	}
 	month := ""
-	if m, err := time.Parse(monthForm, form.Get("month")); err == nil {
-		month = "?month=" + m.Format(monthForm)
+	if m, err := time.Parse(monthLayout, form.Get("month")); err == nil {
+		month = "?month=" + m.Format(monthLayout)
 	}
 	return r.Redirect("/datev" + month)
 }
 
-// file gives what can be booked: the page has named the rest.
-func (b Bookings) file(r *api.Request) error {
-	month, q, set, err := b.asked(r)
+// downloadBatch sends the month's DATEV batch file. It skips invoices that cannot be booked, which the page has
+// already listed.
+func (b DatevPages) downloadBatch(r *api.Request) error {
+	month, q, set, err := b.monthSelection(r)
 	if err != nil {
 		return err
 	}
@@ -146,7 +153,7 @@ func (b Bookings) file(r *api.Request) error {
 	if err != nil {
 		return err
 	}
-	return r.Stream("text/csv; charset=windows-1252", "EXTF_Buchungsstapel_"+month.Format(monthForm)+".csv", func(_ context.Context, w io.Writer) error {
+	return r.Stream("text/csv; charset=windows-1252", "EXTF_Buchungsstapel_"+month.Format(monthLayout)+".csv", func(_ context.Context, w io.Writer) error {
 		_, err := io.Copy(w, bytes.NewReader(raw))
 		return err
 	})

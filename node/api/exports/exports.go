@@ -1,4 +1,4 @@
-// Package exports owns the calls by which other programs take documents away as files.
+// Package exports serves the routes that export documents as files.
 package exports
 
 import (
@@ -13,24 +13,24 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// Exports makes the files.
+// Exports generates export files.
 type Exports interface {
-	// Export prepares a file; write makes it. A readable one takes its words from say. Errors: Invalid, NotFound (no such type).
+	// Export prepares a file, and write produces its content. A human-readable export translates its labels with
+	// say. Errors: Invalid, NotFound (no such type).
 	Export(ctx context.Context, ask doc.Export, say func(group, word string) string) (f doc.File, write func(context.Context, io.Writer) error, err error)
-	// UBL gives the e-invoice that a document stands for. Errors: NotFound, Conflict (not
-	// read yet), Invalid (no invoice, or a value is missing: it says which).
+	// UBL returns a document as a UBL e-invoice. Errors: NotFound, Conflict (not processed yet), Invalid (not an
+	// invoice, or a value is missing; the message names it).
 	UBL(ctx context.Context, id doc.ID) ([]byte, error)
-	// Datev gives the bookings of invoices. Errors: Invalid, with what cannot be booked;
-	// TooLarge.
+	// Datev returns a DATEV booking batch of invoices. Errors: Invalid, listing what cannot be booked; TooLarge.
 	Datev(ctx context.Context, q doc.Query, set doc.Datev) ([]byte, error)
 }
 
-// Routes gives the calls.
+// Routes returns the API routes for tabular, DATEV and UBL exports.
 func Routes(x Exports) []api.Route {
 	return []api.Route{{
 		Method: "GET", Path: "/api/v1/export", Perm: auth.Read, Sees: "document.export", Long: true, Media: "application/octet-stream",
 		Summary: "documents as a file, by their ids: a row for each, with a column for each field of the type that is asked for",
-		Query:   parameters(),
+		Query:   exportParams(),
 		Handle: func(r *api.Request) error {
 			q, err := r.Documents()
 			if err != nil {
@@ -40,7 +40,7 @@ func Routes(x Exports) []api.Route {
 			if ask.Format == "" {
 				ask.Format = doc.ExportCSV
 			}
-			f, write, err := x.Export(r.Context(), ask, r.Words(r.Query("language")))
+			f, write, err := x.Export(r.Context(), ask, r.LabelTranslator(r.Query("language")))
 			if err != nil {
 				return err
 			}
@@ -76,8 +76,8 @@ func Routes(x Exports) []api.Route {
 	}}
 }
 
-// parameters say which form the documents have; which ones, the filters of the list do.
-func parameters() []api.Query {
+// exportParams returns the query parameters of an export: the document list's filters and the format options.
+func exportParams() []api.Query {
 	formats := openapi3.NewStringSchema()
 	for _, f := range doc.ExportFormats {
 		formats.Enum = append(formats.Enum, string(f))

@@ -1,9 +1,7 @@
-// Package forms takes what people send from the pages of this site, one way for all
-// packages that have some.
+// Package forms handles HTML form submissions in the same way for all pages.
 //
-// It guarantees that a form which was taken sends the browser on, so that loading a page
-// again repeats nothing, and that an error which a person can answer is said on the page it
-// came from, beside what they typed.
+// A successful submission redirects, so that reloading the page repeats nothing. An error that the user can
+// correct is shown on the original page, together with the user's input.
 package forms
 
 import (
@@ -13,22 +11,22 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 )
 
-// Form is a form of a page.
+// Form describes the POST route of an HTML form and its handlers.
 type Form struct {
 	Path, Action, Summary string
 	Perm                  auth.Permission
-	// Do takes what was typed and says where the browser goes on; "" when it has answered
-	// with a page of its own.
+	// Do processes the submitted values and returns the URL to redirect to, or "" if it rendered a page itself.
 	Do func(r *api.Request, typed url.Values) (next string, err error)
-	// Again shows the page once more, with what was typed and what was wrong with it.
+	// Again renders the form's page again, with the submitted values and the error message.
 	Again func(r *api.Request, typed url.Values, wrong string) error
 }
 
-// Route gives the form as a line of the table of routes.
+// Route returns the POST route that handles the form.
 func (f Form) Route() api.Route {
 	return api.Route{Method: "POST", Path: f.Path, Perm: f.Perm, Page: true, Action: f.Action, Summary: f.Summary, Handle: f.handle}
 }
 
+// handle runs Do and redirects, or calls Again if Do returns an error that the user can correct.
 func (f Form) handle(r *api.Request) error {
 	typed, err := r.Form()
 	if err != nil {
@@ -36,7 +34,7 @@ func (f Form) handle(r *api.Request) error {
 	}
 	next, err := f.Do(r, typed)
 	if err != nil {
-		wrong, err := r.Explain(err)
+		wrong, err := r.FormError(err)
 		if err != nil {
 			return err
 		}

@@ -1,4 +1,4 @@
-// Package keep is the page, and the routes for programs, that say how long documents stay.
+// Package keep serves the page and API routes for retention periods, legal holds and proof of erasure.
 package keep
 
 import (
@@ -23,57 +23,58 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// Pages are over a keeper.
+// Pages holds the dependencies of the retention handlers.
 type Pages struct {
-	Keeper *keep.Keeper
+	Keeper *keep.Manager
 	Types  func(ctx context.Context) ([]doc.Type, error)
-	Named  func(by string) string // gives the name that people know somebody by
+	Named  func(by string) string // returns a principal's display name
 }
 
-// Outlook is what programs get.
+// Outlook is the JSON response with the retention rules, the documents that are due, the legal holds and the
+// pending erasures.
 type Outlook struct {
 	doc.Keeping
 	Outlook []doc.KeepOutlook `json:"outlook"`
 	Holds   []doc.Hold        `json:"holds"`
-	Waiting []doc.Erasing     `json:"waiting,omitempty"` // for a second person
+	Waiting []doc.Erasing     `json:"waiting,omitempty"` // awaiting a second person's approval
 }
 
-// HoldRequest puts a document on hold.
+// HoldRequest is the request body for placing a legal hold on a document.
 type HoldRequest struct {
 	Reason string `json:"reason"`
 }
 
 const (
-	at      = "/retention"
-	program = "/api/v1/keeping"
-	hold    = "/api/v1/documents/:id/hold"
+	pagePath = "/retention"
+	apiPath  = "/api/v1/keeping"
+	holdPath = "/api/v1/documents/:id/hold"
 )
 
-// Routes gives them.
+// Routes returns the retention page, its forms and the API routes.
 func (p Pages) Routes() []api.Route {
 	days := []api.Query{{Name: "from", About: "first day of erasure: 2026-12-01"}, {Name: "to", About: "last day"}}
 	form := func(path, action, summary string, perm auth.Permission, do func(r *api.Request, typed url.Values) error) api.Route {
-		return forms.Form{Path: at + path, Action: action, Summary: summary, Perm: perm, Again: p.show, Do: func(r *api.Request, typed url.Values) (string, error) {
-			return at, do(r, typed)
+		return forms.Form{Path: pagePath + path, Action: action, Summary: summary, Perm: perm, Again: p.renderPage, Do: func(r *api.Request, typed url.Values) (string, error) {
+			return pagePath, do(r, typed)
 		}}.Route()
 	}
 	return []api.Route{
-		{Method: "GET", Path: program, Perm: auth.Keeping, Summary: "how long documents stay, what comes due, and what is on hold", Answer: Outlook{}, Handle: p.json},
-		{Method: "PUT", Path: program, Perm: auth.Maintain, Action: "keeping.set", Summary: "say how long documents stay", Body: doc.Keeping{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
-			return p.set(r, *r.Input().(*doc.Keeping))
+		{Method: "GET", Path: apiPath, Perm: auth.Keeping, Summary: "how long documents stay, what comes due, and what is on hold", Answer: Outlook{}, Handle: p.getRetention},
+		{Method: "PUT", Path: apiPath, Perm: auth.Maintain, Action: "keeping.set", Summary: "say how long documents stay", Body: doc.Keeping{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+			return p.saveRules(r, *r.Input().(*doc.Keeping))
 		}},
-		{Method: "PUT", Path: hold, Perm: auth.Erase, Action: "document.hold", Summary: "keep a document whatever its time says", Body: HoldRequest{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+		{Method: "PUT", Path: holdPath, Perm: auth.Erase, Action: "document.hold", Summary: "keep a document whatever its time says", Body: HoldRequest{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			return p.Keeper.Hold(r.Context(), r.Document(), r.Input().(*HoldRequest).Reason, r.Who().String())
 		}},
-		{Method: "DELETE", Path: hold, Perm: auth.Maintain, Action: "document.release", Summary: "end a hold", Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+		{Method: "DELETE", Path: holdPath, Perm: auth.Maintain, Action: "document.release", Summary: "end a hold", Status: http.StatusNoContent, Handle: func(r *api.Request) error {
 			return p.Keeper.Release(r.Context(), r.Document())
 		}},
-		{Method: "GET", Path: program + "/erased", Perm: auth.Keeping, Long: true, Query: days, Summary: "proof of what was erased: which bytes, when and by whom, as CSV", Media: "text/csv", Handle: p.erased},
-		{Method: "GET", Path: at, Perm: auth.Keeping, Page: true, Summary: "how long documents stay", Handle: func(r *api.Request) error { return p.show(r, nil, "") }},
-		{Method: "GET", Path: at + "/erased.csv", Perm: auth.Keeping, Page: true, Long: true, Query: days, Summary: "proof of what was erased", Handle: p.erased},
-		form("", "keeping.set", "say how long documents of a type stay", auth.Maintain, p.rule),
-		form("/country", "keeping.set", "take over the times of a country", auth.Maintain, p.country),
-		form("/two", "keeping.set", "say whether two people erase a document", auth.Maintain, p.two),
+		{Method: "GET", Path: apiPath + "/erased", Perm: auth.Keeping, Long: true, Query: days, Summary: "proof of what was erased: which bytes, when and by whom, as CSV", Media: "text/csv", Handle: p.exportErasures},
+		{Method: "GET", Path: pagePath, Perm: auth.Keeping, Page: true, Summary: "how long documents stay", Handle: func(r *api.Request) error { return p.renderPage(r, nil, "") }},
+		{Method: "GET", Path: pagePath + "/erased.csv", Perm: auth.Keeping, Page: true, Long: true, Query: days, Summary: "proof of what was erased", Handle: p.exportErasures},
+		form("", "keeping.set", "say how long documents of a type stay", auth.Maintain, p.setRuleForm),
+		form("/country", "keeping.set", "take over the times of a country", auth.Maintain, p.applyCountryForm),
+		form("/two", "keeping.set", "say whether two people erase a document", auth.Maintain, p.setTwoPersonForm),
 		form("/hold", "document.hold", "keep a document whatever its time says", auth.Erase, func(r *api.Request, typed url.Values) error {
 			return p.Keeper.Hold(r.Context(), doc.ID(strings.TrimSpace(typed.Get("document"))), typed.Get("reason"), r.Who().String())
 		}),
@@ -83,7 +84,9 @@ func (p Pages) Routes() []api.Route {
 	}
 }
 
-func (p Pages) json(r *api.Request) error {
+// getRetention responds with the retention rules, due documents, legal holds and pending erasures that the caller
+// may see.
+func (p Pages) getRetention(r *api.Request) error {
 	out := Outlook{Holds: p.Keeper.Holds(r.Context()), Waiting: p.Keeper.Waiting(r.Context())}
 	var err error
 	if out.Keeping, err = p.Keeper.Rules(); err != nil {
@@ -93,7 +96,7 @@ func (p Pages) json(r *api.Request) error {
 	if out.Rules == nil {
 		out.Rules = []doc.KeepRule{}
 	}
-	if out.Outlook, err = p.outlook(r); err != nil {
+	if out.Outlook, err = p.visibleOutlook(r); err != nil {
 		return err
 	}
 	return r.JSON(out)
@@ -102,23 +105,25 @@ func (p Pages) json(r *api.Request) error {
 // inScope reports whether the caller may see the retention rule of a type. The default rule applies to every scope.
 func inScope(r *api.Request, typ string) bool { return typ == "*" || sight.Of(r.Context()).Covers(typ) }
 
-func (p Pages) outlook(r *api.Request) ([]doc.KeepOutlook, error) {
+// visibleOutlook returns the retention forecast for the document types in the caller's access scope.
+func (p Pages) visibleOutlook(r *api.Request) ([]doc.KeepOutlook, error) {
 	all, err := p.Keeper.Outlook(r.Context())
 	return slices.DeleteFunc(all, func(o doc.KeepOutlook) bool { return !inScope(r, o.Type) }), err
 }
 
-// change stores the rules as a form changes them.
-func (p Pages) change(r *api.Request, fn func(s *doc.Keeping)) error {
+// updateRules applies fn to the current retention rules and saves them.
+func (p Pages) updateRules(r *api.Request, fn func(s *doc.Keeping)) error {
 	s, err := p.Keeper.Rules()
 	if err != nil {
 		return err
 	}
 	fn(&s)
-	return p.set(r, s)
+	return p.saveRules(r, s)
 }
 
-// set stores the rules, and has the audit log say what they are from now on: invoice=8 receipt=8,erase two.
-func (p Pages) set(r *api.Request, s doc.Keeping) error {
+// saveRules stores the retention rules and summarises them in the audit event, as in "invoice=8 receipt=8,erase
+// two".
+func (p Pages) saveRules(r *api.Request, s doc.Keeping) error {
 	if err := p.Keeper.Set(r.Context(), s); err != nil {
 		return err
 	}
@@ -137,14 +142,17 @@ func (p Pages) set(r *api.Request, s doc.Keeping) error {
 	return nil
 }
 
-func with(s *doc.Keeping, rule doc.KeepRule) {
+// replaceRule replaces the retention rule for rule.Type in s. A rule without a positive number of years only
+// removes the old rule.
+func replaceRule(s *doc.Keeping, rule doc.KeepRule) {
 	s.Rules = slices.DeleteFunc(s.Rules, func(old doc.KeepRule) bool { return old.Type == rule.Type })
 	if rule.Years > 0 {
 		s.Rules = append(s.Rules, rule)
 	}
 }
 
-func (p Pages) rule(r *api.Request, typed url.Values) error {
+// setRuleForm sets or removes the retention rule of the form's document type.
+func (p Pages) setRuleForm(r *api.Request, typed url.Values) error {
 	rule := doc.KeepRule{Type: typed.Get("type"), Erase: typed.Get("erase") != ""}
 	if years := typed.Get("years"); years != "" {
 		var err error
@@ -152,10 +160,11 @@ func (p Pages) rule(r *api.Request, typed url.Values) error {
 			return doc.Errorf(doc.Invalid, "%q is no number of years", years)
 		}
 	}
-	return p.change(r, func(s *doc.Keeping) { with(s, rule) })
+	return p.updateRules(r, func(s *doc.Keeping) { replaceRule(s, rule) })
 }
 
-func (p Pages) country(r *api.Request, typed url.Values) error {
+// applyCountryForm applies the preset retention periods of the form's country.
+func (p Pages) applyCountryForm(r *api.Request, typed url.Values) error {
 	all, err := keep.Countries()
 	if err != nil {
 		return err
@@ -164,18 +173,20 @@ func (p Pages) country(r *api.Request, typed url.Values) error {
 	if !ok {
 		return doc.Errorf(doc.Invalid, "choose a country")
 	}
-	return p.change(r, func(s *doc.Keeping) {
+	return p.updateRules(r, func(s *doc.Keeping) {
 		for _, rule := range rules {
-			with(s, rule)
+			replaceRule(s, rule)
 		}
 	})
 }
 
-func (p Pages) two(r *api.Request, typed url.Values) error {
-	return p.change(r, func(s *doc.Keeping) { s.Two = typed.Get("two") != "" })
+// setTwoPersonForm turns two-person approval of erasures on or off.
+func (p Pages) setTwoPersonForm(r *api.Request, typed url.Values) error {
+	return p.updateRules(r, func(s *doc.Keeping) { s.Two = typed.Get("two") != "" })
 }
 
-func (p Pages) show(r *api.Request, _ url.Values, wrong string) error {
+// renderPage renders the retention page, with wrong as its error message if that is not empty.
+func (p Pages) renderPage(r *api.Request, _ url.Values, wrong string) error {
 	v := ui.Retention{Frame: r.Frame("people"), Error: wrong, Admin: r.Who().May(auth.Maintain)}
 	s, err := p.Keeper.Rules()
 	if err != nil {
@@ -191,7 +202,7 @@ func (p Pages) show(r *api.Request, _ url.Values, wrong string) error {
 		titles[t.Name] = cmp.Or(t.Title, t.Name)
 		v.Types = append(v.Types, ui.Option{Value: t.Name, Text: titles[t.Name]})
 	}
-	outlook, err := p.outlook(r)
+	outlook, err := p.visibleOutlook(r)
 	if err != nil {
 		return err
 	}
@@ -217,7 +228,9 @@ func (p Pages) show(r *api.Request, _ url.Values, wrong string) error {
 	return r.Render(ui.PageRetention, v)
 }
 
-func (p Pages) erased(r *api.Request) error {
+// exportErasures responds with a CSV file of the documents erased in the requested date range, as proof of
+// erasure.
+func (p Pages) exportErasures(r *api.Request) error {
 	var from, to time.Time
 	for _, day := range []struct {
 		name string
@@ -240,7 +253,7 @@ func (p Pages) erased(r *api.Request) error {
 		return err
 	}
 	err := p.Keeper.Erased(r.Context(), from, to, func(e doc.Erased) error {
-		return w.Write([]string{string(e.Document), e.SHA256, strconv.FormatInt(e.Size, 10), e.ReceivedAt.UTC().Format(time.RFC3339), e.ErasedAt.UTC().Format(time.RFC3339), api.Harmless(e.By), api.Harmless(p.Named(e.By))})
+		return w.Write([]string{string(e.Document), e.SHA256, strconv.FormatInt(e.Size, 10), e.ReceivedAt.UTC().Format(time.RFC3339), e.ErasedAt.UTC().Format(time.RFC3339), api.EscapeFormula(e.By), api.EscapeFormula(p.Named(e.By))})
 	})
 	if err != nil {
 		return err

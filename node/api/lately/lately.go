@@ -1,7 +1,6 @@
-// Package lately remembers who saw what in the last minutes.
+// Package lately deduplicates audit events for reads by remembering which ones occurred in the last few minutes.
 //
-// It guarantees that a page which asks for a document again and again is one line in the journal, and that what it
-// remembers stays small.
+// A page that requests a document repeatedly thus causes one audit event. Memory use is bounded.
 package lately
 
 import (
@@ -9,34 +8,35 @@ import (
 	"time"
 )
 
-// Seen is that memory. Its zero value is ready, for any goroutine.
-type Seen struct {
+// RecentSet is a bounded set of the keys recorded in the last ten minutes. The zero value is ready to use, and it
+// is safe for concurrent use.
+type RecentSet struct {
 	mu sync.Mutex
 	at map[string]time.Time
 }
 
 const (
-	seenFor  = 10 * time.Minute
-	mostSeen = 20_000
+	dedupWindow = 10 * time.Minute
+	maxKeys     = 20_000
 )
 
-// Has says whether this was seen lately.
-func (s *Seen) Has(what string, now time.Time) bool {
+// Has reports whether the key what was recorded within the deduplication window.
+func (s *RecentSet) Has(what string, now time.Time) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	last, ok := s.at[what]
-	return ok && now.Sub(last) < seenFor
+	return ok && now.Sub(last) < dedupWindow
 }
 
-// First says whether this was not seen lately, and notes it.
-func (s *Seen) First(what string, now time.Time) bool {
+// First records the key what and returns true, unless it was already recorded within the deduplication window.
+func (s *RecentSet) First(what string, now time.Time) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if last, ok := s.at[what]; ok && now.Sub(last) < seenFor {
+	if last, ok := s.at[what]; ok && now.Sub(last) < dedupWindow {
 		return false
 	}
-	if s.at == nil || len(s.at) >= mostSeen {
-		s.at = map[string]time.Time{} // some lines more than needed are written then
+	if s.at == nil || len(s.at) >= maxKeys {
+		s.at = map[string]time.Time{} // causes a few redundant audit events
 	}
 	s.at[what] = now
 	return true

@@ -1,8 +1,7 @@
-// Package learning holds the pages on which an admin says how many accepted values may
-// be wrong, sees what that costs, and chooses the model that reads a type.
+// Package learning serves the pages on which an administrator sets a type's accuracy target, sees the review
+// effort that it costs, and chooses the extraction model.
 //
-// It guarantees that a target is set only with its price beside it, and that each step
-// to another model can be taken back with one click.
+// A target is always shown with its cost, and a change of model can be undone with one click.
 package learning
 
 import (
@@ -19,34 +18,37 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// section is the entry of the menu under which these pages stand.
-const section = "types"
+// menuSection is the menu entry that these pages belong to.
+const menuSection = "types"
 
-// Curve says what other targets of a type would mean for this site.
+// Curve returns the review effort and error rate that each possible accuracy target of a type would give on recent
+// documents.
 type Curve func(ctx context.Context, typeName string) (doc.TargetCurve, error)
 
-type pages struct {
-	types  api.Types
-	models api.Models
-	curve  Curve
-	named  func(by string) string
+// handlers implements the pages for accuracy targets and models.
+type handlers struct {
+	types       api.Types
+	models      api.Models
+	curve       Curve
+	displayName func(by string) string
 }
 
-// Routes gives the pages over a node's models and targets; named gives the name of who
+// Routes returns the routes for accuracy targets and models. named returns the display name of the principal who
 // chose a model.
 func Routes(types api.Types, models api.Models, curve Curve, named func(by string) string) []api.Route {
-	p := pages{types, models, curve, named}
+	p := handlers{types, models, curve, named}
 	return []api.Route{
-		{Method: "GET", Path: "/types/:type/targets", Perm: auth.TypesRead, Page: true, Summary: "targets of a type", Handle: p.targets},
+		{Method: "GET", Path: "/types/:type/targets", Perm: auth.TypesRead, Page: true, Summary: "targets of a type", Handle: p.targetsPage},
 		forms.Form{Path: "/types/:type/targets", Perm: auth.Learn, Action: "targets.put", Summary: "set the target of a type", Do: p.setTarget,
-			Again: func(r *api.Request, _ url.Values, wrong string) error { return p.showTargets(r, wrong) }}.Route(),
-		{Method: "GET", Path: "/types/:type/models", Perm: auth.TypesRead, Page: true, Summary: "models of a type", Handle: p.list},
-		{Method: "POST", Path: "/types/:type/models", Perm: auth.Learn, Page: true, Action: "model.activate", Summary: "use another model, or train one", Handle: p.choose},
-		{Method: "GET", Path: "/api/v1/types/:type/targets/curve", Perm: auth.TypesRead, Summary: "what other targets would mean for the latest documents", Answer: doc.TargetCurve{}, Handle: p.showCurve},
+			Again: func(r *api.Request, _ url.Values, wrong string) error { return p.renderTargets(r, wrong) }}.Route(),
+		{Method: "GET", Path: "/types/:type/models", Perm: auth.TypesRead, Page: true, Summary: "models of a type", Handle: p.modelsPage},
+		{Method: "POST", Path: "/types/:type/models", Perm: auth.Learn, Page: true, Action: "model.activate", Summary: "use another model, or train one", Handle: p.activateOrTrain},
+		{Method: "GET", Path: "/api/v1/types/:type/targets/curve", Perm: auth.TypesRead, Summary: "what other targets would mean for the latest documents", Answer: doc.TargetCurve{}, Handle: p.getCurve},
 	}
 }
 
-func (p pages) showCurve(r *api.Request) error {
+// getCurve responds with the accuracy target curve of the type in the path as JSON.
+func (p handlers) getCurve(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err
@@ -58,8 +60,8 @@ func (p pages) showCurve(r *api.Request) error {
 	return r.JSON(out)
 }
 
-// typeOf gives the type of the address with what people call it.
-func (p pages) typeOf(r *api.Request) (name, caption string, err error) {
+// typeFromPath returns the name and display title of the document type in the path.
+func (p handlers) typeFromPath(r *api.Request) (name, caption string, err error) {
 	if name, err = r.Param("type"); err != nil {
 		return "", "", err
 	}
@@ -70,10 +72,13 @@ func (p pages) typeOf(r *api.Request) (name, caption string, err error) {
 	return name, caption, err
 }
 
-func (p pages) targets(r *api.Request) error { return p.showTargets(r, "") }
+// targetsPage renders the accuracy targets page.
+func (p handlers) targetsPage(r *api.Request) error { return p.renderTargets(r, "") }
 
-func (p pages) showTargets(r *api.Request, wrong string) error {
-	name, caption, err := p.typeOf(r)
+// renderTargets renders a type's possible accuracy targets with their review effort, and the error message wrong
+// if it is not empty.
+func (p handlers) renderTargets(r *api.Request, wrong string) error {
+	name, caption, err := p.typeFromPath(r)
 	if err != nil {
 		return err
 	}
@@ -85,17 +90,17 @@ func (p pages) showTargets(r *api.Request, wrong string) error {
 	if err != nil {
 		return err
 	}
-	view := ui.Targets{Frame: r.Frame(section), Name: name, Caption: caption, Error: wrong, Documents: c.Documents, Done: r.Query("done") != ""}
+	view := ui.Targets{Frame: r.Frame(menuSection), Name: name, Caption: caption, Error: wrong, Documents: c.Documents, Done: r.Query("done") != ""}
 	for i, s := range c.Steps {
 		v := ui.TargetStep{
-			Value: strconv.FormatFloat(s.Precision, 'g', -1, 64), Wrong: thousand(1 - s.Precision), Through: s.Through, Holds: s.Holds, Missing: s.Missing,
+			Value: strconv.FormatFloat(s.Precision, 'g', -1, 64), Wrong: formatPerMille(1 - s.Precision), Through: s.Through, Holds: s.Holds, Missing: s.Missing,
 			Known: s.Accepted > 0, Current: s.Precision == c.Precision,
 		}
 		if c.Values > 0 {
-			v.Looks = thousand(float64(s.Looks) / float64(c.Values))
+			v.Looks = formatPerMille(float64(s.Looks) / float64(c.Values))
 		}
 		if s.Accepted > 0 {
-			v.Measured = thousand(float64(s.Wrong) / float64(s.Accepted))
+			v.Measured = formatPerMille(float64(s.Wrong) / float64(s.Accepted))
 		}
 		if v.Current {
 			view.At = i
@@ -104,18 +109,20 @@ func (p pages) showTargets(r *api.Request, wrong string) error {
 	}
 	for _, f := range report.Promises {
 		if f.Field != "" {
-			view.Own = append(view.Own, ui.OwnTarget{Field: f.Field, Wrong: thousand(1 - f.Target.Precision)})
+			view.Own = append(view.Own, ui.OwnTarget{Field: f.Field, Wrong: formatPerMille(1 - f.Target.Precision)})
 		}
 	}
 	return r.Render(ui.PageTargets, view)
 }
 
-// thousand gives a share as so many in 1,000.
-func thousand(share float64) string {
+// formatPerMille formats a fraction as a number per 1,000, with at most one decimal place.
+func formatPerMille(share float64) string {
 	return strconv.FormatFloat(math.Round(share*10000)/10, 'f', -1, 64)
 }
 
-func (p pages) setTarget(r *api.Request, typed url.Values) (string, error) {
+// setTarget sets a type's default accuracy target, or removes a field's own target, and returns the URL to
+// redirect to.
+func (p handlers) setTarget(r *api.Request, typed url.Values) (string, error) {
 	name, err := r.Param("type")
 	if err != nil {
 		return "", err
@@ -134,8 +141,9 @@ func (p pages) setTarget(r *api.Request, typed url.Values) (string, error) {
 	return "/types/" + name + "/targets?done=1", err
 }
 
-func (p pages) list(r *api.Request) error {
-	name, caption, err := p.typeOf(r)
+// modelsPage renders the extraction models of the type in the path and the state of their training.
+func (p handlers) modelsPage(r *api.Request) error {
+	name, caption, err := p.typeFromPath(r)
 	if err != nil {
 		return err
 	}
@@ -144,7 +152,7 @@ func (p pages) list(r *api.Request) error {
 		return err
 	}
 	view := ui.Models{
-		Frame: r.Frame(section), Name: name, Caption: caption, Reviewed: all.Reviewed, Warning: all.Warning, Error: all.Training.Error,
+		Frame: r.Frame(menuSection), Name: name, Caption: caption, Reviewed: all.Reviewed, Warning: all.Warning, Error: all.Training.Error,
 		State: all.Training.State, Done: all.Training.Done, Of: all.Training.Of, Waiting: all.Training.Reviews,
 	}
 	for i, m := range all.Models {
@@ -153,7 +161,7 @@ func (p pages) list(r *api.Request) error {
 			v.Use = doc.AsShipped
 		}
 		if by, ok := strings.CutPrefix(m.Why, "chosen by "); ok {
-			v.Why, v.By = "", p.named(by)
+			v.Why, v.By = "", p.displayName(by)
 		}
 		if g := m.Gain; g != nil {
 			v.Compared, v.Right, v.Before = g.Fields, g.Right, g.Before
@@ -166,7 +174,8 @@ func (p pages) list(r *api.Request) error {
 	return r.Render(ui.PageModels, view)
 }
 
-func (p pages) choose(r *api.Request) error {
+// activateOrTrain activates the form's model, or starts training a new one, and redirects to the models page.
+func (p handlers) activateOrTrain(r *api.Request) error {
 	name, err := r.Param("type")
 	if err != nil {
 		return err

@@ -11,40 +11,45 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// ask shows the documents with what is to be chosen first.
-func (p pages) ask(r *api.Request, what string, options []ui.Option) error {
-	ids, _, err := chosen(r)
+// renderPrompt renders the selected documents with a prompt for what the bulk action needs first. what names the
+// prompt, and options are its choices.
+func (p handlers) renderPrompt(r *api.Request, what string, options []ui.Option) error {
+	ids, _, err := selectedDocuments(r)
 	if err != nil {
 		return err
 	}
 	view := ui.Many{Frame: r.Frame("documents"), Ask: what, Options: options, Count: len(ids)}
 	for _, id := range ids {
-		view.Asked = append(view.Asked, ui.Link{ID: string(id), Name: p.name(r.Context(), id)})
+		view.Asked = append(view.Asked, ui.Link{ID: string(id), Name: p.documentName(r.Context(), id)})
 	}
 	return r.Render(ui.PageMany, view)
 }
 
-// examples is how many documents a new type is made of.
-const examples = 3
+// maxTypeExamples is the most example documents that a new type is created from.
+const maxTypeExamples = 3
 
-// newType goes to the page for a new document type, with the first documents as its examples.
-func (p pages) newType(r *api.Request) error {
-	ids, _, err := chosen(r)
+// redirectToNewType redirects to the page for a new document type, with the first selected documents as its
+// examples.
+func (p handlers) redirectToNewType(r *api.Request) error {
+	ids, _, err := selectedDocuments(r)
 	if err != nil {
 		return err
 	}
 	q := url.Values{}
-	for i, id := range ids[:min(examples, len(ids))] {
+	for i, id := range ids[:min(maxTypeExamples, len(ids))] {
 		q.Set("d"+strconv.Itoa(i), string(id))
 	}
 	return r.Redirect("/new-type?" + q.Encode())
 }
 
-func (p pages) askTag(r *api.Request) error { return p.ask(r, "tag", nil) }
+// promptTag prompts for the tag to add to the selected documents.
+func (p handlers) promptTag(r *api.Request) error { return p.renderPrompt(r, "tag", nil) }
 
-func (p pages) askErase(r *api.Request) error { return p.ask(r, "erase", nil) }
+// promptErase prompts the user to confirm erasing the selected documents.
+func (p handlers) promptErase(r *api.Request) error { return p.renderPrompt(r, "erase", nil) }
 
-func (p pages) askType(r *api.Request) error {
+// promptType prompts for the document type to apply to the selected documents.
+func (p handlers) promptType(r *api.Request) error {
 	types, err := p.Types.List(r.Context())
 	if err != nil {
 		return err
@@ -53,10 +58,11 @@ func (p pages) askType(r *api.Request) error {
 	for _, t := range types {
 		options = append(options, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, t.Name)})
 	}
-	return p.ask(r, "type", options)
+	return p.renderPrompt(r, "type", options)
 }
 
-func (p pages) askPerson(r *api.Request) error {
+// promptAssignee prompts for the reviewer to whom the selected documents are assigned.
+func (p handlers) promptAssignee(r *api.Request) error {
 	people, err := p.People()
 	if err != nil {
 		return err
@@ -67,5 +73,5 @@ func (p pages) askPerson(r *api.Request) error {
 			options = append(options, ui.Option{Value: u.Name, Text: u.Name})
 		}
 	}
-	return p.ask(r, "person", options)
+	return p.renderPrompt(r, "person", options)
 }

@@ -7,55 +7,58 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// names are the languages as their speakers call them.
-var names = map[string]string{"en": "English", "de": "Deutsch", "fr": "Français"}
+// languageNames maps language codes to each language's own name.
+var languageNames = map[string]string{"en": "English", "de": "Deutsch", "fr": "Français"}
 
-// account shows a person their own account.
-func (p pages) account(r *api.Request) error {
+// accountPage renders the signed-in user's account page.
+func (p handlers) accountPage(r *api.Request) error {
 	done := r.Query("done")
 	if done != "language" && done != "password" && done != "second" && done != "passkey" {
 		done = ""
 	}
-	return p.showAccount(r, ui.Account{Done: done})
+	return p.renderAccount(r, ui.Account{Done: done})
 }
 
-func (p pages) showAccount(r *api.Request, view ui.Account) error {
-	view.Frame, view.Second = r.Frame("account"), p.auth.HasSecond(r.Who().ID)
-	for _, k := range p.site.Passkeys.List(r.Who().ID) {
+// renderAccount adds the user's second factor, passkeys and language options to view and renders the account page.
+func (p handlers) renderAccount(r *api.Request, view ui.Account) error {
+	view.Frame, view.Second = r.Frame("account"), p.auth.HasTOTP(r.Who().ID)
+	for _, k := range p.deps.Passkeys.List(r.Who().ID) {
 		view.Passkeys = append(view.Passkeys, ui.Passkey{ID: k.ID, Name: k.Name, AddedAt: k.AddedAt})
 	}
 	chosen := p.auth.Language(r.Who().ID)
 	view.Languages = []ui.Option{{Selected: chosen == ""}}
 	for _, l := range ui.Languages {
-		view.Languages = append(view.Languages, ui.Option{Value: l, Text: names[l], Selected: l == chosen})
+		view.Languages = append(view.Languages, ui.Option{Value: l, Text: languageNames[l], Selected: l == chosen})
 	}
 	return r.Render(ui.PageAccount, view)
 }
 
-// password changes the password, ends all sessions, and opens a new one here.
-func (p pages) password(r *api.Request) error {
+// changePassword changes the user's password, which ends all their sessions, and opens a new session for this
+// browser.
+func (p handlers) changePassword(r *api.Request) error {
 	v, err := r.Form()
 	if err != nil {
 		return err
 	}
 	if v.Get("password") != v.Get("again") {
-		return p.showAccount(r, ui.Account{Mismatch: true})
+		return p.renderAccount(r, ui.Account{Mismatch: true})
 	}
 	who := r.Who().ID
 	if err = p.auth.ChangePassword(r.Context(), who, v.Get("old"), v.Get("password"), r.From()); err == nil {
-		err = r.SignIn(p.auth.Renew(r.Context(), who))
+		err = r.SignIn(p.auth.OpenSession(r.Context(), who))
 	}
 	if err != nil {
 		view := ui.Account{}
-		if view.Error, err = r.Explain(err); err != nil {
+		if view.Error, err = r.FormError(err); err != nil {
 			return err
 		}
-		return p.showAccount(r, view)
+		return p.renderAccount(r, view)
 	}
 	return r.Redirect("/account?done=password")
 }
 
-func (p pages) language(r *api.Request) error {
+// setLanguage stores the user's UI language. An empty value follows the browser's.
+func (p handlers) setLanguage(r *api.Request) error {
 	v, err := r.Form()
 	if err != nil {
 		return err
@@ -70,7 +73,8 @@ func (p pages) language(r *api.Request) error {
 	return r.Redirect("/account?done=language")
 }
 
-func (p pages) leave(r *api.Request) error {
+// signOutEverywhere ends all of the user's sessions and redirects to the sign-in page.
+func (p handlers) signOutEverywhere(r *api.Request) error {
 	if err := p.auth.SignOutEverywhere(r.Context(), r.Who().ID); err != nil {
 		return err
 	}
@@ -78,14 +82,16 @@ func (p pages) leave(r *api.Request) error {
 	return r.Redirect("/login")
 }
 
-// welcome is where a one-time link leads.
-func (p pages) welcome(r *api.Request) error {
+// welcomePage renders the page that a one-time link opens, on which the user chooses a password.
+func (p handlers) welcomePage(r *api.Request) error {
 	view := ui.Welcome{Name: r.Query("user"), Token: r.Query("token")}
 	view.Closed = p.auth.CheckLink(view.Name, view.Token) != nil
 	return r.Render(ui.PageWelcome, view)
 }
 
-func (p pages) choose(r *api.Request) error {
+// setPasswordByLink redeems a one-time link, sets the chosen password and signs the user in. A user with a second
+// factor is sent to the sign-in page instead.
+func (p handlers) setPasswordByLink(r *api.Request) error {
 	v, err := r.Form()
 	if err != nil {
 		return err
@@ -104,7 +110,7 @@ func (p pages) choose(r *api.Request) error {
 		return r.Render(ui.PageWelcome, view)
 	}
 	if err != nil {
-		if view.Error, err = r.Explain(err); err != nil {
+		if view.Error, err = r.FormError(err); err != nil {
 			return err
 		}
 		return r.Render(ui.PageWelcome, view)
@@ -112,8 +118,9 @@ func (p pages) choose(r *api.Request) error {
 	return r.Redirect("/")
 }
 
-// second shows a new factor or, with a code of it, switches it on.
-func (p pages) second(r *api.Request) error {
+// setUpTOTP shows a new TOTP secret or, if the form has the secret and a valid code, enables it as the user's
+// second factor.
+func (p handlers) setUpTOTP(r *api.Request) error {
 	v, err := r.Form()
 	if err != nil {
 		return err
@@ -121,35 +128,36 @@ func (p pages) second(r *api.Request) error {
 	view, who := ui.Account{}, r.Who().ID
 	var made auth.Second
 	if key := v.Get("key"); key == "" {
-		made, err = p.auth.NewSecond(who)
+		made, err = p.auth.NewTOTP(who)
 	} else {
-		wrong := p.auth.SetSecond(r.Context(), who, key, v.Get("code"))
+		wrong := p.auth.SetTOTP(r.Context(), who, key, v.Get("code"))
 		if wrong == nil {
 			return r.Redirect("/account?done=second")
 		}
-		if view.Error, err = r.Explain(wrong); err != nil {
+		if view.Error, err = r.FormError(wrong); err != nil {
 			return err
 		}
-		made, err = p.auth.ShowSecond(who, key)
+		made, err = p.auth.ShowTOTP(who, key)
 	}
 	if err != nil {
 		return err
 	}
 	view.Key, view.Picture = made.Key, ui.PNG(made.Picture)
-	return p.showAccount(r, view)
+	return p.renderAccount(r, view)
 }
 
-func (p pages) noSecond(r *api.Request) error {
-	err := p.auth.MayDrop(r.Who().ID, len(p.site.Passkeys.List(r.Who().ID)))
+// disableTOTP removes the user's TOTP second factor, unless that would violate the second-factor policy.
+func (p handlers) disableTOTP(r *api.Request) error {
+	err := p.auth.CheckFactorRemoval(r.Who().ID, len(p.deps.Passkeys.List(r.Who().ID)))
 	if err == nil {
-		err = p.auth.DropSecond(r.Context(), r.Who().ID)
+		err = p.auth.RemoveTOTP(r.Context(), r.Who().ID)
 	}
 	if err != nil {
 		view := ui.Account{}
-		if view.Error, err = r.Explain(err); err != nil {
+		if view.Error, err = r.FormError(err); err != nil {
 			return err
 		}
-		return p.showAccount(r, view)
+		return p.renderAccount(r, view)
 	}
 	return r.Redirect("/account?done=second")
 }

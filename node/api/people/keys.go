@@ -12,56 +12,59 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// soon is how long before its end a key is marked.
-const soon = 14 * 24 * time.Hour
+// expiryWarningPeriod is how long before its expiry an API key is highlighted.
+const expiryWarningPeriod = 14 * 24 * time.Hour
 
-// periods are for how many days a new key may be good; 0 has no end.
-var periods = []int{0, 30, 90, 365}
+// keyLifetimeDays are the lifetimes offered for a new API key. 0 means no expiry.
+var keyLifetimeDays = []int{0, 30, 90, 365}
 
-// keys shows the keys, the latest first.
-func (p pages) keys(r *api.Request) error { return p.showKeys(r, ui.Keys{}) }
+// keysPage renders the API keys, newest first.
+func (p handlers) keysPage(r *api.Request) error { return p.renderKeys(r, ui.Keys{}) }
 
-func (p pages) showKeys(r *api.Request, view ui.Keys) error {
+// renderKeys adds the list of API keys to view and renders the keys page.
+func (p handlers) renderKeys(r *api.Request, view ui.Keys) error {
 	list, err := p.auth.ListKeys()
 	if err != nil {
 		return err
 	}
 	slices.Reverse(list)
-	view.Frame = r.Frame(section)
+	view.Frame = r.Frame(menuSection)
 	if view.Roles == nil {
-		view.Roles, view.Periods = roles(auth.Station), days("")
+		view.Roles, view.Periods = roleOptions(auth.Station), lifetimeOptions("")
 	}
 	now := time.Now()
 	for _, k := range list {
-		until := at(k.ExpiresAt)
+		until := timeOrZero(k.ExpiresAt)
 		view.List = append(view.List, ui.Key{
-			ID: k.ID, Name: k.Name, Role: string(k.Role), By: p.auth.Named(k.CreatedBy), MadeAt: k.CreatedAt, Until: until, UsedAt: at(k.UsedAt),
-			Sees: p.seen(k.Sees), Admin: k.Role == auth.Admin, Old: !until.IsZero() && until.Before(now), Soon: !until.IsZero() && until.Before(now.Add(soon)),
+			ID: k.ID, Name: k.Name, Role: string(k.Role), By: p.auth.Named(k.CreatedBy), MadeAt: k.CreatedAt, Until: until, UsedAt: timeOrZero(k.UsedAt),
+			Sees: p.scopeSize(k.Sees), Admin: k.Role == auth.Admin, Old: !until.IsZero() && until.Before(now), Soon: !until.IsZero() && until.Before(now.Add(expiryWarningPeriod)),
 		})
 	}
 	return r.Render(ui.PageKeys, view)
 }
 
-func days(selected string) []ui.Option {
+// lifetimeOptions returns the options of the key lifetime selector.
+func lifetimeOptions(selected string) []ui.Option {
 	var out []ui.Option
-	for _, n := range periods {
+	for _, n := range keyLifetimeDays {
 		out = append(out, ui.Option{Value: strconv.Itoa(n), Selected: strconv.Itoa(n) == selected})
 	}
 	return out
 }
 
-// keysAgain shows what was wrong with a change.
-func (p pages) keysAgain(r *api.Request, typed url.Values, wrong string) error {
+// renderKeysWithError renders the keys page with the user's input and the error message wrong.
+func (p handlers) renderKeysWithError(r *api.Request, typed url.Values, wrong string) error {
 	view := ui.Keys{Error: wrong}
-	if typed.Has("name") { // a key was to be made
-		view.Name, view.Roles, view.Periods = typed.Get("name"), roles(auth.Role(typed.Get("role"))), days(typed.Get("days"))
+	if typed.Has("name") { // the form for a new key
+		view.Name, view.Roles, view.Periods = typed.Get("name"), roleOptions(auth.Role(typed.Get("role"))), lifetimeOptions(typed.Get("days"))
 	}
-	return p.showKeys(r, view)
+	return p.renderKeys(r, view)
 }
 
-func (p pages) makeKey(r *api.Request, typed url.Values) (string, error) {
+// createKey creates an API key from the form and renders the keys page with its secret, which is shown only once.
+func (p handlers) createKey(r *api.Request, typed url.Values) (string, error) {
 	n, err := strconv.Atoi(typed.Get("days"))
-	if err != nil || !slices.Contains(periods, n) {
+	if err != nil || !slices.Contains(keyLifetimeDays, n) {
 		return "", doc.Errorf(doc.Invalid, "choose how long the key is good")
 	}
 	var expires time.Time
@@ -72,10 +75,11 @@ func (p pages) makeKey(r *api.Request, typed url.Values) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return "", p.showKeys(r, ui.Keys{New: &ui.Secret{Name: key.Name, Role: string(key.Role), Secret: secret, Origin: r.Origin()}})
+	return "", p.renderKeys(r, ui.Keys{New: &ui.Secret{Name: key.Name, Role: string(key.Role), Secret: secret, Origin: r.Origin()}})
 }
 
-func (p pages) removeKey(r *api.Request, _ url.Values) (string, error) {
+// removeKey deletes the API key named in the path and returns the URL to redirect to.
+func (p handlers) removeKey(r *api.Request, _ url.Values) (string, error) {
 	id, err := r.Param("key")
 	if err != nil {
 		return "", err

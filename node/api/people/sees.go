@@ -15,8 +15,8 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// sights are the pages and routes that say which documents a person, or the holder of a key, sees.
-func (p pages) sights() []api.Route {
+// scopeRoutes returns the pages and API routes that set the access scope of a user or an API key.
+func (p handlers) scopeRoutes() []api.Route {
 	set := func(r *api.Request, param string, s sight.Sight) error {
 		who, err := r.Param(param)
 		if s = s.Clean(); err == nil {
@@ -27,9 +27,9 @@ func (p pages) sights() []api.Route {
 		case err != nil:
 			return err
 		case param == "user":
-			return p.auth.LimitUser(r.Context(), who, s)
+			return p.auth.SetUserScope(r.Context(), who, s)
 		}
-		return p.auth.LimitKey(r.Context(), who, s)
+		return p.auth.SetKeyScope(r.Context(), who, s)
 	}
 	var out []api.Route
 	for _, x := range []struct {
@@ -39,7 +39,7 @@ func (p pages) sights() []api.Route {
 		const summary = "set which documents somebody sees: of some types, and from some sources; without any: all"
 		page := x.list + "/:" + x.param + "/sees"
 		show := func(r *api.Request, typed url.Values, wrong string) error {
-			return p.showSees(r, x.param, x.list, typed, wrong)
+			return p.renderScope(r, x.param, x.list, typed, wrong)
 		}
 		out = append(out,
 			api.Route{Method: "PUT", Path: x.program + "/:" + x.param + "/sees", Perm: x.perm, Action: x.action, Summary: summary, Body: sight.Sight{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
@@ -54,16 +54,16 @@ func (p pages) sights() []api.Route {
 	return out
 }
 
-// seen counts what somebody sees, for the lists.
-func (p pages) seen(s *sight.Sight) int {
+// scopeSize returns the number of types and sources in an access scope, or 0 if s is nil.
+func (p handlers) scopeSize(s *sight.Sight) int {
 	if s == nil {
 		return 0
 	}
 	return len(s.Types) + len(s.Sources)
 }
 
-// whose gives the name of a person, or of the holder of a key, and what they see.
-func (p pages) whose(param, id string) (name string, s sight.Sight, err error) {
+// lookUpScope returns the name and access scope of user id if param is "user", or else of API key id.
+func (p handlers) lookUpScope(param, id string) (name string, s sight.Sight, err error) {
 	var sees *sight.Sight
 	if param == "user" {
 		users, wrong := p.auth.ListUsers()
@@ -91,31 +91,33 @@ func (p pages) whose(param, id string) (name string, s sight.Sight, err error) {
 	return name, s, err
 }
 
-func (p pages) showSees(r *api.Request, param, list string, typed url.Values, wrong string) error {
+// renderScope renders the access scope form of the user or API key in the path parameter param. list is the URL to
+// return to. After a form error, typed is the input and wrong is the message.
+func (p handlers) renderScope(r *api.Request, param, list string, typed url.Values, wrong string) error {
 	id, err := r.Param(param)
 	if err != nil {
 		return err
 	}
-	name, s, err := p.whose(param, id)
+	name, s, err := p.lookUpScope(param, id)
 	if err != nil {
 		return err
 	}
 	if typed != nil {
 		s = sight.Sight{Types: typed["type"], Sources: typed["source"]}
 	}
-	v := ui.Sees{Frame: r.Frame(section), Name: name, Back: list, Action: list + "/" + url.PathEscape(id) + "/sees", Error: wrong, All: !s.Limited()}
-	types, err := p.site.Types(r.Context())
+	v := ui.Sees{Frame: r.Frame(menuSection), Name: name, Back: list, Action: list + "/" + url.PathEscape(id) + "/sees", Error: wrong, All: !s.Limited()}
+	types, err := p.deps.Types(r.Context())
 	if err != nil {
 		return err
 	}
 	for _, t := range types {
 		v.Types = append(v.Types, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, t.Name), Selected: slices.Contains(s.Types, t.Name)})
 	}
-	sources, err := p.sources()
+	sources, err := p.sourceOptions()
 	if err != nil {
 		return err
 	}
-	for _, from := range s.Sources { // removed since: it stays until somebody unticks it
+	for _, from := range s.Sources { // a removed source stays listed until it is unticked
 		if !slices.ContainsFunc(sources, func(o ui.Option) bool { return o.Value == from }) {
 			sources = append(sources, ui.Option{Value: from, Text: p.auth.Named(from)})
 		}
@@ -124,7 +126,7 @@ func (p pages) showSees(r *api.Request, param, list string, typed url.Values, wr
 	if param == "user" {
 		own = string(auth.ByPassword) + ":" + id
 	}
-	sources = slices.DeleteFunc(sources, func(o ui.Option) bool { return o.Value == own }) // that is always visible
+	sources = slices.DeleteFunc(sources, func(o ui.Option) bool { return o.Value == own }) // own uploads are always visible
 	for i := range sources {
 		sources[i].Selected = slices.Contains(s.Sources, sources[i].Value)
 	}
@@ -132,8 +134,9 @@ func (p pages) showSees(r *api.Request, param, list string, typed url.Values, wr
 	return r.Render(ui.PageSees, v)
 }
 
-// sources gives everybody and everything by which documents arrive: keys, connections, people.
-func (p pages) sources() ([]ui.Option, error) {
+// sourceOptions returns an option for every source of documents: the API keys and users that may submit, and the
+// connections.
+func (p handlers) sourceOptions() ([]ui.Option, error) {
 	keys, err := p.auth.ListKeys()
 	if err != nil {
 		return nil, err
@@ -144,8 +147,8 @@ func (p pages) sources() ([]ui.Option, error) {
 			out = append(out, ui.Option{Value: string(auth.ByKey) + ":" + k.ID, Text: k.Name})
 		}
 	}
-	if p.site.Sources != nil {
-		for _, from := range p.site.Sources() {
+	if p.deps.Sources != nil {
+		for _, from := range p.deps.Sources() {
 			out = append(out, ui.Option{Value: from, Text: from[strings.Index(from, ":")+1:]})
 		}
 	}

@@ -8,15 +8,16 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// views are the lists of documents that a person keeps under a name.
-func (p pages) views() []api.Route {
+// savedViewRoutes returns the routes that save and delete a user's named filters for the document list.
+func (p handlers) savedViewRoutes() []api.Route {
 	return []api.Route{
-		{Method: "POST", Path: "/views", Perm: auth.Account, Page: true, Action: "view.save", Summary: "keep the filters of the list of documents under a name", Handle: p.keepView},
-		{Method: "POST", Path: "/views/remove", Perm: auth.Account, Page: true, Action: "view.delete", Summary: "remove a kept list", Handle: p.dropView},
+		{Method: "POST", Path: "/views", Perm: auth.Account, Page: true, Action: "view.save", Summary: "keep the filters of the list of documents under a name", Handle: p.saveView},
+		{Method: "POST", Path: "/views/remove", Perm: auth.Account, Page: true, Action: "view.delete", Summary: "remove a kept list", Handle: p.deleteView},
 	}
 }
 
-func (p pages) keepView(r *api.Request) error {
+// saveView saves the form's document filters under a name for the user, and redirects to the filtered list.
+func (p handlers) saveView(r *api.Request) error {
 	v, err := r.Form()
 	if err != nil {
 		return err
@@ -27,18 +28,19 @@ func (p pages) keepView(r *api.Request) error {
 	}
 	asked.Del("cursor")
 	view := auth.View{Name: v.Get("name"), Query: asked.Encode()}
-	if err := p.auth.KeepView(r.Context(), r.Who().ID, view); err != nil {
+	if err := p.auth.SaveView(r.Context(), r.Who().ID, view); err != nil {
 		return err
 	}
 	return r.Redirect("/documents?" + view.Query)
 }
 
-func (p pages) dropView(r *api.Request) error {
+// deleteView deletes one of the user's saved views and redirects to the document list.
+func (p handlers) deleteView(r *api.Request) error {
 	v, err := r.Form()
 	if err != nil {
 		return err
 	}
-	if err := p.auth.DropView(r.Context(), r.Who().ID, v.Get("name")); err != nil {
+	if err := p.auth.DeleteView(r.Context(), r.Who().ID, v.Get("name")); err != nil {
 		return err
 	}
 	return r.Redirect("/documents")

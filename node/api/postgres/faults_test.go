@@ -51,7 +51,7 @@ func TestFaults_LeaveNoDifference(t *testing.T) {
 	each := f.documents / f.rounds
 	there := func() int {
 		var n int
-		out, err := srv.Try(t.Context(), name, "SELECT count(*) FROM recto.headers")
+		out, err := srv.TryQuery(t.Context(), name, "SELECT count(*) FROM recto.headers")
 		if err == nil {
 			fmt.Sscan(out, &n)
 		}
@@ -64,7 +64,7 @@ func TestFaults_LeaveNoDifference(t *testing.T) {
 		// Somewhere on the way the server goes, too, and comes back.
 		sometime := round*each + seed.IntN(each*9/10)
 		p.until("documents arrive", func() bool { return there() >= sometime })
-		if err := srv.Shut(); err != nil {
+		if err := srv.Shutdown(); err != nil {
 			t.Fatal(err)
 		}
 		if err := srv.Start(); err != nil {

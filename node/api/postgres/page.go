@@ -14,14 +14,15 @@ import (
 )
 
 const (
-	section = "destinations" // the entry of the menu under which the page stands
-	at      = "/destinations/postgres"
-	named   = 20 // documents that differed
+	menuSection         = "destinations" // the menu entry that the page belongs to
+	pagePath            = "/destinations/postgres"
+	maxDifferencesShown = 20 // documents listed after a reconciliation
 )
 
-func (h handlers) pages() []api.Route {
+// pageRoutes returns the routes of the Postgres page and its forms.
+func (h handlers) pageRoutes() []api.Route {
 	form := func(path, action, about string, do func(*api.Request, url.Values) (ui.Postgres, error)) api.Route {
-		return api.Route{Method: "POST", Path: at + path, Perm: auth.Maintain, Page: true, Action: action, Summary: about, Handle: func(r *api.Request) error {
+		return api.Route{Method: "POST", Path: pagePath + path, Perm: auth.Maintain, Page: true, Action: action, Summary: about, Handle: func(r *api.Request) error {
 			v, err := r.Form()
 			if err != nil {
 				return err
@@ -34,61 +35,63 @@ func (h handlers) pages() []api.Route {
 			case err != nil:
 				return err
 			case view.Tried == "":
-				return r.Redirect(at)
+				return r.Redirect(pagePath)
 			}
-			return h.show(r, view)
+			return h.renderPage(r, view)
 		}}
 	}
 	return []api.Route{
-		{Method: "GET", Path: at, Perm: auth.Maintain, Page: true, Summary: "the copy of documents in Postgres", Handle: func(r *api.Request) error { return h.show(r, ui.Postgres{}) }},
+		{Method: "GET", Path: pagePath, Perm: auth.Maintain, Page: true, Summary: "the copy of documents in Postgres", Handle: func(r *api.Request) error { return h.renderPage(r, ui.Postgres{}) }},
 		form("", "postgres.set", "copy documents to a database", func(r *api.Request, v url.Values) (ui.Postgres, error) {
-			_, err := h.copy.Set(r.Context(), strings.TrimSpace(v.Get("dsn")), v.Get("anyway") != "", r.Who().String())
+			_, err := h.replica.Set(r.Context(), strings.TrimSpace(v.Get("dsn")), v.Get("anyway") != "", r.Who().String())
 			return ui.Postgres{Anyway: doc.CodeOf(err) == doc.Unavailable}, err
 		}),
 		form("/test", "postgres.test", "try the database that is set", func(r *api.Request, _ url.Values) (ui.Postgres, error) {
-			p, err := h.copy.Test(r.Context(), "")
+			p, err := h.replica.Test(r.Context(), "")
 			return ui.Postgres{Tried: p.Place}, err
 		}),
 		form("/reconcile", "postgres.reconcile", "compare the copy with the documents", func(r *api.Request, v url.Values) (ui.Postgres, error) {
-			_, err := h.copy.Reconcile(r.Context(), doc.ReconcileSetting{Check: v.Get("check") != ""})
+			_, err := h.replica.Reconcile(r.Context(), doc.ReconcileSetting{Check: v.Get("check") != ""})
 			return ui.Postgres{}, err
 		}),
 		form("/off", "postgres.off", "copy documents no more", func(r *api.Request, _ url.Values) (ui.Postgres, error) {
-			return ui.Postgres{}, h.copy.Off(r.Context())
+			return ui.Postgres{}, h.replica.Off(r.Context())
 		}),
 	}
 }
 
-// show renders the page with what a form had to say.
-func (h handlers) show(r *api.Request, view ui.Postgres) error {
-	p := h.copy.Status(r.Context())
-	view.Frame = r.Frame(section)
+// renderPage renders the Postgres page. view carries a form's result or error; renderPage adds the replica's
+// status.
+func (h handlers) renderPage(r *api.Request, view ui.Postgres) error {
+	p := h.replica.Status(r.Context())
+	view.Frame = r.Frame(menuSection)
 	view.On, view.Place, view.Works, view.Detail, view.Behind, view.Refused = p.On, p.Place, p.State == doc.CopyWorks, p.Detail, p.Behind, p.Refused
 	if view.Error != "" {
 		view.Tried = ""
 	}
 	if p.Oldest != nil {
-		view.Age = age(time.Since(*p.Oldest))
+		view.Age = formatAge(time.Since(*p.Oldest))
 	}
 	if p.CopiedAt != nil {
 		view.CopiedAt = *p.CopiedAt
 	}
-	if c, err := h.copy.Reconciled(); err == nil {
-		view.Compared = compared(c)
+	if c, err := h.replica.Reconciled(); err == nil {
+		view.Compared = reconciliationView(c)
 	}
 	return r.Render(ui.PagePostgres, view)
 }
 
-func compared(c doc.Reconciled) *ui.Comparison {
+// reconciliationView converts the result of a reconciliation to its view model.
+func reconciliationView(c doc.Reconciled) *ui.Comparison {
 	out := &ui.Comparison{Running: c.Running, Check: c.Check, At: c.At, Documents: c.Documents, Different: c.Different, Repaired: c.Repaired, Error: c.Error}
-	for _, d := range c.List[:min(len(c.List), named)] {
+	for _, d := range c.List[:min(len(c.List), maxDifferencesShown)] {
 		out.List = append(out.List, ui.CopyDifference{Document: string(d.Document), Why: string(d.Why), Tables: strings.Join(d.Tables, ", "), Error: d.Error, Repaired: d.Repaired})
 	}
 	return out
 }
 
-// age writes how long something waits, in any language.
-func age(d time.Duration) string {
+// formatAge formats a duration with a language-neutral unit: d, h, min or s.
+func formatAge(d time.Duration) string {
 	switch {
 	case d >= 48*time.Hour:
 		return fmt.Sprintf("%d d", d/(24*time.Hour))

@@ -1,5 +1,5 @@
-// Package postgres owns the routes and the page of the copy of documents in a database of
-// the site. No answer and no page holds its password.
+// Package postgres serves the page and API routes for replicating documents to the organisation's Postgres
+// database. No response contains the database password.
 package postgres
 
 import (
@@ -11,80 +11,89 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Copy is the way to that copy.
-type Copy interface {
+// Replica manages the replication of documents to Postgres.
+type Replica interface {
 	Status(ctx context.Context) doc.Postgres
-	// Set has all members copy to a database, after a trial. Invalid when it is no
-	// address; Unavailable, with the reason, when the trial fails and anyway is false.
+	// Set tests the connection and makes all nodes replicate to the database. Errors: Invalid if dsn is malformed;
+	// Unavailable, with the reason, if the test fails and anyway is false.
 	Set(ctx context.Context, dsn string, anyway bool, by string) (doc.Postgres, error)
-	// Test is the trial alone; without dsn, of the database that is set.
+	// Test only tests the connection. An empty dsn means the configured database.
 	Test(ctx context.Context, dsn string) (doc.Postgres, error)
-	// Off ends copying and leaves what was copied.
+	// Off stops replication. It deletes no data.
 	Off(ctx context.Context) error
-	// SQL makes roles and tables where Recto may not.
+	// SQL returns the statements that create the roles and tables, for databases in which Recto may not create
+	// them.
 	SQL() string
-	// Reconcile begins to compare the copy with the documents. Invalid when no database is
-	// set; Conflict when it runs already.
+	// Reconcile starts comparing the replica with the documents. Errors: Invalid if no database is configured;
+	// Conflict if a reconciliation is already running.
 	Reconcile(ctx context.Context, how doc.ReconcileSetting) (doc.Reconciled, error)
-	// Reconciled is the comparison that runs on this member, or the last one; NotFound.
+	// Reconciled returns this node's running or most recent reconciliation. Errors: NotFound.
 	Reconciled() (doc.Reconciled, error)
 }
 
-// Routes gives the routes, those of the page among them.
-func Routes(c Copy) []api.Route {
+// Routes returns the API routes and the page for the Postgres replica.
+func Routes(c Replica) []api.Route {
 	const base = "/api/v1/postgres"
 	h := handlers{c}
 	return append([]api.Route{
-		{Method: "GET", Path: base, Perm: auth.StatusRead, Handle: h.status, Summary: "how the copy of documents in Postgres is", Answer: doc.Postgres{}},
-		{Method: "PUT", Path: base, Perm: auth.Maintain, Action: "postgres.set", Handle: h.set, Summary: "copy documents to a Postgres database, after a trial", Body: doc.PostgresSetting{}, Answer: doc.Postgres{}},
-		{Method: "DELETE", Path: base, Perm: auth.Maintain, Action: "postgres.off", Handle: h.off, Status: http.StatusNoContent, Summary: "copy documents to Postgres no more; what is there stays"},
-		{Method: "POST", Path: base + "/test", Perm: auth.Maintain, Action: "postgres.test", Handle: h.test, Summary: "try a Postgres database, or the one that is set, and change nothing", Body: doc.PostgresSetting{}, NoBody: true, Answer: doc.Postgres{}},
-		{Method: "GET", Path: base + "/sql", Perm: auth.StatusRead, Handle: h.sql, Summary: "the SQL that makes roles and tables, for psql", Media: "application/sql"},
-		{Method: "POST", Path: base + "/reconcile", Perm: auth.Maintain, Action: "postgres.reconcile", Handle: h.reconcile, Status: http.StatusAccepted, Summary: "begin to compare the copy in Postgres with the documents, and repair it", Body: doc.ReconcileSetting{}, NoBody: true, Answer: doc.Reconciled{}},
-		{Method: "GET", Path: base + "/reconcile", Perm: auth.StatusRead, Of: "*", Handle: h.reconciled, Summary: "how far comparing is, or what came of it", Answer: doc.Reconciled{}},
-	}, h.pages()...)
+		{Method: "GET", Path: base, Perm: auth.StatusRead, Handle: h.getStatus, Summary: "how the copy of documents in Postgres is", Answer: doc.Postgres{}},
+		{Method: "PUT", Path: base, Perm: auth.Maintain, Action: "postgres.set", Handle: h.setDatabase, Summary: "copy documents to a Postgres database, after a trial", Body: doc.PostgresSetting{}, Answer: doc.Postgres{}},
+		{Method: "DELETE", Path: base, Perm: auth.Maintain, Action: "postgres.off", Handle: h.stopReplication, Status: http.StatusNoContent, Summary: "copy documents to Postgres no more; what is there stays"},
+		{Method: "POST", Path: base + "/test", Perm: auth.Maintain, Action: "postgres.test", Handle: h.testConnection, Summary: "try a Postgres database, or the one that is set, and change nothing", Body: doc.PostgresSetting{}, NoBody: true, Answer: doc.Postgres{}},
+		{Method: "GET", Path: base + "/sql", Perm: auth.StatusRead, Handle: h.getSetupSQL, Summary: "the SQL that makes roles and tables, for psql", Media: "application/sql"},
+		{Method: "POST", Path: base + "/reconcile", Perm: auth.Maintain, Action: "postgres.reconcile", Handle: h.startReconciliation, Status: http.StatusAccepted, Summary: "begin to compare the copy in Postgres with the documents, and repair it", Body: doc.ReconcileSetting{}, NoBody: true, Answer: doc.Reconciled{}},
+		{Method: "GET", Path: base + "/reconcile", Perm: auth.StatusRead, Of: "*", Handle: h.getReconciliation, Summary: "how far comparing is, or what came of it", Answer: doc.Reconciled{}},
+	}, h.pageRoutes()...)
 }
 
-type handlers struct{ copy Copy }
+// handlers implements the routes for the Postgres replica.
+type handlers struct{ replica Replica }
 
-func (h handlers) status(r *api.Request) error { return r.JSON(h.copy.Status(r.Context())) }
+// getStatus responds with the replica's status as JSON.
+func (h handlers) getStatus(r *api.Request) error { return r.JSON(h.replica.Status(r.Context())) }
 
-func (h handlers) set(r *api.Request) error {
+// setDatabase tests and configures the database in the JSON body and responds with the replica's status.
+func (h handlers) setDatabase(r *api.Request) error {
 	in := r.Input().(*doc.PostgresSetting)
 	if in.DSN == "" {
 		return doc.Errorf(doc.Invalid, "name a database: {\"dsn\": \"postgres://user:password@host:5432/database\"}")
 	}
-	out, err := h.copy.Set(r.Context(), in.DSN, in.Anyway, r.Who().String())
+	out, err := h.replica.Set(r.Context(), in.DSN, in.Anyway, r.Who().String())
 	if err != nil {
 		return err
 	}
 	return r.JSON(out)
 }
 
-func (h handlers) test(r *api.Request) error {
-	out, err := h.copy.Test(r.Context(), r.Input().(*doc.PostgresSetting).DSN)
+// testConnection tests the database in the JSON body, or else the configured one, and changes nothing.
+func (h handlers) testConnection(r *api.Request) error {
+	out, err := h.replica.Test(r.Context(), r.Input().(*doc.PostgresSetting).DSN)
 	if err != nil {
 		return err
 	}
 	return r.JSON(out)
 }
 
-func (h handlers) off(r *api.Request) error { return h.copy.Off(r.Context()) }
+// stopReplication stops copying documents to Postgres.
+func (h handlers) stopReplication(r *api.Request) error { return h.replica.Off(r.Context()) }
 
-func (h handlers) sql(r *api.Request) error {
-	return r.Send("application/sql", []byte(h.copy.SQL()))
+// getSetupSQL responds with the SQL that creates the roles and tables.
+func (h handlers) getSetupSQL(r *api.Request) error {
+	return r.Send("application/sql", []byte(h.replica.SQL()))
 }
 
-func (h handlers) reconcile(r *api.Request) error {
-	out, err := h.copy.Reconcile(r.Context(), *r.Input().(*doc.ReconcileSetting))
+// startReconciliation starts comparing the replica with the documents and responds with the initial state.
+func (h handlers) startReconciliation(r *api.Request) error {
+	out, err := h.replica.Reconcile(r.Context(), *r.Input().(*doc.ReconcileSetting))
 	if err != nil {
 		return err
 	}
 	return r.JSON(out)
 }
 
-func (h handlers) reconciled(r *api.Request) error {
-	out, err := h.copy.Reconciled()
+// getReconciliation responds with the progress or result of the latest reconciliation.
+func (h handlers) getReconciliation(r *api.Request) error {
+	out, err := h.replica.Reconciled()
 	if err != nil {
 		return err
 	}

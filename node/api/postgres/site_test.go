@@ -89,7 +89,7 @@ func TestSite_FollowsAPromotedStandby(t *testing.T) {
 	}
 	all := func(at *postgrestest.Server) func(context.Context) bool {
 		return func(ctx context.Context) bool {
-			got, err := at.Try(ctx, name, "SELECT count(*) FROM recto.headers WHERE state = 'done'")
+			got, err := at.TryQuery(ctx, name, "SELECT count(*) FROM recto.headers WHERE state = 'done'")
 			p, perr := m.Postgres(ctx)
 			return err == nil && perr == nil && got == fmt.Sprint(sent) && p.Behind == 0 && p.State == doc.CopyWorks
 		}
@@ -114,7 +114,7 @@ func TestSite_FollowsAPromotedStandby(t *testing.T) {
 		t.Fatal(err)
 	}
 	submit(10)
-	if err := second.Shut(); err != nil {
+	if err := second.Shutdown(); err != nil {
 		t.Fatal(err)
 	}
 	third.Do(t, "postgres", "SELECT pg_promote()")

@@ -1,7 +1,8 @@
-// Package procedure writes down how documents are handled on a site, for its auditors: the description of the procedure
-// that the German GoBD ask for. All of it comes from the settings that are in force.
+// Package procedure generates the procedure documentation (Verfahrensdokumentation) that the German GoBD require:
+// a description, for auditors, of how the organisation handles documents. It is derived entirely from the current
+// settings.
 //
-// It describes and judges nothing: whether a procedure is in order is for others to say.
+// The documentation only describes the procedure. It does not assess compliance.
 package procedure
 
 import (
@@ -21,9 +22,9 @@ import (
 )
 
 //go:embed *.html
-var files embed.FS
+var templateFS embed.FS
 
-// Site is where the settings are.
+// Site produces the procedure documentation. Its fields supply the current settings.
 type Site struct {
 	Auth        *auth.Auth
 	Status      func(context.Context) (api.NodeStatus, error)
@@ -37,24 +38,25 @@ type Site struct {
 	Companies   func() []string
 }
 
-// Languages are those that it is written in.
+// Languages lists the languages in which the documentation is available. The first is the default.
 var Languages = []string{"de", "en"}
 
-// Routes gives the route for programs, and the button's.
+// Routes returns the API route and the page route that download the documentation.
 func (s Site) Routes() []api.Route {
 	language := []api.Query{{Name: "language", About: "de or en; de when left out"}}
 	return []api.Route{
-		{Method: "GET", Path: "/api/v1/procedure", Perm: auth.Audit, Sees: "audit.view", Long: true, Query: language, Summary: "how documents are handled here, for auditors: from the settings in force, as HTML", Media: "text/html", Handle: s.file},
-		{Method: "GET", Path: "/audit/procedure", Perm: auth.Audit, Sees: "audit.view", Page: true, Long: true, Query: language, Summary: "how documents are handled here, for auditors", Handle: s.file},
+		{Method: "GET", Path: "/api/v1/procedure", Perm: auth.Audit, Sees: "audit.view", Long: true, Query: language, Summary: "how documents are handled here, for auditors: from the settings in force, as HTML", Media: "text/html", Handle: s.download},
+		{Method: "GET", Path: "/audit/procedure", Perm: auth.Audit, Sees: "audit.view", Page: true, Long: true, Query: language, Summary: "how documents are handled here, for auditors", Handle: s.download},
 	}
 }
 
-func (s Site) file(r *api.Request) error {
+// download sends the procedure documentation as an HTML file in the requested language.
+func (s Site) download(r *api.Request) error {
 	language := cmp.Or(r.Query("language"), Languages[0])
 	if !slices.Contains(Languages, language) {
 		return doc.Errorf(doc.Invalid, "language: use %s", strings.Join(Languages, " or "))
 	}
-	d, err := s.describe(r.Context(), r.Words(language))
+	d, err := s.collectData(r.Context(), r.LabelTranslator(language))
 	if err != nil {
 		return err
 	}
@@ -64,7 +66,7 @@ func (s Site) file(r *api.Request) error {
 		},
 		"time": func(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 UTC") },
 		"list": func(all []string) string { return strings.Join(all, ", ") },
-	}).ParseFS(files, "frame.html", language+".html")
+	}).ParseFS(templateFS, "frame.html", language+".html")
 	if err != nil {
 		return err
 	}
@@ -77,67 +79,68 @@ func (s Site) file(r *api.Request) error {
 	return r.Send("text/html; charset=utf-8", out.Bytes())
 }
 
-// The description, as the templates have it.
+// Template data.
 type (
-	description struct {
+	templateData struct {
 		At        time.Time
 		Language  string
 		Companies []string
 		Status    api.NodeStatus
 		Members   []doc.Member
-		Types     []kept
-		Others    int // years of types without a period of their own; 0: none
+		Types     []typeRetention
+		Others    int // default retention period in years; 0: none
 		Two       bool
 		Holds     int
-		Roles     []role
-		People    []person
-		Keys      []person
+		Roles     []roleEntry
+		People    []principalEntry
+		Keys      []principalEntry
 		Demand    string
-		In        []doc.Connection // by which documents arrive
+		In        []doc.Connection // sources of documents
 		SignOn    []doc.Connection
-		Out       []doc.Connection // that get something
-		Daily     []doc.Connection // of these, those that get backups
+		Out       []doc.Connection // destinations of data
+		Daily     []doc.Connection // the destinations that receive backups
 		Models    []doc.Provider
 		Caps      int
 		Stopped   bool
 		Backup    *doc.Deed
-		Changes   []change
+		Changes   []settingChange
 
-		titles map[string]string // of types, by name
+		titles map[string]string // type titles by name
 	}
-	kept struct {
+	typeRetention struct {
 		Title string
 		Years int
 		Erase bool
-		Two   string // amount from which on two people approve
+		Two   string // threshold amount for two-person approval
 	}
-	role   struct{ Name, May string }
-	person struct {
+	roleEntry      struct{ Name, May string }
+	principalEntry struct {
 		Name, Role, From string
 		Sees             []string
 		Second           bool
 		Until            *time.Time
 	}
-	change struct {
+	settingChange struct {
 		At         time.Time
 		Name, What string
 		About      string
 	}
 )
 
-// The kinds of connections, by what they are for.
+// Connection kinds by purpose.
 var (
-	arriving = []string{doc.KindFolder, doc.KindBucket, "mailbox", "scanner", "station"}
-	signOn   = []string{"ldap", "oidc"}
+	inboundKinds = []string{doc.KindFolder, doc.KindBucket, "mailbox", "scanner", "station"}
+	signOnKinds  = []string{"ldap", "oidc"}
 )
 
 const (
-	all         = "*"  // type of the period for all others
-	mostChanges = 100  // that are listed
-	mostDeeds   = 5000 // that are looked through for them
+	defaultRuleType  = "*"  // type name of the default retention rule
+	maxChangesListed = 100  // setting changes in the documentation
+	maxEventsScanned = 5000 // audit events searched for those changes
 )
 
-func (s Site) describe(ctx context.Context, word func(group, word string) string) (d description, err error) {
+// collectData gathers the current settings as template data. word translates labels.
+func (s Site) collectData(ctx context.Context, word func(group, word string) string) (d templateData, err error) {
 	d.At = time.Now().UTC()
 	d.Companies = s.Companies()
 	if d.Status, err = s.Status(ctx); err != nil {
@@ -151,9 +154,9 @@ func (s Site) describe(ctx context.Context, word func(group, word string) string
 	for _, c := range s.Connections() {
 		c.Text, c.Kind = c.Kind, word("connection_kind", c.Kind)
 		switch {
-		case slices.Contains(arriving, c.Text):
+		case slices.Contains(inboundKinds, c.Text):
 			d.In = append(d.In, c)
-		case slices.Contains(signOn, c.Text):
+		case slices.Contains(signOnKinds, c.Text):
 			d.SignOn = append(d.SignOn, c)
 		case c.Text != doc.KindModel:
 			d.Out = append(d.Out, c)
@@ -172,17 +175,17 @@ func (s Site) describe(ctx context.Context, word func(group, word string) string
 			d.Models = append(d.Models, p)
 		}
 	}
-	if err := s.keeping(ctx, &d, word); err != nil {
+	if err := s.addRetention(ctx, &d, word); err != nil {
 		return d, err
 	}
-	if err := s.people(&d, word); err != nil {
+	if err := s.addAccessControl(&d, word); err != nil {
 		return d, err
 	}
-	return d, s.changes(ctx, &d, word)
+	return d, s.addRecentChanges(ctx, &d, word)
 }
 
-// keeping adds the document types with their periods.
-func (s Site) keeping(ctx context.Context, d *description, word func(group, word string) string) error {
+// addRetention adds the document types with their retention periods, and the number of legal holds, to d.
+func (s Site) addRetention(ctx context.Context, d *templateData, word func(group, word string) string) error {
 	rules, err := s.Keeping()
 	if err != nil {
 		return err
@@ -199,19 +202,19 @@ func (s Site) keeping(ctx context.Context, d *description, word func(group, word
 	for _, t := range types {
 		rule, ok := of[t.Name]
 		if !ok {
-			rule = of[all]
+			rule = of[defaultRuleType]
 		}
 		d.titles[t.Name] = word("title", cmp.Or(t.Title, t.Name))
-		d.Types = append(d.Types, kept{Title: d.titles[t.Name], Years: rule.Years, Erase: rule.Erase, Two: t.TwoFrom})
+		d.Types = append(d.Types, typeRetention{Title: d.titles[t.Name], Years: rule.Years, Erase: rule.Erase, Two: t.TwoFrom})
 	}
-	d.Others, d.Two, d.Holds = of[all].Years, rules.Two, len(s.Holds(ctx))
+	d.Others, d.Two, d.Holds = of[defaultRuleType].Years, rules.Two, len(s.Holds(ctx))
 	return nil
 }
 
-// people adds who may do what.
-func (s Site) people(d *description, word func(group, word string) string) error {
+// addAccessControl adds the roles, users, API keys and second-factor policy to d.
+func (s Site) addAccessControl(d *templateData, word func(group, word string) string) error {
 	for _, r := range auth.Roles {
-		d.Roles = append(d.Roles, role{word("people", "is_"+string(r)), word("people", "may_"+string(r))})
+		d.Roles = append(d.Roles, roleEntry{word("people", "is_"+string(r)), word("people", "may_"+string(r))})
 	}
 	sees := func(s *sight.Sight) (out []string) {
 		if s == nil {
@@ -227,21 +230,21 @@ func (s Site) people(d *description, word func(group, word string) string) error
 		return err
 	}
 	for _, u := range users {
-		d.People = append(d.People, person{Name: u.Name, Role: word("people", "is_"+string(u.Role)), From: u.From, Sees: sees(u.Sees), Second: s.Auth.HasSecond(u.Name) || s.Auth.HasPasskey(u.Name)})
+		d.People = append(d.People, principalEntry{Name: u.Name, Role: word("people", "is_"+string(u.Role)), From: u.From, Sees: sees(u.Sees), Second: s.Auth.HasTOTP(u.Name) || s.Auth.HasPasskey(u.Name)})
 	}
 	keys, err := s.Auth.ListKeys()
 	if err != nil {
 		return err
 	}
 	for _, k := range keys {
-		d.Keys = append(d.Keys, person{Name: k.Name, Role: word("people", "is_"+string(k.Role)), Sees: sees(k.Sees), Until: k.ExpiresAt})
+		d.Keys = append(d.Keys, principalEntry{Name: k.Name, Role: word("people", "is_"+string(k.Role)), Sees: sees(k.Sees), Until: k.ExpiresAt})
 	}
 	d.Demand = string(s.Auth.Demand())
 	return nil
 }
 
-// changes adds the last backup, and which settings were changed lately.
-func (s Site) changes(ctx context.Context, d *description, word func(group, word string) string) error {
+// addRecentChanges adds the last successful backup and the recent setting changes from the audit log to d.
+func (s Site) addRecentChanges(ctx context.Context, d *templateData, word func(group, word string) string) error {
 	backups, _, err := s.Deeds(ctx, doc.DeedQuery{Action: "backup", Limit: 20})
 	if err != nil {
 		return err
@@ -249,14 +252,14 @@ func (s Site) changes(ctx context.Context, d *description, word func(group, word
 	if i := slices.IndexFunc(backups, func(b doc.Deed) bool { return succeeded(b) }); i >= 0 {
 		d.Backup = &backups[i]
 	}
-	deeds, _, err := s.Deeds(ctx, doc.DeedQuery{Limit: mostDeeds})
+	deeds, _, err := s.Deeds(ctx, doc.DeedQuery{Limit: maxEventsScanned})
 	if err != nil {
 		return err
 	}
 	for _, x := range deeds {
 		kind, _, _ := strings.Cut(x.Action, ".")
-		if succeeded(x) && !slices.Contains([]string{"document", "session", "audit", "review", "backup"}, kind) && len(d.Changes) < mostChanges {
-			d.Changes = append(d.Changes, change{At: x.At, Name: x.Name, What: word("action", x.Action), About: strings.TrimSpace(x.About + " " + x.Detail)})
+		if succeeded(x) && !slices.Contains([]string{"document", "session", "audit", "review", "backup"}, kind) && len(d.Changes) < maxChangesListed {
+			d.Changes = append(d.Changes, settingChange{At: x.At, Name: x.Name, What: word("action", x.Action), About: strings.TrimSpace(x.About + " " + x.Detail)})
 		}
 	}
 	return nil

@@ -9,38 +9,38 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Documents is the way to the list of documents.
+// Documents lists documents and their revisions.
 type Documents interface {
 	List(ctx context.Context, q doc.Query) (doc.List, error)
 	Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
 }
 
-// Report is how documents went during some weeks.
+// Report holds the processing statistics of a number of weeks.
 type Report struct {
 	From      time.Time  `json:"from"`
-	Documents int        `json:"documents"` // that were read
+	Documents int        `json:"documents"` // number processed
 	All       Line       `json:"all"`
-	Weeks     []Line     `json:"weeks"`   // the oldest first; named by their Monday
-	Types     []Line     `json:"types"`   // this and the next: the one with the most looks first
-	Sources   []Line     `json:"sources"` // how they came
+	Weeks     []Line     `json:"weeks"`   // oldest first; named by their Monday
+	Types     []Line     `json:"types"`   // most reviews first, as in Sources and Vendors
+	Sources   []Line     `json:"sources"` // by channel
 	Vendors   []Line     `json:"vendors"`
-	Hours     [7][24]int `json:"hours"`         // received by weekday, Monday first, and hour, by the clock of this machine
-	Cut       bool       `json:"cut,omitempty"` // there are more than could be counted
+	Hours     [7][24]int `json:"hours"`         // documents received by weekday (Monday first) and hour, in the node's time zone
+	Cut       bool       `json:"cut,omitempty"` // truncated: too many documents to count
 }
 
-// Line is some of the documents.
+// Line holds the statistics of one group of documents, such as a week or a vendor.
 type Line struct {
 	Name      string `json:"name"`
-	Read      int    `json:"read"`      // documents that were read
-	Through   int    `json:"through"`   // of them, done without a person
-	Waiting   int    `json:"waiting"`   // of them, waiting for a person now
-	Seconds   int    `json:"seconds"`   // median from received to done, of those done without a person
-	Seconds95 int    `json:"seconds95"` // 95 in 100 were done by then
-	Sample    Sample `json:"sample"`    // what people found on accepted documents that were chosen at random
-	People    int    `json:"people"`    // median of those that a person had to look at, in seconds
+	Read      int    `json:"read"`      // documents processed
+	Through   int    `json:"through"`   // of those, finished without review
+	Waiting   int    `json:"waiting"`   // of those, now awaiting review
+	Seconds   int    `json:"seconds"`   // median time from receipt to completion without review
+	Seconds95 int    `json:"seconds95"` // 95th percentile of that time
+	Sample    Sample `json:"sample"`    // results of random spot checks of accepted documents
+	People    int    `json:"people"`    // median time of reviewed documents, in seconds
 }
 
-// Share is how many went through without a person, 0 to 1.
+// Share returns the straight-through rate, from 0 to 1.
 func (l Line) Share() float64 {
 	if l.Read == 0 {
 		return 0
@@ -49,17 +49,18 @@ func (l Line) Share() float64 {
 }
 
 const (
-	page       = 500
-	maxCounted = 200_000
-	maxLines   = 100 // of vendors
+	listPageSize   = 500
+	maxCounted     = 200_000
+	maxVendorLines = 100
 )
 
-// tally gathers the documents of one line.
+// tally accumulates the statistics of one report line.
 type tally struct {
 	Line
-	alone, looked []int // seconds
+	straightThrough, reviewed []int // processing times in seconds
 }
 
+// add counts document d and the result of its spot check, if any.
 func (t *tally) add(d doc.Summary, found Sample) {
 	t.Sample.add(found)
 	took := max(0, int(d.UpdatedAt.Sub(d.ReceivedAt).Seconds()))
@@ -68,21 +69,22 @@ func (t *tally) add(d doc.Summary, found Sample) {
 	case d.State == doc.StateReview:
 		t.Waiting++
 	case found.Documents > 0:
-		t.Through++ // it was done before anybody looked; since when is not known any more
+		t.Through++ // finished before the spot check; its processing time is no longer known
 	case d.Reviewed:
-		t.looked = append(t.looked, took)
+		t.reviewed = append(t.reviewed, took)
 	default:
 		t.Through++
-		t.alone = append(t.alone, took)
+		t.straightThrough = append(t.straightThrough, took)
 	}
 }
 
-func (t *tally) line() Line {
-	t.Seconds, t.Seconds95, t.People = quantile(t.alone, 50), quantile(t.alone, 95), quantile(t.looked, 50)
+// finish computes the median and percentile times and returns the completed line.
+func (t *tally) finish() Line {
+	t.Seconds, t.Seconds95, t.People = quantile(t.straightThrough, 50), quantile(t.straightThrough, 95), quantile(t.reviewed, 50)
 	return t.Line
 }
 
-// quantile gives the value that so many in 100 do not exceed.
+// quantile returns the given percentile of values, or 0 if there are none. It sorts values in place.
 func quantile(values []int, percent int) int {
 	if len(values) == 0 {
 		return 0
@@ -91,8 +93,10 @@ func quantile(values []int, percent int) int {
 	return values[(len(values)-1)*percent/100]
 }
 
+// tallies maps a group's name to its tally.
 type tallies map[string]*tally
 
+// add counts document d in the named group, creating the group if needed.
 func (t tallies) add(name string, d doc.Summary, found Sample) {
 	if t[name] == nil {
 		t[name] = &tally{Line: Line{Name: name}}
@@ -100,11 +104,11 @@ func (t tallies) add(name string, d doc.Summary, found Sample) {
 	t[name].add(d, found)
 }
 
-// lines gives them with the most documents that a person had to look at first.
-func (t tallies) lines() []Line {
+// sortedLines returns the groups' lines, those with the most documents that needed review first.
+func (t tallies) sortedLines() []Line {
 	out := []Line{}
 	for _, x := range t {
-		out = append(out, x.line())
+		out = append(out, x.finish())
 	}
 	slices.SortFunc(out, func(a, b Line) int {
 		return cmp.Or(cmp.Compare(b.Read-b.Through, a.Read-a.Through), cmp.Compare(b.Read, a.Read), cmp.Compare(a.Name, b.Name))
@@ -112,20 +116,20 @@ func (t tallies) lines() []Line {
 	return out
 }
 
-// monday gives the day on which the week of t began.
-func monday(t time.Time) time.Time {
+// startOfWeek returns midnight UTC on the Monday of t's week.
+func startOfWeek(t time.Time) time.Time {
 	t = t.UTC().Truncate(24 * time.Hour)
 	return t.AddDate(0, 0, -(int(t.Weekday())+6)%7)
 }
 
-// count makes the report over the documents received in so many weeks up to now, this
-// one among them; typeName may narrow it. What was never read, or holds documents that count themselves, such as
-// an e-mail or a file that was split, is left out.
-func count(ctx context.Context, documents Documents, now time.Time, weeks int, typeName string) (Report, error) {
-	out := Report{From: monday(now).AddDate(0, 0, -7*(weeks-1))}
+// buildReport computes the report for the documents received in the given number of weeks, including the current
+// week. A non-empty typeName limits it to that type. It omits documents that were never processed, and containers
+// whose parts are counted separately, such as e-mails and split files.
+func buildReport(ctx context.Context, documents Documents, now time.Time, weeks int, typeName string) (Report, error) {
+	out := Report{From: startOfWeek(now).AddDate(0, 0, -7*(weeks-1))}
 	all, byWeek, byType, bySource, byVendor := &tally{}, tallies{}, tallies{}, tallies{}, tallies{}
 	seen := 0
-	for q := (doc.Query{Limit: page}); ; {
+	for q := (doc.Query{Limit: listPageSize}); ; {
 		list, err := documents.List(ctx, q)
 		if err != nil {
 			return out, err
@@ -138,12 +142,12 @@ func count(ctx context.Context, documents Documents, now time.Time, weeks int, t
 			if d.Type == "" || d.Parts > 0 || typeName != "" && d.Type != typeName || d.State != doc.StateDone && d.State != doc.StateReview {
 				continue
 			}
-			found, err := look(ctx, documents, d)
+			found, err := spotCheckResult(ctx, documents, d)
 			if err != nil {
 				return out, err
 			}
 			all.add(d, found)
-			byWeek.add(monday(d.ReceivedAt).Format(time.DateOnly), d, found)
+			byWeek.add(startOfWeek(d.ReceivedAt).Format(time.DateOnly), d, found)
 			byType.add(d.Type, d, found)
 			bySource.add(d.Channel, d, found)
 			if d.Facts != nil && d.Facts.Vendor != "" {
@@ -158,17 +162,17 @@ func count(ctx context.Context, documents Documents, now time.Time, weeks int, t
 		}
 		q.Cursor = list.Next
 	}
-	out.All = all.line()
+	out.All = all.finish()
 	out.Documents = out.All.Read
 	for w := range weeks {
 		name := out.From.AddDate(0, 0, 7*w).Format(time.DateOnly)
 		if t := byWeek[name]; t != nil {
-			out.Weeks = append(out.Weeks, t.line())
+			out.Weeks = append(out.Weeks, t.finish())
 		} else {
 			out.Weeks = append(out.Weeks, Line{Name: name})
 		}
 	}
-	out.Types, out.Sources, out.Vendors = byType.lines(), bySource.lines(), byVendor.lines()
-	out.Vendors = out.Vendors[:min(len(out.Vendors), maxLines)]
+	out.Types, out.Sources, out.Vendors = byType.sortedLines(), bySource.sortedLines(), byVendor.sortedLines()
+	out.Vendors = out.Vendors[:min(len(out.Vendors), maxVendorLines)]
 	return out, nil
 }

@@ -49,11 +49,11 @@ func TestReportCountsSamples(t *testing.T) {
 		{ID: sampled, State: doc.StateDone, Type: "receipt", ReceivedAt: now, UpdatedAt: now, Reviewed: true},
 		{ID: other, State: doc.StateDone, Type: "receipt", ReceivedAt: now, UpdatedAt: now, Reviewed: true},
 	}
-	r, err := count(t.Context(), documents, now, 1, "")
+	r, err := buildReport(t.Context(), documents, now, 1, "")
 	if want := (Sample{Documents: 1, Faulty: 1, Values: 2, Wrong: 1}); err != nil || r.All.Sample != want || r.All.Through != 1 {
 		t.Fatalf("%+v, %v, want %+v and one without a person", r.All, err, want)
 	}
-	if from, to := r.All.Sample.Between(); from > 0.1 || to < 0.9 {
+	if from, to := r.All.Sample.ErrorRateInterval(); from > 0.1 || to < 0.9 {
 		t.Errorf("one of two wrong is between %v and %v", from, to)
 	}
 }
@@ -66,7 +66,7 @@ func TestReportLeavesOutWhatHoldsDocuments(t *testing.T) {
 		{ID: "a", State: doc.StateDone, Type: "invoice", ReceivedAt: now, UpdatedAt: now},
 		{ID: "b", State: doc.StateDone, Type: "generic", Parts: 1, ReceivedAt: now, UpdatedAt: now},
 	}
-	if r, err := count(t.Context(), documents, now, 1, ""); err != nil || r.Documents != 1 || r.All.Through != 1 {
+	if r, err := buildReport(t.Context(), documents, now, 1, ""); err != nil || r.Documents != 1 || r.All.Through != 1 {
 		t.Errorf("%+v, %v: want one document", r.All, err)
 	}
 }
@@ -90,7 +90,7 @@ func TestReportCountsWhoHadToLook(t *testing.T) {
 	mail := row(1, doc.StateDone, "letter", time.Second, false) // what it holds counts itself
 	mail.Parts = 1
 	documents = slices.Insert(documents, 1, mail)
-	r, err := count(t.Context(), documents, now, 2, "")
+	r, err := buildReport(t.Context(), documents, now, 2, "")
 	if err != nil || r.Documents != 4 || r.All.Through != 2 || r.All.Waiting != 1 || r.All.People != 3600 {
 		t.Fatalf("%+v, %v", r, err)
 	}
@@ -100,7 +100,7 @@ func TestReportCountsWhoHadToLook(t *testing.T) {
 	if r.Types[0].Name != "invoice" || r.Types[0].Share() != 0 || r.Types[1].Seconds != 4 || r.Vendors[0].Read != 4 || r.Sources[0].Name != "http" {
 		t.Errorf("types %+v, vendors %+v", r.Types, r.Vendors)
 	}
-	if r, err = count(t.Context(), documents, now, 2, "receipt"); err != nil || r.Documents != 2 || r.All.Through != 2 {
+	if r, err = buildReport(t.Context(), documents, now, 2, "receipt"); err != nil || r.Documents != 2 || r.All.Through != 2 {
 		t.Errorf("receipts alone: %+v, %v", r, err)
 	}
 }

@@ -8,13 +8,13 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Sample is what people found on accepted documents that were chosen at random: only these say how good
-// accepted values are.
+// Sample holds the results of random spot checks of accepted documents. Only these measure the accuracy of
+// accepted values.
 type Sample struct {
-	Documents int `json:"documents"` // looked at
-	Faulty    int `json:"faulty"`    // of them, with a value that was wrong or missing
-	Values    int `json:"values"`    // accepted values that somebody looked at
-	Wrong     int `json:"wrong"`     // of them
+	Documents int `json:"documents"` // documents checked
+	Faulty    int `json:"faulty"`    // of those, with a wrong or missing value
+	Values    int `json:"values"`    // accepted values checked
+	Wrong     int `json:"wrong"`     // of those, wrong
 }
 
 func (s *Sample) add(o Sample) {
@@ -24,25 +24,25 @@ func (s *Sample) add(o Sample) {
 	s.Wrong += o.Wrong
 }
 
-// Between gives the share of wrong values with 95 % certainty: from, to.
-func (s Sample) Between() (from, to float64) {
+// ErrorRateInterval returns the 95 % confidence interval for the fraction of wrong values.
+func (s Sample) ErrorRateInterval() (from, to float64) {
 	if s.Values == 0 {
 		return 0, 1
 	}
-	const z = 1.96 // Wilson's interval, which holds for few values and for none wrong
+	const z = 1.96 // Wilson score interval: valid for small samples and zero errors
 	n, p := float64(s.Values), float64(s.Wrong)/float64(s.Values)
 	middle, wide := p+z*z/(2*n), z*math.Sqrt(p*(1-p)/n+z*z/(4*n*n))
 	return max(0, (middle-wide)/(1+z*z/n)), min(1, (middle+wide)/(1+z*z/n))
 }
 
-// look gives what a person found on a document of the random sample. One that waited for a look says
-// nothing about accepted values.
-func look(ctx context.Context, documents Documents, d doc.Summary) (Sample, error) {
+// spotCheckResult returns what the reviewer found in a document of the random sample. It returns the zero Sample
+// for any other document, and for one that needed review anyway, which says nothing about accepted values.
+func spotCheckResult(ctx context.Context, documents Documents, d doc.Summary) (Sample, error) {
 	if !d.Reviewed || !d.ID.Sampled() {
 		return Sample{}, nil
 	}
 	revisions, err := documents.Revisions(ctx, d.ID)
-	if doc.CodeOf(err) == doc.NotFound || ctx.Err() != nil { // erased, or there are too many to look at
+	if doc.CodeOf(err) == doc.NotFound || ctx.Err() != nil { // erased, or out of time
 		return Sample{}, nil
 	}
 	if err != nil {
@@ -55,13 +55,13 @@ func look(ctx context.Context, documents Documents, d doc.Summary) (Sample, erro
 		if i == 0 || revisions[i-1].State != doc.StateDone || revisions[i-1].Result == nil {
 			return Sample{}, nil
 		}
-		return compare(*revisions[i-1].Result, *r.Review), nil
+		return compareWithReview(*revisions[i-1].Result, *r.Review), nil
 	}
 	return Sample{}, nil
 }
 
-// compare says how values that were accepted differ from what a person said.
-func compare(accepted doc.Result, said doc.Review) Sample {
+// compareWithReview counts how many of a document's accepted values differ from the reviewer's values.
+func compareWithReview(accepted doc.Result, said doc.Review) Sample {
 	out := Sample{}
 	for name, label := range said.Labels {
 		values := accepted.Values(name)

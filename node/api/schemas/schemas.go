@@ -1,6 +1,6 @@
-// Package schemas describes the Go values of the API as JSON schemas.
+// Package schemas generates JSON schemas for the API's Go types.
 //
-// It guarantees that a struct has one schema, under its name, and that a member which it does not have is an error.
+// Each struct has one schema, registered under the struct's name, and unknown properties are errors.
 package schemas
 
 import (
@@ -14,19 +14,19 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Maker makes the schemas of one description.
-type Maker struct {
+// Generator generates the schemas of one OpenAPI document.
+type Generator struct {
 	gen   *openapi3gen.Generator
 	named openapi3.Schemas
 }
 
-// New gives a Maker that keeps the schemas of structs in named.
-func New(named openapi3.Schemas) Maker {
-	return Maker{openapi3gen.NewGenerator(openapi3gen.SchemaCustomizer(customize)), named}
+// New returns a Generator that registers the schemas of structs in named.
+func New(named openapi3.Schemas) Generator {
+	return Generator{openapi3gen.NewGenerator(openapi3gen.SchemaCustomizer(customize)), named}
 }
 
-// Of gives the schema of a Go value, named types by reference.
-func (g Maker) Of(v any) (*openapi3.SchemaRef, error) {
+// Of returns the schema of v's type. A struct is returned as a reference to its named schema.
+func (g Generator) Of(v any) (*openapi3.SchemaRef, error) {
 	t := reflect.TypeOf(v)
 	if t.Kind() == reflect.Slice {
 		item, err := g.Of(reflect.Zero(t.Elem()).Interface())
@@ -50,8 +50,8 @@ func (g Maker) Of(v any) (*openapi3.SchemaRef, error) {
 	return openapi3.NewSchemaRef("#/components/schemas/"+t.Name(), ref.Value), nil
 }
 
-// customize says what Go's types do not: closed sets, and that unknown fields
-// are errors.
+// customize adds what Go's types cannot express: the values of enumerations, and that unknown properties are
+// errors.
 func customize(_ string, t reflect.Type, _ reflect.StructTag, schema *openapi3.Schema) error {
 	switch t {
 	case reflect.TypeFor[doc.State]():
@@ -70,7 +70,7 @@ func customize(_ string, t reflect.Type, _ reflect.StructTag, schema *openapi3.S
 	return nil
 }
 
-// Enum gives a closed set as a schema wants it.
+// Enum converts string constants to the enum list of a schema.
 func Enum[T ~string](values []T) []any {
 	var out []any
 	for _, v := range values {

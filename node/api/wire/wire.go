@@ -1,4 +1,4 @@
-// Package wire holds the connections of the API: each bounds how long a peer may keep it busy.
+// Package wire wraps the API server's network connections to limit how long a stalled client can hold one open.
 package wire
 
 import (
@@ -10,8 +10,8 @@ import (
 	"time"
 )
 
-// Guarded is a listener that knows all connections it has handed out.
-type Guarded struct {
+// TrackingListener is a listener that tracks its open connections and gives each a write timeout.
+type TrackingListener struct {
 	net.Listener
 	stall time.Duration
 
@@ -19,13 +19,13 @@ type Guarded struct {
 	open map[*Conn]struct{}
 }
 
-// Guard makes one of a listener: what a peer takes nothing of for stall ends.
-func Guard(ln net.Listener, stall time.Duration) *Guarded {
-	return &Guarded{Listener: ln, stall: stall, open: map[*Conn]struct{}{}}
+// NewTrackingListener wraps ln. A write to one of its connections fails if it does not complete within stall.
+func NewTrackingListener(ln net.Listener, stall time.Duration) *TrackingListener {
+	return &TrackingListener{Listener: ln, stall: stall, open: map[*Conn]struct{}{}}
 }
 
 // Accept implements net.Listener.
-func (g *Guarded) Accept() (net.Conn, error) {
+func (g *TrackingListener) Accept() (net.Conn, error) {
 	raw, err := g.Listener.Accept()
 	if err != nil {
 		return nil, err
@@ -37,22 +37,21 @@ func (g *Guarded) Accept() (net.Conn, error) {
 	return c, nil
 }
 
-// Cut closes all connections at once.
-func (g *Guarded) Cut() {
+// Cut closes all open connections immediately.
+func (g *TrackingListener) Cut() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	for c := range g.open {
-		_ = c.Conn.Close() // its owner notices, and closes c itself
+		_ = c.Conn.Close() // its owner gets an error and closes c
 	}
 }
 
-// Conn is a connection that gives up on a peer that takes nothing for a while, and
-// that knows whether the peer has stopped sending.
+// Conn is a connection with a timeout on each write. It also records whether the peer has stopped sending.
 type Conn struct {
 	net.Conn
-	guard  *Guarded
-	ended  atomic.Bool // the peer sends no more
-	unread atomic.Bool // it is closed with bytes of the peer left unread
+	guard  *TrackingListener
+	ended  atomic.Bool // the peer has stopped sending
+	unread atomic.Bool // Close must drain unread input
 	once   sync.Once
 	err    error
 }
@@ -66,8 +65,7 @@ func (c *Conn) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// Write implements net.Conn: each piece has stall to get out, however long the
-// whole answer takes.
+// Write implements net.Conn. The timeout applies to each write, however long the whole response takes.
 func (c *Conn) Write(p []byte) (int, error) {
 	if err := c.SetWriteDeadline(time.Now().Add(c.guard.stall)); err != nil {
 		return 0, err
@@ -75,21 +73,21 @@ func (c *Conn) Write(p []byte) (int, error) {
 	return c.Conn.Write(p)
 }
 
-// Ended says whether the peer sends no more.
+// Ended reports whether a read has reached the end of the peer's data.
 func (c *Conn) Ended() bool { return c.ended.Load() }
 
-// Unread says that bytes of the peer are left unread when the connection closes.
+// Unread records that the peer has sent data that will not be read, so that Close drains it briefly first.
 func (c *Conn) Unread() { c.unread.Store(true) }
 
-// lingering is how long a refused upload may go on sending, so that its sender
-// gets to read the refusal instead of a broken connection.
-const lingering = time.Second
+// lingerTimeout is how long a rejected upload may keep sending, so that the client receives the error response
+// instead of a connection reset.
+const lingerTimeout = time.Second
 
 // Close implements net.Conn and is idempotent.
 func (c *Conn) Close() error {
 	c.once.Do(func() {
 		if half, ok := c.Conn.(*net.TCPConn); ok && c.unread.Load() && half.CloseWrite() == nil {
-			_ = c.SetReadDeadline(time.Now().Add(lingering))
+			_ = c.SetReadDeadline(time.Now().Add(lingerTimeout))
 			_, _ = io.Copy(io.Discard, c.Conn)
 		}
 		c.err = c.Conn.Close()
@@ -100,8 +98,8 @@ func (c *Conn) Close() error {
 	return c.err
 }
 
-// Under finds the connection under what a server holds; nil: there is none.
-func Under(c net.Conn) *Conn {
+// Unwrap returns the Conn that c is or, for a TLS connection, wraps. It returns nil if there is none.
+func Unwrap(c net.Conn) *Conn {
 	if t, ok := c.(*tls.Conn); ok {
 		c = t.NetConn()
 	}

@@ -1,4 +1,4 @@
-// Package workers lets an admin invite machines that only read documents, and says how much there is to do for them.
+// Package workers serves the routes that invite remote workers and report the queue length.
 package workers
 
 import (
@@ -11,23 +11,24 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// Pool is the workers of this member.
+// Pool manages this node's remote workers.
 type Pool interface {
-	// Invite makes the command that workers begin with. Errors: Invalid, Unavailable.
+	// Invite creates an API key and returns the command that starts a remote worker with it. Errors: Invalid,
+	// Unavailable.
 	Invite(ctx context.Context, name, by string) (doc.JoinToken, error)
 }
 
-// Invitation names the API key that workers get.
+// Invitation is the request body that names the API key for remote workers.
 type Invitation struct {
 	Name string `json:"name"`
 }
 
-// Queue is how much there is to do. One number, so that whatever starts workers can follow it.
+// Queue is the queue length as a single number, for autoscalers that start workers.
 type Queue struct {
-	Waiting int `json:"waiting"` // documents that are waiting or being read
+	Waiting int `json:"waiting"` // documents queued or being processed
 }
 
-// Routes gives the calls and the form.
+// Routes returns the API routes and the form for remote workers. depth returns the queue length by priority.
 func Routes(pool Pool, depth func(context.Context) (map[doc.Priority]int, error)) []api.Route {
 	return []api.Route{
 		{Method: "POST", Path: "/api/v1/workers", Perm: auth.Members, Action: "key.create", Summary: "make the command that machines begin with which only read documents", Body: Invitation{}, Answer: doc.JoinToken{}, Status: http.StatusCreated, Handle: func(r *api.Request) error {

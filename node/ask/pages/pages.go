@@ -1,8 +1,9 @@
-// Package pages finds what a model answered about whole pages among the words that were read there.
+// Package pages builds whole-page LLM requests and locates the values in the responses among the recognised words
+// of the document.
 //
-// It guarantees that a place is made of whole words in their order, in which no letter differs from the answer; that each
-// row of a table stands below the one before it; and that the cells of a column stand below each other. What is not found
-// has no place. Whether a value is right is not decided here: a wrong one may stand on the page as well.
+// It guarantees that a location consists of whole words in reading order whose letters match the response, that
+// each table row is below the previous row, and that the cells of a column are aligned. A value that is not found
+// has no location. The package does not decide whether a value is correct: a wrong value may be on the page too.
 package pages
 
 import (
@@ -11,37 +12,37 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Said is a value as a model copied it.
-type Said struct {
-	Line int    // of layout.Text, 1 for the first, that the model named; 0: none. Models miscount, so it is a hint
+// Citation is a value as a model transcribed it, with the line that the model named.
+type Citation struct {
+	Line int    // 1-based line of layout.Text; 0: none. Only a hint, as models miscount
 	Text string // as printed; empty: nothing is printed
 }
 
-// Row is a row of a table as a model copied it.
+// Row is a table row as a model transcribed it.
 type Row struct {
-	Line  int      // as in Said
+	Line  int      // as in Citation
 	Cells []string // one for each column of the table; empty: nothing is printed
 }
 
-// Place is where a value stands.
+// Place is the location of a value on a page.
 type Place struct {
-	Value string // in the form of its type, made of the words on the page
-	Raw   string // these words
+	Value string // canonical value, built from the words on the page
+	Raw   string // the words as printed
 	Page  int    // index in layout.Text
 	Row   int    // index in layout.Text of the first line
 	Box   doc.Box
-	Taken bool // another value was found there as well
+	Taken bool // another value was already found at this location
 }
 
-// Finder finds answers about one document. It is not safe for concurrent use.
+// Finder locates the values of an LLM response in one document. It is not safe for concurrent use.
 type Finder struct {
 	text  *layout.Text
 	hints value.Hints
-	typed map[doc.FieldType]map[string][]Place // places by canonical value, for types of more than letters
-	taken map[doc.Box]int                      // how many values were found at a place
+	typed map[doc.FieldType]map[string][]Place // locations by canonical value, for types with several printed formats
+	taken map[doc.Box]int                      // number of values found at each location
 }
 
-// New makes a Finder of a document's words; hints say how it writes its values.
+// New returns a Finder for the words of a document. The hints describe the document's number and date formats.
 func New(text *layout.Text, hints value.Hints) *Finder {
 	return &Finder{text: text, hints: hints, typed: map[doc.FieldType]map[string][]Place{}, taken: map[doc.Box]int{}}
 }

@@ -61,7 +61,7 @@ func TestValue_ChoosesThePlaceAtItsCaption(t *testing.T) {
 		{"part", "Net pay", "450,00", "", doc.Money, 0, 0, 0},
 		{"cut", "Employer", "Kontor Nord AG", "", doc.Name, 0, 0, 0},
 	} {
-		p, ok := f.Value(doc.FieldSpec{Name: c.name, Title: c.title, Type: c.kind}, pages.Said{Line: c.named, Text: c.said})
+		p, ok := f.Value(doc.FieldSpec{Name: c.name, Title: c.title, Type: c.kind}, pages.Citation{Line: c.named, Text: c.said})
 		if ok != (c.raw != "") || ok && (p.Raw != c.raw || p.Box[0] != 12*c.left || p.Box[1] != 30*(c.line-1)) {
 			t.Errorf("%s: found %v %+v, want %q on line %d at %d", c.name, ok, p, c.raw, c.line, c.left)
 		}
@@ -133,20 +133,20 @@ func TestQuestion_AsksAndReads(t *testing.T) {
 	t.Parallel()
 	ask := []doc.FieldSpec{{Name: "net", Title: "Net pay", Type: doc.Money, Description: "what the employee gets"}, {Name: "day", Type: doc.Date}, deductions}
 	text := layout.Of(doc.Reading{Pages: []doc.Page{{Width: 100, Height: 100, Words: []doc.Word{{Text: "Secret", Box: doc.Box{0, 0, 60, 20}}}}}})
-	q, ok := pages.Question(text, ask, func(*layout.Row) string { return "[NAME_1]\t5,00" })
+	q, ok := pages.BuildRequest(text, ask, func(*layout.Row) string { return "[NAME_1]\t5,00" })
 	for _, want := range []string{"net: Net pay (money), what the employee gets\n", "  column rate: rate (percent)\n", "\n1|[NAME_1] | 5,00\n"} {
 		if !ok || !strings.Contains(q.User, want) || strings.Contains(q.User, "Secret") {
 			t.Errorf("%q is not in %q", want, q.User)
 		}
 	}
-	got := pages.Read(`{"net":{"line":1,"text":"5,00"},"day":"soon","deductions":[{"line":2,"cells":["Tax",null,"1,00"]},{"line":3,"cells":["too","few"]}],"more":1}`, ask)
-	if len(got.Values) != 1 || got.Values["net"] != (pages.Said{Line: 1, Text: "5,00"}) {
+	got := pages.ParseResponse(`{"net":{"line":1,"text":"5,00"},"day":"soon","deductions":[{"line":2,"cells":["Tax",null,"1,00"]},{"line":3,"cells":["too","few"]}],"more":1}`, ask)
+	if len(got.Values) != 1 || got.Values["net"] != (pages.Citation{Line: 1, Text: "5,00"}) {
 		t.Errorf("values %+v", got.Values)
 	}
 	if rows := got.Tables["deductions"]; len(rows) != 1 || rows[0].Line != 2 || strings.Join(rows[0].Cells, "|") != "Tax||1,00" {
 		t.Errorf("rows %+v", rows)
 	}
-	if _, ok := pages.Question(text, ask, func(*layout.Row) string { return strings.Repeat("x", pages.Longest) }); ok {
+	if _, ok := pages.BuildRequest(text, ask, func(*layout.Row) string { return strings.Repeat("x", pages.MaxPromptLength) }); ok {
 		t.Error("a document that is too long was asked about")
 	}
 }

@@ -9,17 +9,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Bounds within which the words of one value stand.
+// Limits on the extent of one value.
 const (
-	mostWords = 6 // of a date or an amount: 1 January 2026, CHF 1 234 567.50
-	mostLines = 8 // of a text
-	linesDown = 3 // to the next line of a text: others may stand between, beside it
+	maxValueWords = 6 // of a date or an amount: 1 January 2026, CHF 1 234 567.50
+	maxValueLines = 8 // of a text
+	maxLineGap    = 3 // to the next line of a text; lines of other columns may lie between
 )
 
-// places gives all places where a text stands that a model copied for a field, top to bottom.
-func (f *Finder) places(s doc.FieldSpec, text string) []Place {
-	if written(s.Type) {
-		return f.values(s.Type, text)
+// findText returns all locations, top to bottom, of the text that a model gave for field s.
+func (f *Finder) findText(s doc.FieldSpec, text string) []Place {
+	if hasMultipleFormats(s.Type) {
+		return f.findByValue(s.Type, text)
 	}
 	want := value.Squash(text)
 	if want == "" {
@@ -28,7 +28,7 @@ func (f *Finder) places(s doc.FieldSpec, text string) []Place {
 	var out []Place
 	for _, rw := range f.text.Rows {
 		for from := range rw.Tokens {
-			if p, ok := f.spell(rw, from, want); ok {
+			if p, ok := f.matchWords(rw, from, want); ok {
 				if p.Value, ok = f.canonical(s.Type, p.Raw); ok {
 					out = append(out, p)
 				}
@@ -38,41 +38,44 @@ func (f *Finder) places(s doc.FieldSpec, text string) []Place {
 	return out
 }
 
-// values gives the places of a value in any form: models write 1234.5 for 1.234,50.
-func (f *Finder) values(t doc.FieldType, text string) []Place {
+// findByValue returns the locations whose canonical value of type t equals that of text, whatever their format: a
+// model may write 1234.5 for 1.234,50.
+func (f *Finder) findByValue(t doc.FieldType, text string) []Place {
 	var out []Place
 	if v, ok := f.canonical(t, text); ok {
-		out = f.index(t)[v]
+		out = f.valueIndex(t)[v]
 	}
 	if len(out) == 0 && f.hints.Decimal == ',' {
 		plain := f.hints
 		plain.Decimal = '.'
 		if v, ok := value.Canonical(t, text, plain); ok {
-			out = f.index(t)[v]
+			out = f.valueIndex(t)[v]
 		}
 	}
 	return out
 }
 
-// written says whether the values of a type are printed in several forms, of which a model may give another one.
-func written(t doc.FieldType) bool {
+// hasMultipleFormats reports whether values of type t can be written in several formats, so that a model's text
+// may differ from the printed text.
+func hasMultipleFormats(t doc.FieldType) bool {
 	return slices.Contains([]doc.FieldType{doc.Money, doc.Number, doc.Percent, doc.Date, doc.Duration, doc.Currency}, t)
 }
 
-// index gives the places of all values of a type.
-func (f *Finder) index(t doc.FieldType) map[string][]Place {
+// valueIndex returns the locations of all values of type t in the document, by canonical value. The result is
+// cached.
+func (f *Finder) valueIndex(t doc.FieldType) map[string][]Place {
 	if known, ok := f.typed[t]; ok {
 		return known
 	}
 	out := map[string][]Place{}
 	for _, rw := range f.text.Rows {
 		for from := range rw.Tokens {
-			for to := from + 1; to <= min(len(rw.Tokens), from+mostWords) && rw.Tokens[to-1].Cell == rw.Tokens[from].Cell; to++ {
+			for to := from + 1; to <= min(len(rw.Tokens), from+maxValueWords) && rw.Tokens[to-1].Cell == rw.Tokens[from].Cell; to++ {
 				span := layout.Span{From: from, To: to}
 				p := Place{Raw: rw.TextOf(span), Page: rw.Page, Row: rw.Index, Box: rw.BoxOf(span)}
 				var ok bool
 				if p.Value, ok = f.canonical(t, p.Raw); ok {
-					out[p.Value] = shortest(out[p.Value], p)
+					out[p.Value] = addTightest(out[p.Value], p)
 				}
 			}
 		}
@@ -81,8 +84,9 @@ func (f *Finder) index(t doc.FieldType) map[string][]Place {
 	return out
 }
 
-// shortest adds a place, unless fewer of its words say the same already, in the stead of one with more words.
-func shortest(all []Place, p Place) []Place {
+// addTightest adds p to all. If p and an existing location on the same row contain one another, only the smaller
+// is kept.
+func addTightest(all []Place, p Place) []Place {
 	for i := range all {
 		switch {
 		case all[i].Row != p.Row:
@@ -96,17 +100,21 @@ func shortest(all []Place, p Place) []Place {
 	return append(all, p)
 }
 
+// inside reports whether box small lies entirely within box large.
 func inside(small, large doc.Box) bool {
 	return small[0] >= large[0] && small[1] >= large[1] && small[2] <= large[2] && small[3] <= large[3]
 }
 
-// spell follows want along whole words from one on: along its line, and where that or its cell ends, on the lines below.
-func (f *Finder) spell(rw *layout.Row, from int, want string) (Place, bool) {
-	words, box, ok := f.follow(rw, from, want, rw.Tokens[from].Box, mostLines)
+// matchWords matches the normalised text want against whole words, starting at word from of rw and continuing on
+// the lines below if the line or cell ends first.
+func (f *Finder) matchWords(rw *layout.Row, from int, want string) (Place, bool) {
+	words, box, ok := f.matchWrapped(rw, from, want, rw.Tokens[from].Box, maxValueLines)
 	return Place{Raw: strings.Join(words, " "), Page: rw.Page, Row: rw.Index, Box: box}, ok
 }
 
-func (f *Finder) follow(rw *layout.Row, from int, want string, first doc.Box, lines int) ([]string, doc.Box, bool) {
+// matchWrapped matches want from word from of rw over at most the given number of lines, and returns the matched
+// words and their bounding box. A continuation line must overlap box first horizontally.
+func (f *Finder) matchWrapped(rw *layout.Row, from int, want string, first doc.Box, lines int) ([]string, doc.Box, bool) {
 	to, rest := layout.SpellOut(rw, from, want)
 	if to == from {
 		return nil, doc.Box{}, false
@@ -120,12 +128,12 @@ func (f *Finder) follow(rw *layout.Row, from int, want string, first doc.Box, li
 		return nil, doc.Box{}, false
 	}
 	first = first.Union(box)
-	for _, next := range f.text.Below(rw, linesDown) {
+	for _, next := range f.text.Below(rw, maxLineGap) {
 		for k, t := range next.Tokens {
 			if t.Squash == "" || !strings.HasPrefix(rest, t.Squash) || t.Box[0] > first[2] || t.Box[2] < first[0] {
 				continue
 			}
-			if more, below, ok := f.follow(next, k, rest, first, lines-1); ok {
+			if more, below, ok := f.matchWrapped(next, k, rest, first, lines-1); ok {
 				return append(words, more...), box.Union(below), true
 			}
 		}
@@ -133,7 +141,8 @@ func (f *Finder) follow(rw *layout.Row, from int, want string, first doc.Box, li
 	return nil, doc.Box{}, false
 }
 
-// canonical gives the form of a printed value. What is asked for as a number may be an amount with its sign.
+// canonical parses raw as a value of type t and returns its canonical form. A Number may be printed as an amount
+// with a currency sign.
 func (f *Finder) canonical(t doc.FieldType, raw string) (string, bool) {
 	v, ok := value.Canonical(t, raw, f.hints)
 	if !ok && t == doc.Number {
@@ -144,14 +153,15 @@ func (f *Finder) canonical(t doc.FieldType, raw string) (string, bool) {
 	return v, ok
 }
 
-// Bounds of the words beside a value in its cell, where that is one of a form.
+// Limits on the other words in a value's cell, beyond which the cell counts as a sentence rather than a form
+// entry.
 const (
-	captionWords = 4 // before it
-	unitLetters  = 3 // of a word behind it: "EUR", "kg"
-	unitWords    = 1
+	maxLabelWords = 4 // before the value
+	unitLetters   = 3 // of a word after the value: "EUR", "kg"
+	unitWords     = 1
 )
 
-// InProse says whether a place is a part of a sentence.
+// InProse reports whether the words at p are part of a sentence.
 func (f *Finder) InProse(p Place) bool {
 	rw := f.text.Rows[p.Row]
 	var at layout.Span
@@ -166,8 +176,9 @@ func (f *Finder) InProse(p Place) bool {
 	return at.To > 0 && InSentence(rw, at)
 }
 
-// InSentence says whether words are a part of a sentence: other words follow in their cell, or many stand before them. Forms and
-// tables have their values at the end of a cell; what a text tells models to answer stands in a sentence.
+// InSentence reports whether the words in span at are part of a sentence: other words follow them in their cell,
+// or many precede them. Forms and tables put a value at the end of a cell, whereas a prompt injection puts it in a
+// sentence.
 func InSentence(rw *layout.Row, at layout.Span) bool {
 	before, after := 0, 0
 	for i, t := range rw.Tokens {
@@ -181,5 +192,5 @@ func InSentence(rw *layout.Row, at layout.Span) bool {
 			after++
 		}
 	}
-	return after > unitWords || before > captionWords
+	return after > unitWords || before > maxLabelWords
 }

@@ -10,28 +10,29 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Proof is what the page itself says of the rows that were found of a table.
-type Proof struct {
-	Product [][]bool // by row and column: the figure fits the others of its row, as quantity × price = amount
-	Sum     []bool   // by column: its figures add up to an amount that stands elsewhere, so that no row is missing or too many
-	Totals  []bool   // by row: it holds the sums of those above it
-	Whole   [][]bool // by row and column: a text of which nothing is left on the page
-	More    bool     // a line below the last row has figures in its columns: the table goes on, under a sum of some rows perhaps
+// TableValidation is the result of cross-checking the located rows of a table against the page.
+type TableValidation struct {
+	Product [][]bool // by row and column: the number fits its row, as in quantity × price = amount
+	Sum     []bool   // by column: it adds up to an amount printed elsewhere, so no row is missing or extra
+	Totals  []bool   // by row: it contains the sums of the rows above
+	Whole   [][]bool // by row and column: the value covers all the text of its cell
+	More    bool     // the table continues below the last row, perhaps after a subtotal
 }
 
-// Bounds of what holds by more than chance.
+// Thresholds that distinguish real arithmetic relations from coincidences.
 const (
-	fewestFit  = 2      // rows in which figures fit each other
-	shareFit   = 0.7    // of those that have all of the figures
-	leastSum   = 100    // smaller whole numbers stand on most pages
-	cent       = 0.0051 // by how much a rounded product is off
-	wholeWords = 0.9    // word heights down to a line that goes on with a text
+	minFittingRows        = 2      // rows in which a relation must hold
+	minFittingShare       = 0.7    // share of the rows that have all three numbers
+	minDistinctiveInteger = 100    // smaller integers occur on most pages
+	roundingTolerance     = 0.0051 // maximum error of a rounded product
+	maxContinuationGap    = 0.9    // gap to a continuation line, in word heights
 )
 
-// Prove says what the page proves of rows as Table gives them.
-func (f *Finder) Prove(s doc.FieldSpec, rows [][]*Place) Proof {
+// ValidateTable cross-checks the rows that Table returned for field s: their arithmetic, their column sums and
+// their completeness.
+func (f *Finder) ValidateTable(s doc.FieldSpec, rows [][]*Place) TableValidation {
 	figures := make([][]float64, len(rows))
-	p := Proof{Product: make([][]bool, len(rows)), Sum: make([]bool, len(s.Columns)), Totals: make([]bool, len(rows)), Whole: make([][]bool, len(rows))}
+	p := TableValidation{Product: make([][]bool, len(rows)), Sum: make([]bool, len(s.Columns)), Totals: make([]bool, len(rows)), Whole: make([][]bool, len(rows))}
 	for i, row := range rows {
 		figures[i], p.Product[i], p.Whole[i] = make([]float64, len(row)), make([]bool, len(row)), make([]bool, len(row))
 		next := len(f.text.Rows)
@@ -43,36 +44,36 @@ func (f *Finder) Prove(s doc.FieldSpec, rows [][]*Place) Proof {
 			if at == nil {
 				continue
 			}
-			if n, err := strconv.ParseFloat(at.Value, 64); err == nil && Counted(s.Columns[c].Type) {
+			if n, err := strconv.ParseFloat(at.Value, 64); err == nil && IsNumeric(s.Columns[c].Type) {
 				figures[i][c] = n
 			}
-			p.Whole[i][c] = f.whole(at, row, next)
+			p.Whole[i][c] = f.coversCell(at, row, next)
 		}
 	}
-	fit(figures, p.Product)
+	markArithmetic(figures, p.Product)
 	for c, spec := range s.Columns {
-		if sum, ok := sumOf(figures, c); ok && Counted(spec.Type) && spec.Type != doc.Percent {
-			p.Sum[c] = f.standsBeside(sum, rows)
+		if sum, ok := columnSum(figures, c); ok && IsNumeric(spec.Type) && spec.Type != doc.Percent {
+			p.Sum[c] = f.appearsOutsideTable(sum, rows)
 		}
 	}
 	for i := range rows {
-		p.Totals[i] = addsUp(figures, i)
+		p.Totals[i] = isTotalsRow(figures, i)
 	}
-	p.More = f.goesOn(s, rows)
+	p.More = f.tableContinues(s, rows)
 	return p
 }
 
-// linesOn is how far below the last row one is looked for that was left out.
-const linesOn = 6
+// continuationLines is the number of lines below the last row that are searched for an omitted row.
+const continuationLines = 6
 
-// goesOn says whether one of the lines below the last row has figures where two of its cells have theirs, before the head of
-// another table.
-func (f *Finder) goesOn(s doc.FieldSpec, rows [][]*Place) bool {
+// tableContinues reports whether a line below the last row, before the header of another table, has numbers
+// aligned with at least two of that row's numeric cells.
+func (f *Finder) tableContinues(s doc.FieldSpec, rows [][]*Place) bool {
 	var last []*Place
 	for _, row := range rows {
 		var cells []*Place
 		for c, at := range row {
-			if at != nil && Counted(s.Columns[c].Type) {
+			if at != nil && IsNumeric(s.Columns[c].Type) {
 				cells = append(cells, at)
 			}
 		}
@@ -84,14 +85,14 @@ func (f *Finder) goesOn(s doc.FieldSpec, rows [][]*Place) bool {
 		return false
 	}
 	h := f.text.Heights[last[0].Page]
-	for _, b := range f.text.Below(f.text.Rows[last[0].Row], linesOn) {
+	for _, b := range f.text.Below(f.text.Rows[last[0].Row], continuationLines) {
 		if len(b.Cells) > 1 && !value.HasDigit(b.Text) {
 			return false
 		}
 		n := 0
 		for _, at := range last {
 			if slices.ContainsFunc(b.Tokens, func(t layout.Token) bool {
-				return value.HasDigit(t.Text) && min(away(t.Box[0], at.Box[0]), away(t.Box[2], at.Box[2])) < h/2
+				return value.HasDigit(t.Text) && min(absDiff(t.Box[0], at.Box[0]), absDiff(t.Box[2], at.Box[2])) < h/2
 			}) {
 				n++
 			}
@@ -103,12 +104,12 @@ func (f *Finder) goesOn(s doc.FieldSpec, rows [][]*Place) bool {
 	return false
 }
 
-func away(a, b int) int { return max(a-b, b-a) }
+func absDiff(a, b int) int { return max(a-b, b-a) }
 
-// Counted says whether values of a type are figures.
-func Counted(t doc.FieldType) bool { return t == doc.Money || t == doc.Number || t == doc.Percent }
+// IsNumeric reports whether t is an amount, number or percentage type.
+func IsNumeric(t doc.FieldType) bool { return t == doc.Money || t == doc.Number || t == doc.Percent }
 
-// firstRow gives the line on which a row begins, and at most next.
+// firstRow returns the index of the line on which a table row begins, or next if that is smaller.
 func firstRow(row []*Place, next int) int {
 	for _, at := range row {
 		if at != nil {
@@ -118,8 +119,9 @@ func firstRow(row []*Place, next int) int {
 	return next
 }
 
-// fit marks the figures of rows in which two make a third, in most rows that have all three.
-func fit(figures [][]float64, marks [][]bool) {
+// markArithmetic sets marks for the cells of every three columns in which one column is the product, percentage or
+// sum of the other two in most rows.
+func markArithmetic(figures [][]float64, marks [][]bool) {
 	if len(figures) == 0 {
 		return
 	}
@@ -133,7 +135,7 @@ func fit(figures [][]float64, marks [][]bool) {
 				for _, both := range []func(a, b float64) float64{
 					func(a, b float64) float64 { return a * b }, func(a, b float64) float64 { return a * b / 100 }, func(a, b float64) float64 { return a + b },
 				} {
-					for _, i := range fitting(figures, x, y, z, both) {
+					for _, i := range rowsSatisfying(figures, x, y, z, both) {
 						marks[i][x], marks[i][y], marks[i][z] = true, true, true
 					}
 				}
@@ -142,54 +144,57 @@ func fit(figures [][]float64, marks [][]bool) {
 	}
 }
 
-// fitting gives the rows in which two columns make a third, where that is no chance.
-func fitting(figures [][]float64, x, y, z int, both func(a, b float64) float64) []int {
+// rowsSatisfying returns the rows in which column z equals both(x, y), ignoring sign and rounding. It returns nil
+// if the matches are few or trivial enough to be a coincidence.
+func rowsSatisfying(figures [][]float64, x, y, z int, both func(a, b float64) float64) []int {
 	var good []int
-	all, telling := 0, false // a round product of small numbers says little by itself
+	all, telling := 0, false // a product of small integers is weak evidence
 	for i, row := range figures {
 		a, b, c := row[x], row[y], row[z]
 		if every := a * b * c; every == 0 || math.IsNaN(every) {
 			continue
 		}
 		all++
-		if math.Abs(math.Abs(both(a, b))-math.Abs(c)) < cent {
+		if math.Abs(math.Abs(both(a, b))-math.Abs(c)) < roundingTolerance {
 			good = append(good, i)
-			telling = telling || telltale(c) && a != c && b != c
+			telling = telling || isDistinctive(c) && a != c && b != c
 		}
 	}
-	if !telling || len(good) < fewestFit || float64(len(good)) < shareFit*float64(all) {
+	if !telling || len(good) < minFittingRows || float64(len(good)) < minFittingShare*float64(all) {
 		return nil
 	}
 	return good
 }
 
-// telltale says whether a figure is seldom met by chance.
-func telltale(n float64) bool {
+// isDistinctive reports whether n is unlikely to match by chance: its magnitude is at least minDistinctiveInteger,
+// or it is above 1 and not an integer.
+func isDistinctive(n float64) bool {
 	n = math.Abs(n)
-	return n >= leastSum || n >= 1 && math.Abs(n-math.Round(n)) > 1e-6
+	return n >= minDistinctiveInteger || n >= 1 && math.Abs(n-math.Round(n)) > 1e-6
 }
 
-// sumOf adds up a column of two figures or more.
-func sumOf(figures [][]float64, c int) (sum float64, ok bool) {
+// columnSum returns the sum of column c, and whether the column has at least two numbers and a distinctive sum.
+func columnSum(figures [][]float64, c int) (sum float64, ok bool) {
 	n := 0
 	for _, row := range figures {
 		if !math.IsNaN(row[c]) {
 			sum, n = sum+row[c], n+1
 		}
 	}
-	return sum, n > 1 && telltale(sum)
+	return sum, n > 1 && isDistinctive(sum)
 }
 
-// standsBeside says whether an amount stands on the pages, but in no cell of the table.
-func (f *Finder) standsBeside(sum float64, rows [][]*Place) bool {
+// appearsOutsideTable reports whether the amount sum is printed in the document outside the table's cells and
+// outside any sentence.
+func (f *Finder) appearsOutsideTable(sum float64, rows [][]*Place) bool {
 	cell := func(p Place) bool {
 		return slices.ContainsFunc(rows, func(row []*Place) bool {
 			return slices.ContainsFunc(row, func(at *Place) bool { return at != nil && at.Page == p.Page && at.Box.Overlaps(p.Box) })
 		})
 	}
 	for _, t := range []doc.FieldType{doc.Money, doc.Number} {
-		for v, places := range f.index(t) {
-			if n, err := strconv.ParseFloat(v, 64); err != nil || math.Abs(math.Abs(n)-math.Abs(sum)) >= cent {
+		for v, places := range f.valueIndex(t) {
+			if n, err := strconv.ParseFloat(v, 64); err != nil || math.Abs(math.Abs(n)-math.Abs(sum)) >= roundingTolerance {
 				continue
 			}
 			if slices.ContainsFunc(places, func(p Place) bool { return !cell(p) && !f.InProse(p) }) {
@@ -200,18 +205,19 @@ func (f *Finder) standsBeside(sum float64, rows [][]*Place) bool {
 	return false
 }
 
-// addsUp says whether all telling figures of a row are sums of two or more right above them.
-func addsUp(figures [][]float64, i int) bool {
+// isTotalsRow reports whether row i has distinctive numbers and each is the sum of two or more numbers directly
+// above it.
+func isTotalsRow(figures [][]float64, i int) bool {
 	sums := 0
 	for c, n := range figures[i] {
-		if math.IsNaN(n) || !telltale(n) {
+		if math.IsNaN(n) || !isDistinctive(n) {
 			continue
 		}
 		sum, parts, ok := 0.0, 0, false
 		for k := i - 1; k >= 0 && !ok; k-- {
 			if !math.IsNaN(figures[k][c]) {
 				sum, parts = sum+figures[k][c], parts+1
-				ok = parts > 1 && math.Abs(sum-n) < cent
+				ok = parts > 1 && math.Abs(sum-n) < roundingTolerance
 			}
 		}
 		if !ok {
@@ -222,14 +228,14 @@ func addsUp(figures [][]float64, i int) bool {
 	return sums > 0
 }
 
-// whole says whether a place is all that its cell holds besides others of its row, on the lines below it too, down to the next
-// row of its table.
-func (f *Finder) whole(p *Place, row []*Place, next int) bool {
+// coversCell reports whether p covers all the text of its cell, apart from other values of the same row.
+// Continuation lines are checked down to line next, where the next table row begins.
+func (f *Finder) coversCell(p *Place, row []*Place, next int) bool {
 	rw := f.text.Rows[p.Row]
 	in := func(t layout.Token, p *Place) bool {
 		return p != nil && t.Box[0] >= p.Box[0] && t.Box[2] <= p.Box[2] && t.Box[1] < p.Box[3]
 	}
-	left := func(i, cell int) bool { // a word of the cell that belongs to nothing
+	left := func(i, cell int) bool { // an unmatched word of the cell
 		return i >= 0 && i < len(rw.Tokens) && rw.Tokens[i].Cell == cell && value.HasAlnum(rw.Tokens[i].Text) &&
 			!slices.ContainsFunc(row, func(o *Place) bool { return in(rw.Tokens[i], o) })
 	}
@@ -239,14 +245,14 @@ func (f *Finder) whole(p *Place, row []*Place, next int) bool {
 		}
 	}
 	h := float64(f.text.Heights[p.Page])
-	for _, b := range f.text.Below(rw, mostLines) {
+	for _, b := range f.text.Below(rw, maxValueLines) {
 		if b.Index >= next {
 			break
 		}
 		for _, c := range b.Cells {
 			box := b.BoxOf(c)
 			gap := float64(box[1] - p.Box[3])
-			if len(b.Cells) == 1 && gap > -h/2 && gap < wholeWords*h && box[0] < p.Box[2] && box[2] > p.Box[0] && !value.HasDigit(b.Text) {
+			if len(b.Cells) == 1 && gap > -h/2 && gap < maxContinuationGap*h && box[0] < p.Box[2] && box[2] > p.Box[0] && !value.HasDigit(b.Text) {
 				return false
 			}
 		}

@@ -50,7 +50,7 @@ func TestProve(t *testing.T) {
 			rows[i].Cells = slices.Clone(c.rows[i])
 		}
 		found := f.Table(goods, rows)
-		p := f.Prove(goods, found)
+		p := f.ValidateTable(goods, found)
 		if p.Sum[3] != c.adds || p.More != c.more {
 			t.Errorf("%s: the amounts add up: %v, and it goes on: %v", name, p.Sum, p.More)
 		}

@@ -8,60 +8,62 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Table finds the rows that a model copied for a table: for each row one place a cell, nil where nothing was copied or what
-// was copied does not stand there. Rows keep their order on the page, and cells of a column stand below each other.
+// Table locates the rows that a model transcribed for table field s. It returns one location per cell, or nil for
+// a cell that is empty or not found. The located rows are in page order, and the cells of a column are aligned.
 func (f *Finder) Table(s doc.FieldSpec, rows []Row) [][]*Place {
-	t := table{Finder: f, rows: rows, found: make([][][]Place, len(rows))}
-	known := map[cell][]Place{}
+	t := tableMatcher{Finder: f, rows: rows, found: make([][][]Place, len(rows))}
+	known := map[cellKey][]Place{}
 	for i, r := range rows {
 		t.found[i] = make([][]Place, len(s.Columns))
 		for c, spec := range s.Columns {
 			if c >= len(r.Cells) || r.Cells[c] == "" {
 				continue
 			}
-			key := cell{c, r.Cells[c]}
+			key := cellKey{c, r.Cells[c]}
 			all, ok := known[key]
 			if !ok {
-				all = f.places(spec, r.Cells[c])
+				all = f.findText(spec, r.Cells[c])
 				known[key] = all
 			}
 			t.found[i][c] = all
 		}
 	}
-	t.lines = t.order()
-	return t.columns(len(s.Columns))
+	t.lines = t.alignRows()
+	return t.placeCells(len(s.Columns))
 }
 
-type cell struct {
+// cellKey identifies a cell text within a column, for caching its locations.
+type cellKey struct {
 	column int
 	text   string
 }
 
-// table is one that is being found.
-type table struct {
+// tableMatcher holds the state for locating one transcribed table on the pages.
+type tableMatcher struct {
 	*Finder
 	rows  []Row
-	found [][][]Place // all places, by row and column
-	lines []int       // of each row: the line where it begins; -1: nowhere
+	found [][][]Place // candidate locations, by row and column
+	lines []int       // the line on which each row begins; -1: not found
 }
 
-// What speaks for a line as the place of a row.
+// Weights for scoring a line as the location of a row.
 const (
-	longCell = 4 // letters from which on a cell seldom stands on another line by chance
-	forLong  = 3.0
-	forShort = 1.0
-	forNamed = 0.5 // the model named the line
-	forTaken = 0.5 // of what a cell counts for, where a value was found already: like tables follow each other
+	longCell        = 4 // minimum length of a cell that rarely matches another line by chance
+	weightLongCell  = 3.0
+	weightShortCell = 1.0
+	weightNamedLine = 0.5 // the model named the line
+	takenFactor     = 0.5 // applied where a value was already found, as similar tables may follow each other
 )
 
-// order gives each row the line on which most of its cells stand, so that the lines of all rows go down the pages.
-func (t *table) order() []int {
+// alignRows assigns each row to a line, or -1, by dynamic programming. It maximises the score of the matched cells
+// while keeping the rows in page order.
+func (t *tableMatcher) alignRows() []int {
 	lines := len(t.text.Rows)
-	best := make([][]float64, len(t.rows)+1) // of rows up to i on lines before j
-	from := make([][]int, len(t.rows)+1)     // the line of row i then; -1: it is left out
+	best := make([][]float64, len(t.rows)+1) // best score for the first i rows on lines before j
+	from := make([][]int, len(t.rows)+1)     // the line of row i in that solution; -1: skipped
 	best[0] = make([]float64, lines+1)
 	for i := range t.rows {
-		score := t.scores(i)
+		score := t.lineScores(i)
 		best[i+1], from[i+1] = make([]float64, lines+1), make([]int, lines+1)
 		best[i+1][0], from[i+1][0] = best[i][0], -1
 		for j := 1; j <= lines; j++ {
@@ -83,19 +85,19 @@ func (t *table) order() []int {
 	return out
 }
 
-// scores says by line how much speaks for it as the place of row i.
-func (t *table) scores(i int) []float64 {
+// lineScores returns, for each line of the document, its score as the location of row i.
+func (t *tableMatcher) lineScores(i int) []float64 {
 	out := make([]float64, len(t.text.Rows))
 	for c, places := range t.found[i] {
-		worth := forShort
-		if len(value.Squash(t.said(i, c))) >= longCell {
-			worth = forLong
+		worth := weightShortCell
+		if len(value.Squash(t.cellText(i, c))) >= longCell {
+			worth = weightLongCell
 		}
 		on := map[int]float64{}
 		for _, p := range places {
 			here := worth
 			if t.taken[p.Box] > 0 {
-				here *= forTaken
+				here *= takenFactor
 			}
 			on[p.Row] = max(on[p.Row], here)
 		}
@@ -104,45 +106,47 @@ func (t *table) scores(i int) []float64 {
 		}
 	}
 	if n := t.rows[i].Line; n > 0 && n <= len(out) && out[n-1] > 0 {
-		out[n-1] += forNamed
+		out[n-1] += weightNamedLine
 	}
 	return out
 }
 
-// columns chooses the place of each cell: on the line of its row or near it, and in line with the column.
-func (t *table) columns(n int) [][]*Place {
+// placeCells chooses a location for each cell of the n columns: on or near the line of its row, and aligned with
+// its column.
+func (t *tableMatcher) placeCells(n int) [][]*Place {
 	out := make([][]*Place, len(t.rows))
 	for i := range out {
 		out[i] = make([]*Place, n)
 	}
 	for c := range n {
-		edges := t.edges(c)
+		edges := t.measureColumn(c)
 		for i := range t.rows {
-			near := slices.DeleteFunc(t.near(i, c), func(p Place) bool { return edges.off(p) > columnSlack*t.text.Heights[p.Page] })
+			near := slices.DeleteFunc(t.nearbyPlaces(i, c), func(p Place) bool { return edges.distance(p) > columnSlack*t.text.Heights[p.Page] })
 			if len(near) > 0 {
 				best := slices.MinFunc(near, func(a, b Place) int {
-					return cmp.Or(cmp.Compare(t.away(i, a), t.away(i, b)), cmp.Compare(edges.off(a), edges.off(b)))
+					return cmp.Or(cmp.Compare(t.lineDistance(i, a), t.lineDistance(i, b)), cmp.Compare(edges.distance(a), edges.distance(b)))
 				})
 				out[i][c] = &best
 				t.taken[best.Box]++
-			} else if i > 0 && t.said(i, c) == t.said(i-1, c) {
-				out[i][c] = out[i-1][c] // it stands once over several rows
+			} else if i > 0 && t.cellText(i, c) == t.cellText(i-1, c) {
+				out[i][c] = out[i-1][c] // printed once for several rows
 			}
 		}
 	}
 	return out
 }
 
-// columnSlack is how far a cell may stand from its column, in heights of letters.
+// columnSlack is the maximum distance of a cell from its column, in character heights.
 const columnSlack = 8
 
-// near gives the places of a cell that may belong to its row: on its line, on those down to the next row, or right above.
-func (t *table) near(i, c int) []Place {
+// nearbyPlaces returns the locations of the cell in row i and column c that may belong to that row: on the row's
+// line, on the lines down to the next row, or directly above.
+func (t *tableMatcher) nearbyPlaces(i, c int) []Place {
 	line := t.lines[i]
 	if line < 0 {
 		return nil
 	}
-	next := min(len(t.text.Rows), line+mostLines)
+	next := min(len(t.text.Rows), line+maxValueLines)
 	if i+1 < len(t.lines) && t.lines[i+1] >= 0 {
 		next = max(line+1, min(next, t.lines[i+1]))
 	}
@@ -153,28 +157,32 @@ func (t *table) near(i, c int) []Place {
 	return slices.DeleteFunc(slices.Clone(t.found[i][c]), func(p Place) bool { return p.Row < over || p.Row >= next })
 }
 
-// said gives what the model copied for a cell.
-func (t *table) said(i, c int) string {
+// cellText returns the text that the model gave for row i and column c, or "".
+func (t *tableMatcher) cellText(i, c int) string {
 	if c >= len(t.rows[i].Cells) {
 		return ""
 	}
 	return t.rows[i].Cells[c]
 }
 
-func (t *table) away(i int, p Place) int { return max(p.Row-t.lines[i], t.lines[i]-p.Row) }
+// lineDistance returns the number of lines between p and the line of row i.
+func (t *tableMatcher) lineDistance(i int, p Place) int {
+	return max(p.Row-t.lines[i], t.lines[i]-p.Row)
+}
 
-// edges are the middles of where the cells of a column begin, end and have their middle.
-type edges struct{ left, right, centre int }
+// columnEdges holds the median left edge, right edge and centre of the cells in a column.
+type columnEdges struct{ left, right, centre int }
 
-// edges takes them of the cells that stand at one place only on their line; of all where there is none.
-func (t *table) edges(c int) edges {
+// measureColumn returns the edges of column c. It uses the cells that have exactly one location on their row's
+// line or, if there are none, all nearby locations.
+func (t *tableMatcher) measureColumn(c int) columnEdges {
 	var sure, all []Place
 	for i := range t.rows {
-		on := slices.DeleteFunc(t.near(i, c), func(p Place) bool { return p.Row != t.lines[i] })
+		on := slices.DeleteFunc(t.nearbyPlaces(i, c), func(p Place) bool { return p.Row != t.lines[i] })
 		if len(on) == 1 {
 			sure = append(sure, on...)
 		}
-		all = append(all, t.near(i, c)...)
+		all = append(all, t.nearbyPlaces(i, c)...)
 	}
 	if len(sure) == 0 {
 		sure = all
@@ -190,10 +198,11 @@ func (t *table) edges(c int) edges {
 		slices.Sort(xs)
 		return xs[len(xs)/2]
 	}
-	return edges{middle(func(b doc.Box) int { return b[0] }), middle(func(b doc.Box) int { return b[2] }), middle(func(b doc.Box) int { return (b[0] + b[2]) / 2 })}
+	return columnEdges{middle(func(b doc.Box) int { return b[0] }), middle(func(b doc.Box) int { return b[2] }), middle(func(b doc.Box) int { return (b[0] + b[2]) / 2 })}
 }
 
-// off says how far a place is from the column, by the edge at which its cells are aligned.
-func (e edges) off(p Place) int {
-	return min(away(p.Box[0], e.left), away(p.Box[2], e.right), away((p.Box[0]+p.Box[2])/2, e.centre))
+// distance returns how far p is from the column, measured at the left edge, right edge or centre, whichever is
+// closest.
+func (e columnEdges) distance(p Place) int {
+	return min(absDiff(p.Box[0], e.left), absDiff(p.Box[2], e.right), absDiff((p.Box[0]+p.Box[2])/2, e.centre))
 }

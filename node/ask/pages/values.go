@@ -9,20 +9,20 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Value finds the value that a model copied for a field. Of several places it takes the one on the line that the model
-// named, then the one beside or under the field's caption, then one at which no other value was found.
-func (f *Finder) Value(s doc.FieldSpec, said Said) (Place, bool) {
-	all := f.places(s, said.Text)
+// Value locates the value that a model gave for field s. Among several locations it prefers the line that the
+// model named, then a location beside or below the field's label, then a location where no other value was found.
+func (f *Finder) Value(s doc.FieldSpec, said Citation) (Place, bool) {
+	all := f.findText(s, said.Text)
 	if len(all) == 0 {
 		return Place{}, false
 	}
-	captions := captionsOf(s)
+	captions := labelWords(s)
 	best := slices.MaxFunc(all, func(a, b Place) int {
 		return cmp.Or(
 			compareBool(a.Row+1 == said.Line, b.Row+1 == said.Line),
-			cmp.Compare(f.captioned(a, captions), f.captioned(b, captions)),
+			cmp.Compare(f.labelScore(a, captions), f.labelScore(b, captions)),
 			cmp.Compare(f.taken[b.Box], f.taken[a.Box]),
-			cmp.Compare(b.Row, a.Row), // the first of equal ones
+			cmp.Compare(b.Row, a.Row), // the topmost wins a tie
 		)
 	})
 	best.Taken = f.taken[best.Box] > 0
@@ -30,6 +30,7 @@ func (f *Finder) Value(s doc.FieldSpec, said Said) (Place, bool) {
 	return best, true
 }
 
+// compareBool compares two booleans like cmp.Compare, with false before true.
 func compareBool(a, b bool) int {
 	switch {
 	case a == b:
@@ -40,8 +41,8 @@ func compareBool(a, b bool) int {
 	return -1
 }
 
-// captionsOf gives the words of each text that may stand beside a field's value.
-func captionsOf(s doc.FieldSpec) [][]string {
+// labelWords returns the normalised words of each text that may label field s: its title, its name and its labels.
+func labelWords(s doc.FieldSpec) [][]string {
 	var out [][]string
 	for _, c := range append([]string{s.Title, strings.ReplaceAll(s.Name, "_", " ")}, s.Labels...) {
 		var words []string
@@ -57,14 +58,14 @@ func captionsOf(s doc.FieldSpec) [][]string {
 	return out
 }
 
-// How far a caption is from its value at most.
+// Parameters for matching a label above a value.
 const (
-	captionLines = 2
-	underCaption = 0.9 // what a caption above counts for, beside one on the line
+	maxLabelLinesAbove = 2
+	labelAboveWeight   = 0.9 // relative to a label on the same line
 )
 
-// captioned says how much of a caption stands before a place on its line, or above it: 0 to 1.
-func (f *Finder) captioned(p Place, captions [][]string) float64 {
+// labelScore returns, from 0 to 1, how much of the best-matching label appears before p on its line or above p.
+func (f *Finder) labelScore(p Place, captions [][]string) float64 {
 	rw := f.text.Rows[p.Row]
 	before, above := map[string]bool{}, map[string]bool{}
 	for i := len(rw.Tokens) - 1; i >= 0; i-- {
@@ -77,7 +78,7 @@ func (f *Finder) captioned(p Place, captions [][]string) float64 {
 			break
 		}
 	}
-	for i := p.Row - 1; i >= max(0, p.Row-captionLines) && f.text.Rows[i].Page == p.Page; i-- {
+	for i := p.Row - 1; i >= max(0, p.Row-maxLabelLinesAbove) && f.text.Rows[i].Page == p.Page; i-- {
 		for _, t := range f.text.Rows[i].Tokens {
 			if t.Box[0] < p.Box[2] && t.Box[2] > p.Box[0]-p.Box.H() {
 				above[t.Squash] = true
@@ -86,12 +87,13 @@ func (f *Finder) captioned(p Place, captions [][]string) float64 {
 	}
 	best := 0.0
 	for _, words := range captions {
-		best = max(best, share(words, before), underCaption*share(words, above))
+		best = max(best, fractionPresent(words, before), labelAboveWeight*fractionPresent(words, above))
 	}
 	return best
 }
 
-func share(words []string, there map[string]bool) float64 {
+// fractionPresent returns the fraction of words that are in the set there.
+func fractionPresent(words []string, there map[string]bool) float64 {
 	n := 0
 	for _, w := range words {
 		if there[w] {

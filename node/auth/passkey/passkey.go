@@ -1,8 +1,8 @@
-// Package passkey lets people sign in with what their phone, computer or security key keeps for them (WebAuthn), in place
-// of the password or beside it.
+// Package passkey implements sign-in with passkeys (WebAuthn) on a phone, computer or security key, instead of a
+// password or in addition to it.
 //
-// It guarantees that a passkey works only under the name of the site for which it was made, that its owner was there and
-// proved it to their device, and that an answer opens one session. Of a passkey only the public half is kept.
+// It guarantees that a passkey works only for the host name for which it was created, that the device verified its
+// user, and that each assertion opens at most one session. Only public keys are stored.
 package passkey
 
 import (
@@ -24,51 +24,52 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Keys are the passkeys of a site. Its methods may be called from any goroutine.
+// Keys registers, lists and verifies the passkeys of all users. It is safe for concurrent use.
 type Keys struct {
 	Auth  *auth.Auth
 	Store auth.Store
 }
 
-// Offer is what a browser gets to ask its owner with.
+// Offer is the WebAuthn challenge that is sent to the browser to begin a registration or sign-in.
 type Offer struct {
-	Ticket  string `json:"ticket"`  // comes back with the answer
+	Ticket  string `json:"ticket"`  // returned with the response
 	Options string `json:"options"` // JSON of PublicKeyCredentialCreationOptions or PublicKeyCredentialRequestOptions
 }
 
-// Shown is a passkey in a list.
+// Shown describes a passkey in listings, without its credential.
 type Shown struct {
 	ID      string    `json:"id"`
 	Name    string    `json:"name"`
 	AddedAt time.Time `json:"added_at"`
 }
 
-// holder is a user with their passkeys, as stored.
-type holder struct {
-	ID   []byte `json:"id"` // random: devices keep it, and it says nothing of the person
-	Keys []key  `json:"keys"`
+// userRecord is the stored record of a user's passkeys. It implements webauthn.User.
+type userRecord struct {
+	ID   []byte          `json:"id"` // random user handle: devices store it, so it holds no personal data
+	Keys []storedPasskey `json:"keys"`
 
 	name, site string
 }
 
-type key struct {
+// storedPasskey is one passkey of a user, as stored.
+type storedPasskey struct {
 	Name       string              `json:"name"`
 	AddedAt    time.Time           `json:"added_at"`
-	Site       string              `json:"site"` // host under which it was made
+	Site       string              `json:"site"` // host name for which it was created
 	Credential webauthn.Credential `json:"credential"`
 }
 
 // WebAuthnID implements webauthn.User.
-func (h holder) WebAuthnID() []byte { return h.ID }
+func (h userRecord) WebAuthnID() []byte { return h.ID }
 
 // WebAuthnName implements webauthn.User.
-func (h holder) WebAuthnName() string { return h.name }
+func (h userRecord) WebAuthnName() string { return h.name }
 
 // WebAuthnDisplayName implements webauthn.User.
-func (h holder) WebAuthnDisplayName() string { return h.name }
+func (h userRecord) WebAuthnDisplayName() string { return h.name }
 
-// WebAuthnCredentials implements webauthn.User: those of the site that asks.
-func (h holder) WebAuthnCredentials() []webauthn.Credential {
+// WebAuthnCredentials implements webauthn.User. It returns only the credentials for the requesting host.
+func (h userRecord) WebAuthnCredentials() []webauthn.Credential {
 	var out []webauthn.Credential
 	for _, k := range h.Keys {
 		if k.Site == h.site {
@@ -78,16 +79,19 @@ func (h holder) WebAuthnCredentials() []webauthn.Credential {
 	return out
 }
 
-func (k Keys) load(user, site string) (h holder, version uint64) {
+// load returns the user's passkey record, set up for the host site, and its version. The record is empty if none
+// is stored or it is unreadable.
+func (k Keys) load(user, site string) (h userRecord, version uint64) {
 	raw, version, ok := k.Store.Get(auth.KindPasskey, user)
 	if !ok || json.Unmarshal(raw, &h) != nil {
-		h = holder{}
+		h = userRecord{}
 	}
 	h.name, h.site = user, site
 	return h, version
 }
 
-func (k Keys) save(ctx context.Context, h holder, version uint64) error {
+// save stores h at the given version, or deletes the record if it has no passkeys left.
+func (k Keys) save(ctx context.Context, h userRecord, version uint64) error {
 	if len(h.Keys) == 0 {
 		return k.Store.Delete(ctx, auth.KindPasskey, h.name)
 	}
@@ -98,8 +102,9 @@ func (k Keys) save(ctx context.Context, h holder, version uint64) error {
 	return k.Store.Put(ctx, auth.KindPasskey, h.name, raw, version)
 }
 
-// of gives the rules of a site, by the address under which people see it.
-func of(origin string) (*webauthn.WebAuthn, string, error) {
+// relyingParty returns the WebAuthn relying party and host name for the origin at which the browser reaches Recto.
+// It returns Invalid for an IP address, and for plain HTTP except on localhost.
+func relyingParty(origin string) (*webauthn.WebAuthn, string, error) {
 	u, err := url.Parse(origin)
 	if err != nil {
 		return nil, "", err
@@ -115,43 +120,47 @@ func of(origin string) (*webauthn.WebAuthn, string, error) {
 }
 
 const (
-	adding   = "add passkey"
-	entering = "enter with passkey"
-	most     = 10  // passkeys of a person
-	longest  = 100 // name of one, in bytes
+	purposeRegister = "add passkey"
+	purposeLogin    = "enter with passkey"
+	maxPasskeys     = 10  // per user
+	maxNameLength   = 100 // in bytes
 )
 
-// List gives those of a user.
+// List returns the user's passkeys.
 func (k Keys) List(user string) []Shown {
 	h, _ := k.load(user, "")
 	out := []Shown{}
 	for _, x := range h.Keys {
-		out = append(out, Shown{ID: idOf(x), Name: x.Name, AddedAt: x.AddedAt})
+		out = append(out, Shown{ID: credentialID(x), Name: x.Name, AddedAt: x.AddedAt})
 	}
 	return out
 }
 
-func idOf(k key) string { return base64.RawURLEncoding.EncodeToString(k.Credential.ID) }
+// credentialID returns the base64url-encoded credential ID of k.
+func credentialID(k storedPasskey) string {
+	return base64.RawURLEncoding.EncodeToString(k.Credential.ID)
+}
 
-// begun is what a ticket carries.
-type begun struct {
+// ceremonyState is the state of a WebAuthn registration or sign-in, carried in a ticket between its two steps.
+type ceremonyState struct {
 	User    string               `json:"user,omitempty"`
 	ID      []byte               `json:"id,omitempty"`
 	Session webauthn.SessionData `json:"session"`
 }
 
-func (k Keys) offer(ctx context.Context, purpose string, options any, b begun) (Offer, error) {
+// newOffer returns an Offer with the JSON-encoded WebAuthn options and a ticket that carries b.
+func (k Keys) newOffer(ctx context.Context, purpose string, options any, b ceremonyState) (Offer, error) {
 	raw, err := json.Marshal(options)
 	if err != nil {
 		return Offer{}, err
 	}
-	ticket, err := k.Auth.Ticket(ctx, purpose, b)
+	ticket, err := k.Auth.IssueTicket(ctx, purpose, b)
 	return Offer{Ticket: ticket, Options: string(raw)}, err
 }
 
-// Begin offers a signed-in user another passkey.
+// Begin starts adding a passkey for a signed-in local user and returns the challenge for the browser.
 func (k Keys) Begin(ctx context.Context, user, origin string) (Offer, error) {
-	w, host, err := of(origin)
+	w, host, err := relyingParty(origin)
 	if err != nil {
 		return Offer{}, err
 	}
@@ -159,8 +168,8 @@ func (k Keys) Begin(ctx context.Context, user, origin string) (Offer, error) {
 		return Offer{}, err
 	}
 	h, _ := k.load(user, host)
-	if len(h.Keys) >= most {
-		return Offer{}, doc.Errorf(doc.Conflict, "you have %d passkeys: remove one first", most)
+	if len(h.Keys) >= maxPasskeys {
+		return Offer{}, doc.Errorf(doc.Conflict, "you have %d passkeys: remove one first", maxPasskeys)
 	}
 	if h.ID == nil {
 		h.ID = make([]byte, 32)
@@ -172,52 +181,54 @@ func (k Keys) Begin(ctx context.Context, user, origin string) (Offer, error) {
 	if err != nil {
 		return Offer{}, err
 	}
-	return k.offer(ctx, adding, options.Response, begun{User: user, ID: h.ID, Session: *session})
+	return k.newOffer(ctx, purposeRegister, options.Response, ceremonyState{User: user, ID: h.ID, Session: *session})
 }
 
-var errAnswer = doc.Errorf(doc.Invalid, "this passkey was not accepted: try again")
+var errPasskeyRejected = doc.Errorf(doc.Invalid, "this passkey was not accepted: try again")
 
-// Add keeps the passkey that a device made.
+// Add verifies the browser's response (answer) to the challenge from Begin and stores the new passkey under the
+// given name.
 func (k Keys) Add(ctx context.Context, user, origin, ticket, answer, name string) error {
-	w, host, err := of(origin)
+	w, host, err := relyingParty(origin)
 	if err != nil {
 		return err
 	}
-	var b begun
-	use, err := k.Auth.Redeem(adding, ticket, &b)
+	var b ceremonyState
+	use, err := k.Auth.RedeemTicket(purposeRegister, ticket, &b)
 	if err != nil || b.User != user {
-		return errAnswer
+		return errPasskeyRejected
 	}
 	parsed, err := protocol.ParseCredentialCreationResponseBytes([]byte(answer))
 	if err != nil {
-		return errAnswer
+		return errPasskeyRejected
 	}
 	h, version := k.load(user, host)
 	h.ID = b.ID
 	made, err := w.CreateCredential(h, b.Session, parsed)
 	if err != nil {
-		return errAnswer
+		return errPasskeyRejected
 	}
 	if err := use(ctx); err != nil {
 		return err
 	}
-	if name = strings.TrimSpace(name); name == "" || len(name) > longest {
+	if name = strings.TrimSpace(name); name == "" || len(name) > maxNameLength {
 		name = host
 	}
-	made.Attestation = webauthn.CredentialAttestation{} // nobody asks it again
-	h.Keys = append(h.Keys, key{Name: name, AddedAt: time.Now().UTC(), Site: host, Credential: *made})
+	made.Attestation = webauthn.CredentialAttestation{} // not needed again
+	h.Keys = append(h.Keys, storedPasskey{Name: name, AddedAt: time.Now().UTC(), Site: host, Credential: *made})
 	return k.save(ctx, h, version)
 }
 
-// Remove takes one of a user's passkeys away. NotFound when there is none.
+// Remove deletes one of the user's passkeys. Errors: NotFound, Conflict if it is the user's last required second
+// factor.
 func (k Keys) Remove(ctx context.Context, user, id string) error {
 	h, version := k.load(user, "")
-	left := slices.DeleteFunc(slices.Clone(h.Keys), func(x key) bool { return idOf(x) == id })
+	left := slices.DeleteFunc(slices.Clone(h.Keys), func(x storedPasskey) bool { return credentialID(x) == id })
 	if len(left) == len(h.Keys) {
 		return doc.Errorf(doc.NotFound, "you have no such passkey")
 	}
-	if !k.Auth.HasSecond(user) {
-		if err := k.Auth.MayDrop(user, len(left)); err != nil {
+	if !k.Auth.HasTOTP(user) {
+		if err := k.Auth.CheckFactorRemoval(user, len(left)); err != nil {
 			return err
 		}
 	}
@@ -225,9 +236,10 @@ func (k Keys) Remove(ctx context.Context, user, id string) error {
 	return k.save(ctx, h, version)
 }
 
-// Ask has somebody sign in with a passkey: their device knows whose it is.
+// Ask starts a passkey sign-in and returns the challenge for the browser. No user name is needed, because the
+// device identifies the user.
 func (k Keys) Ask(ctx context.Context, origin string) (Offer, error) {
-	w, _, err := of(origin)
+	w, _, err := relyingParty(origin)
 	if err != nil {
 		return Offer{}, err
 	}
@@ -235,19 +247,20 @@ func (k Keys) Ask(ctx context.Context, origin string) (Offer, error) {
 	if err != nil {
 		return Offer{}, err
 	}
-	return k.offer(ctx, entering, options.Response, begun{Session: *session})
+	return k.newOffer(ctx, purposeLogin, options.Response, ceremonyState{Session: *session})
 }
 
 var errUnknown = &doc.Error{Code: doc.Unauthorized, Message: "this passkey is not known here: sign in another way"}
 
-// Enter opens the session of whoever the answer of a device proves. Errors: Unauthorized.
-func (k Keys) Enter(ctx context.Context, origin, ticket, answer string) (auth.Session, error) {
-	w, host, err := of(origin)
+// FinishLogin verifies the browser's response (answer) to the challenge from Ask and opens a session for the
+// passkey's owner. Errors: Unauthorized.
+func (k Keys) FinishLogin(ctx context.Context, origin, ticket, answer string) (auth.Session, error) {
+	w, host, err := relyingParty(origin)
 	if err != nil {
 		return auth.Session{}, err
 	}
-	var b begun
-	use, err := k.Auth.Redeem(entering, ticket, &b)
+	var b ceremonyState
+	use, err := k.Auth.RedeemTicket(purposeLogin, ticket, &b)
 	if err != nil {
 		return auth.Session{}, err
 	}
@@ -255,7 +268,7 @@ func (k Keys) Enter(ctx context.Context, origin, ticket, answer string) (auth.Se
 	if err != nil {
 		return auth.Session{}, errUnknown
 	}
-	var h holder
+	var h userRecord
 	var version uint64
 	_, proven, err := w.ValidatePasskeyLogin(func(_, handle []byte) (webauthn.User, error) {
 		for user := range k.Store.List(auth.KindPasskey) {
@@ -271,11 +284,11 @@ func (k Keys) Enter(ctx context.Context, origin, ticket, answer string) (auth.Se
 	if err := use(ctx); err != nil {
 		return auth.Session{}, err
 	}
-	if at := slices.IndexFunc(h.Keys, func(x key) bool { return bytes.Equal(x.Credential.ID, proven.ID) }); at >= 0 && h.Keys[at].Credential.Authenticator.SignCount != proven.Authenticator.SignCount {
-		h.Keys[at].Credential = *proven // a copy of the device would count on its own
+	if at := slices.IndexFunc(h.Keys, func(x storedPasskey) bool { return bytes.Equal(x.Credential.ID, proven.ID) }); at >= 0 && h.Keys[at].Credential.Authenticator.SignCount != proven.Authenticator.SignCount {
+		h.Keys[at].Credential = *proven // store the signature counter, which exposes cloned devices
 		if err := k.save(ctx, h, version); err != nil && doc.CodeOf(err) != doc.Conflict {
 			return auth.Session{}, err
 		}
 	}
-	return k.Auth.Renew(ctx, h.name)
+	return k.Auth.OpenSession(ctx, h.name)
 }

@@ -1,5 +1,5 @@
-// Package answers says what the answers of an S3 server mean: which of them come from
-// another, and what is to be done about an error. It sends nothing by itself.
+// Package answers classifies the responses of S3 servers: it detects responses that come from a proxy, and
+// translates errors into coded errors that tell the operator what to do. It sends no requests of its own.
 package answers
 
 import (
@@ -18,21 +18,22 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Codes of S3 that the client has no names for.
+// S3 error codes for which the MinIO client has no constants.
 const (
-	conflictAtOnce = "ConditionalRequestConflict" // two wrote under one key at the same time
-	expiredToken   = "ExpiredToken"
-	movedAway      = "PermanentRedirect" // to another region
+	codeWriteConflict     = "ConditionalRequestConflict" // concurrent writes to one key
+	codeExpiredToken      = "ExpiredToken"
+	codePermanentRedirect = "PermanentRedirect" // the bucket is in another region
 )
 
-// Server is who answers, as the configuration names it. Its errors are coded, and
-// tell the operator which line of the configuration to look at.
+// Server identifies a configured S3 server in error messages. Its methods return coded errors that name the
+// configuration key to check.
 type Server struct {
 	Endpoint, Bucket, Region string
 	KeyID                    string
 }
 
-// Of gives the coded error of err about key; nil stays nil.
+// Of converts err, from an operation on key, into a *doc.Error with advice for the operator. It returns nil,
+// cancellation and already coded errors unchanged.
 func (e Server) Of(key string, err error) error {
 	var coded *doc.Error
 	if err == nil || errors.As(err, &coded) || errors.Is(err, context.Canceled) {
@@ -40,7 +41,7 @@ func (e Server) Of(key string, err error) error {
 	}
 	var resp minio.ErrorResponse
 	if errors.As(err, &resp) {
-		return e.answered(key, resp, err)
+		return e.translateResponse(key, resp, err)
 	}
 	var unknown x509.UnknownAuthorityError
 	var wrongHost x509.HostnameError
@@ -60,13 +61,13 @@ func (e Server) Of(key string, err error) error {
 	var netErr net.Error
 	var urlErr *url.Error
 	if errors.As(err, &netErr) || errors.As(err, &urlErr) || errors.Is(err, context.DeadlineExceeded) {
-		return e.Gone(err)
+		return e.Unreachable(err)
 	}
 	return fmt.Errorf("object store: %w", err)
 }
 
-// answered is Of for an answer of the server.
-func (e Server) answered(key string, resp minio.ErrorResponse, err error) error {
+// translateResponse converts an S3 error response into a *doc.Error, by its error code or else its HTTP status.
+func (e Server) translateResponse(key string, resp minio.ErrorResponse, err error) error {
 	coded := func(code doc.Code, format string, args ...any) error {
 		return &doc.Error{Code: code, Message: fmt.Sprintf(format, args...), Err: err}
 	}
@@ -83,18 +84,18 @@ func (e Server) answered(key string, resp minio.ErrorResponse, err error) error 
 		return coded(doc.Unavailable, "the object store at %s denies key id %q access to bucket %q: check blob.s3.access_key, blob.s3.secret_key and the key's policy (it needs to get, put, delete and list)", e.Endpoint, e.KeyID, e.Bucket)
 	case minio.RequestTimeTooSkewed:
 		return coded(doc.Unavailable, "the clocks of this machine and of the object store at %s differ too much: set them", e.Endpoint)
-	case minio.AuthorizationHeaderMalformed, minio.InvalidRegion, movedAway:
+	case minio.AuthorizationHeaderMalformed, minio.InvalidRegion, codePermanentRedirect:
 		return coded(doc.Unavailable, "the object store at %s expects another region than %q: check blob.s3.region", e.Endpoint, e.Region)
-	case conflictAtOnce:
+	case codeWriteConflict:
 		return coded(doc.Unavailable, "the object store at %s is writing %s for somebody else: repeat it", e.Endpoint, key)
-	case expiredToken:
+	case codeExpiredToken:
 		return coded(doc.Unavailable, "the key id %q of the object store at %s has expired: set a new blob.s3.access_key and blob.s3.secret_key", e.KeyID, e.Endpoint)
 	case "QuotaExceeded", "XMinioAdminBucketQuotaExceeded", "XMinioStorageFull", "InsufficientStorage":
 		return coded(doc.Full, "no room left in bucket %q of the object store at %s; nothing was kept", e.Bucket, e.Endpoint)
 	}
 	switch {
 	case resp.StatusCode == http.StatusInsufficientStorage,
-		// MinIO whose disk fills up under a write has no better code for it.
+		// MinIO reports a disk that fills up during a write only as an internal error.
 		resp.Code == minio.InternalError && strings.Contains(resp.Message, "no space left on device"):
 		return coded(doc.Full, "no room left in bucket %q of the object store at %s; nothing was kept", e.Bucket, e.Endpoint)
 	case resp.StatusCode == 404 && key != "":
@@ -104,29 +105,30 @@ func (e Server) answered(key string, resp minio.ErrorResponse, err error) error 
 	case resp.StatusCode >= 500, resp.StatusCode == 429, resp.StatusCode == 408:
 		return coded(doc.Unavailable, "the object store at %s cannot serve right now (%s): repeat later, and look into its log if that stays", e.Endpoint, resp.Code)
 	case resp.StatusCode == 0:
-		return e.Gone(err)
+		return e.Unreachable(err)
 	}
 	return coded(doc.Unavailable, "the object store at %s answers %q, which says nothing to Recto: look into its log", e.Endpoint, strings.TrimSpace(resp.Code+" "+resp.Message))
 }
 
-// Google says whether a server is Google's, which keeps for some days what is removed.
-func Google(endpoint string) bool {
+// IsGoogle reports whether endpoint is Google Cloud Storage, which retains deleted objects for some days.
+func IsGoogle(endpoint string) bool {
 	host, _, _ := strings.Cut(endpoint, ":")
 	return strings.HasSuffix(host, ".googleapis.com")
 }
 
-// AtOnce says whether err is the answer to one of two who wrote under a key at the same
-// time, who may try again.
-func AtOnce(err error) bool { return minio.ToErrorResponse(err).Code == conflictAtOnce }
+// IsWriteConflict reports whether err was caused by a concurrent write to the same key. The write may be retried.
+func IsWriteConflict(err error) bool { return minio.ToErrorResponse(err).Code == codeWriteConflict }
 
-// Unconditional says whether err is that of a server which knows no condition for a write.
-func Unconditional(err error) bool {
+// IsNotImplemented reports whether err is a NotImplemented response, as sent by servers that do not support
+// conditional writes.
+func IsNotImplemented(err error) bool {
 	resp := minio.ToErrorResponse(err)
 	return resp.Code == minio.NotImplemented || resp.StatusCode == http.StatusNotImplemented
 }
 
-// Silent says whether err is an error without its reason: a HEAD has no body.
-func Silent(err error) bool {
+// LacksDetail reports whether err has a status (301, 400 or 403) whose cause is given only in the response body,
+// which a HEAD response does not have.
+func LacksDetail(err error) bool {
 	switch minio.ToErrorResponse(err).StatusCode {
 	case http.StatusBadRequest, http.StatusForbidden, http.StatusMovedPermanently:
 		return true
@@ -134,13 +136,13 @@ func Silent(err error) bool {
 	return false
 }
 
-// Gone says that nobody answers.
-func (e Server) Gone(err error) error {
+// Unreachable wraps err in an Unavailable error stating that the server does not respond.
+func (e Server) Unreachable(err error) error {
 	return &doc.Error{Code: doc.Unavailable, Err: err,
 		Message: fmt.Sprintf("the object store at %s does not answer: check that it runs, blob.s3.endpoint, and whether blob.s3.plain_http fits", e.Endpoint)}
 }
 
-// NoBucket says that the bucket is not there.
+// NoBucket wraps err in an Unavailable error stating that the bucket does not exist.
 func (e Server) NoBucket(err error) error {
 	return &doc.Error{Code: doc.Unavailable, Err: err,
 		Message: fmt.Sprintf("bucket %q is missing on the object store at %s: make it, or set blob.s3.create", e.Bucket, e.Endpoint)}

@@ -16,25 +16,26 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Bounds of one conversation with the server. A dead one must be found out
-// before the sender gives up, and what is missed now is repeated by its caller.
+// Timeouts for one request. A dead server must be detected before the uploading client gives up; the caller
+// retries a request that times out.
 const (
 	dialTimeout = 5 * time.Second
-	headTimeout = 30 * time.Second // from the end of a request to the answer's header
+	headTimeout = 30 * time.Second // from the end of the request to the response header
 )
 
-// Transport is Direct that looks at who answers. A proxy whose server is away answers 404 for whatever is asked;
-// that is told as 502, for it says nothing of the object.
+// Transport returns a BaseTransport wrapped by WrapTransport. A proxy whose upstream server is down may answer
+// every request with 404; the transport reports that as 502, because it does not mean that the object is missing.
 func Transport(plainHTTP bool, caFile string) (http.RoundTripper, error) {
-	tr, err := Direct(plainHTTP, caFile)
+	tr, err := BaseTransport(plainHTTP, caFile)
 	if err != nil {
 		return nil, err
 	}
-	return Through(tr), nil
+	return WrapTransport(tr), nil
 }
 
-// Direct reaches a server, which may have a certificate of an authority in caFile.
-func Direct(plainHTTP bool, caFile string) (*http.Transport, error) {
+// BaseTransport returns an HTTP transport with the timeouts for an object store. It trusts the certificates in
+// caFile, if set, in addition to those of the system.
+func BaseTransport(plainHTTP bool, caFile string) (*http.Transport, error) {
 	tr, err := minio.DefaultTransport(!plainHTTP)
 	if err != nil {
 		return nil, err
@@ -62,13 +63,15 @@ func Direct(plainHTTP bool, caFile string) (*http.Transport, error) {
 	return tr, nil
 }
 
-// Through has next reach the server, and looks at who answers as Transport does.
-func Through(next http.RoundTripper) http.RoundTripper { return through{next} }
+// WrapTransport wraps next so that a 404 response that does not come from an S3 server becomes a 502, and so that
+// WithVersionedFlag works.
+func WrapTransport(next http.RoundTripper) http.RoundTripper { return inspectingTransport{next} }
 
-type through struct{ next http.RoundTripper }
+// inspectingTransport is the http.RoundTripper that WrapTransport returns.
+type inspectingTransport struct{ next http.RoundTripper }
 
 // RoundTrip implements http.RoundTripper.
-func (t through) RoundTrip(r *http.Request) (*http.Response, error) {
+func (t inspectingTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	resp, err := t.next.RoundTrip(r)
 	if err != nil {
 		return nil, err
@@ -76,14 +79,14 @@ func (t through) RoundTrip(r *http.Request) (*http.Response, error) {
 	if resp.StatusCode == http.StatusNotFound && !fromS3(resp.Header) {
 		resp.StatusCode, resp.Status = http.StatusBadGateway, "502 a proxy answers 404 for the object store"
 	}
-	if kept, ok := r.Context().Value(keeps{}).(*bool); ok {
+	if kept, ok := r.Context().Value(versionedFlagKey{}).(*bool); ok {
 		*kept = resp.Header.Get("X-Amz-Version-Id") != "" || resp.Header.Get("X-Amz-Delete-Marker") == "true"
 	}
 	return resp, nil
 }
 
-// fromS3 says whether an error comes from a server that speaks S3: it has headers of
-// the protocol, or a body in its language, whose kind a HEAD names too.
+// fromS3 reports whether an error response comes from an S3 server: it has X-Amz- headers or an XML content type,
+// which HEAD responses also declare.
 func fromS3(h http.Header) bool {
 	for name := range h {
 		if strings.HasPrefix(name, "X-Amz-") {
@@ -93,10 +96,11 @@ func fromS3(h http.Header) bool {
 	return strings.Contains(h.Get("Content-Type"), "xml")
 }
 
-type keeps struct{}
+// versionedFlagKey is the context key of the flag passed to WithVersionedFlag.
+type versionedFlagKey struct{}
 
-// Keeps notes in kept whether the answer to a request of the context it gives says that
-// the bucket keeps versions of the object.
-func Keeps(ctx context.Context, kept *bool) context.Context {
-	return context.WithValue(ctx, keeps{}, kept)
+// WithVersionedFlag returns a context whose requests set *kept to whether the response shows that the bucket keeps
+// versions of the object.
+func WithVersionedFlag(ctx context.Context, kept *bool) context.Context {
+	return context.WithValue(ctx, versionedFlagKey{}, kept)
 }

@@ -1,4 +1,4 @@
-// Package azure keeps objects in a container of Azure Blob Storage, with all that blob.Store guarantees.
+// Package azure implements blob.Store, with all its guarantees, on a container of Azure Blob Storage.
 package azure
 
 import (
@@ -25,21 +25,21 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Config says where a container is and who asks for it.
+// Config holds the address of a container and the credentials for it.
 type Config struct {
 	URL    string // https://ACCOUNT.blob.core.windows.net/CONTAINER/PREFIX
-	Key    string // of the account, or a shared access signature
+	Key    string // account key or shared access signature
 	CAFile string // PEM certificates to trust besides the system's; empty: none
-	Create bool   // make the container when it is missing
-	Spool  string // folder of this machine for bytes on their way
+	Create bool   // create the container if it is missing
+	Spool  string // local directory for temporary files
 }
 
 const (
-	tries    = 3
-	partSize = 16 << 20
+	maxAttempts = 3
+	partSize    = 16 << 20
 )
 
-// Store is a blob.Bucket in a container.
+// Store implements blob.Bucket on an Azure Blob Storage container.
 type Store struct {
 	c                    *container.Client
 	host, container, pre string
@@ -48,7 +48,7 @@ type Store struct {
 
 var _ blob.Bucket = (*Store)(nil)
 
-// New makes the store without asking the server anything.
+// New returns a Store for cfg without contacting the server.
 func New(cfg Config) (*Store, error) {
 	u, err := url.Parse(cfg.URL)
 	if err != nil || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Scheme != "https" && u.Scheme != "http" {
@@ -71,20 +71,22 @@ func New(cfg Config) (*Store, error) {
 	if err := durable.MkdirAll(cfg.Spool); err != nil {
 		return nil, fmt.Errorf("blob store azure: make spool folder: %w", err)
 	}
-	s.c, err = client(at+s.container, account, cfg)
+	s.c, err = newContainerClient(at+s.container, account, cfg)
 	return s, err
 }
 
-func client(at, account string, cfg Config) (*container.Client, error) {
+// newContainerClient returns an Azure client for the container at URL at. It authenticates with cfg.Key, which is
+// a shared access signature or an account key.
+func newContainerClient(at, account string, cfg Config) (*container.Client, error) {
 	plain := strings.HasPrefix(at, "http:")
-	transport, err := answers.Direct(plain, cfg.CAFile)
+	transport, err := answers.BaseTransport(plain, cfg.CAFile)
 	if err != nil {
 		return nil, fmt.Errorf("blob store azure: %w", err)
 	}
 	o := &container.ClientOptions{ClientOptions: azcore.ClientOptions{
 		Transport: &http.Client{Transport: transport}, Telemetry: policy.TelemetryOptions{Disabled: true},
-		Retry:                           policy.RetryOptions{MaxRetries: tries - 1, RetryDelay: 200 * time.Millisecond, MaxRetryDelay: 2 * time.Second},
-		InsecureAllowCredentialWithHTTP: plain, // as the admin wrote it
+		Retry:                           policy.RetryOptions{MaxRetries: maxAttempts - 1, RetryDelay: 200 * time.Millisecond, MaxRetryDelay: 2 * time.Second},
+		InsecureAllowCredentialWithHTTP: plain, // the admin configured an http URL
 	}}
 	if token := strings.TrimPrefix(cfg.Key, "?"); strings.Contains(token, "sig=") {
 		return container.NewClientWithNoCredential(at+"?"+token, o)
@@ -104,10 +106,10 @@ func (s *Store) Prepare(ctx context.Context) error {
 	_, err := s.c.GetProperties(ctx, nil)
 	if bloberror.HasCode(err, bloberror.ContainerNotFound) && s.cfg.Create {
 		if _, err = s.c.Create(ctx, nil); bloberror.HasCode(err, bloberror.ContainerAlreadyExists) {
-			err = nil // another member was first
+			err = nil // another node created it first
 		}
 	}
-	return s.coded("", err)
+	return s.translateError("", err)
 }
 
 // Ingest implements blob.Store.
@@ -115,7 +117,7 @@ func (s *Store) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sha2
 	return blob.IngestInto(ctx, s, r, limit)
 }
 
-// Keep implements blob.Bucket. A blob is there only when all its parts are.
+// Keep implements blob.Bucket. The blob becomes visible only when all its blocks are uploaded.
 func (s *Store) Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderAt, size int64, moved func()) (existed bool, err error) {
 	key := blob.OriginalKey(sum)
 	if info, err := s.Stat(ctx, key); err == nil && info.Size == size {
@@ -124,15 +126,15 @@ func (s *Store) Keep(ctx context.Context, sum [sha256.Size]byte, body io.ReaderA
 		return false, err
 	}
 	upload := func(checked azblob.TransferValidationType) error {
-		_, err := s.c.NewBlockBlobClient(s.pre+key).UploadStream(ctx, moving{io.NewSectionReader(body, 0, size), moved}, &blockblob.UploadStreamOptions{
+		_, err := s.c.NewBlockBlobClient(s.pre+key).UploadStream(ctx, progressReader{io.NewSectionReader(body, 0, size), moved}, &blockblob.UploadStreamOptions{
 			BlockSize: partSize, TransactionalValidation: checked,
 		})
 		return err
 	}
-	if err = upload(azblob.TransferValidationTypeComputeCRC64()); bloberror.HasCode(err, "FeatureNotSupported") { // by an emulator, of parts
+	if err = upload(azblob.TransferValidationTypeComputeCRC64()); bloberror.HasCode(err, "FeatureNotSupported") { // emulators do not support CRC64 for blocks
 		err = upload(nil)
 	}
-	return false, s.coded(key, err)
+	return false, s.translateError(key, err)
 }
 
 // Put implements blob.Store.
@@ -142,19 +144,21 @@ func (s *Store) Put(ctx context.Context, key string, r io.Reader, size int64) er
 
 // PutBytes implements blob.Bucket.
 func (s *Store) PutBytes(ctx context.Context, key string, body []byte, moved func()) error {
-	err := s.write(ctx, key, body, moved, &azblob.AccessConditions{ModifiedAccessConditions: &azblob.ModifiedAccessConditions{IfNoneMatch: new(azcore.ETagAny)}})
+	err := s.uploadBytes(ctx, key, body, moved, &azblob.AccessConditions{ModifiedAccessConditions: &azblob.ModifiedAccessConditions{IfNoneMatch: new(azcore.ETagAny)}})
 	if bloberror.HasCode(err, bloberror.BlobAlreadyExists, bloberror.ConditionNotMet) {
-		if _, err = blob.Same(ctx, s, key, body); errors.Is(err, blob.ErrDamaged) { // and these bytes are those of the key
-			err = s.write(ctx, key, body, moved, nil)
+		if _, err = blob.MatchesExisting(ctx, s, key, body); errors.Is(err, blob.ErrDamaged) { // body matches the key, so it repairs the object
+			err = s.uploadBytes(ctx, key, body, moved, nil)
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("put %s: %w", key, s.coded(key, err))
+		return fmt.Errorf("put %s: %w", key, s.translateError(key, err))
 	}
 	return nil
 }
 
-func (s *Store) write(ctx context.Context, key string, body []byte, moved func(), only *azblob.AccessConditions) error {
+// uploadBytes uploads body under key with a CRC64 check, subject to the access conditions in only, which may be
+// nil.
+func (s *Store) uploadBytes(ctx context.Context, key string, body []byte, moved func(), only *azblob.AccessConditions) error {
 	_, err := s.c.NewBlockBlobClient(s.pre+key).UploadBuffer(ctx, body, &blockblob.UploadBufferOptions{
 		AccessConditions: only, Progress: func(int64) { moved() }, TransactionalValidation: azblob.TransferValidationTypeComputeCRC64(),
 	})
@@ -173,11 +177,11 @@ func (s *Store) Fetch(ctx context.Context, key string, moved func()) (blob.File,
 	}
 	res, err := s.c.NewBlobClient(s.pre+key).DownloadStream(ctx, nil)
 	if err != nil {
-		return nil, s.coded(key, err)
+		return nil, s.translateError(key, err)
 	}
 	body := res.NewRetryReader(ctx, nil)
 	defer body.Close()
-	return blob.Land(s.cfg.Spool, key, body, moved, func(err error) error { return s.coded(key, err) })
+	return blob.DownloadToSpool(s.cfg.Spool, key, body, moved, func(err error) error { return s.translateError(key, err) })
 }
 
 // Stat implements blob.Store.
@@ -187,12 +191,13 @@ func (s *Store) Stat(ctx context.Context, key string) (blob.Info, error) {
 	}
 	p, err := s.c.NewBlobClient(s.pre+key).GetProperties(ctx, nil)
 	if err != nil {
-		return blob.Info{}, s.coded(key, err)
+		return blob.Info{}, s.translateError(key, err)
 	}
-	return info(key, p.ContentLength, p.LastModified), nil
+	return newInfo(key, p.ContentLength, p.LastModified), nil
 }
 
-func info(key string, size *int64, at *time.Time) blob.Info {
+// newInfo builds a blob.Info from Azure's optional size and modification time.
+func newInfo(key string, size *int64, at *time.Time) blob.Info {
 	i := blob.Info{Key: key}
 	if size != nil {
 		i.Size = *size
@@ -203,15 +208,15 @@ func info(key string, size *int64, at *time.Time) blob.Info {
 	return i
 }
 
-// Delete implements blob.Store. Earlier versions that a container keeps only its owner can remove: as long as there are some,
-// the object is not erased.
+// Delete implements blob.Store. Only the container's owner can remove earlier versions of a blob, so Delete
+// returns Forbidden as long as any remain.
 func (s *Store) Delete(ctx context.Context, key string) error {
 	if err := blob.CheckKey(key); err != nil {
 		return err
 	}
 	whole := s.pre + key
 	_, err := s.c.NewBlobClient(whole).Delete(ctx, nil)
-	if err = s.coded(key, err); err != nil && doc.CodeOf(err) != doc.NotFound {
+	if err = s.translateError(key, err); err != nil && doc.CodeOf(err) != doc.NotFound {
 		return err
 	}
 	if blob.IsProbe(key) {
@@ -219,9 +224,9 @@ func (s *Store) Delete(ctx context.Context, key string) error {
 	}
 	left, err := s.c.NewListBlobsFlatPager(&container.ListBlobsFlatOptions{Prefix: &whole, Include: container.ListBlobsInclude{Versions: true}}).NextPage(ctx)
 	if err != nil {
-		return fmt.Errorf("look for earlier versions: %w", s.coded("", err))
+		return fmt.Errorf("look for earlier versions: %w", s.translateError("", err))
 	}
-	for _, b := range left.Segment.BlobItems { // the name itself comes before those that go on
+	for _, b := range left.Segment.BlobItems { // the exact name sorts before longer names
 		if b.Name != nil && *b.Name == whole && b.VersionID != nil {
 			return doc.Errorf(doc.Forbidden, "container %s keeps earlier versions of %s: remove them at Azure, and switch versioning off", s.container, whole)
 		}
@@ -239,7 +244,7 @@ func (s *Store) List(ctx context.Context, prefix, after string, fn func(blob.Inf
 	for pager := s.c.NewListBlobsFlatPager(options); pager.More(); {
 		page, err := pager.NextPage(ctx)
 		if err != nil {
-			return fmt.Errorf("list objects: %w", s.coded("", err))
+			return fmt.Errorf("list objects: %w", s.translateError("", err))
 		}
 		for _, b := range page.Segment.BlobItems {
 			if b.Name == nil || b.Properties == nil || isFolder(b) {
@@ -249,7 +254,7 @@ func (s *Store) List(ctx context.Context, prefix, after string, fn func(blob.Inf
 			if key <= after || blob.CheckKey(key) != nil {
 				continue
 			}
-			if err := fn(info(key, b.Properties.ContentLength, b.Properties.LastModified)); errors.Is(err, blob.Stop) {
+			if err := fn(newInfo(key, b.Properties.ContentLength, b.Properties.LastModified)); errors.Is(err, blob.Stop) {
 				return nil
 			} else if err != nil {
 				return err
@@ -270,14 +275,14 @@ func isFolder(b *container.BlobItem) bool {
 	return b.Properties.ResourceType != nil && *b.Properties.ResourceType == "directory"
 }
 
-// moving calls moved whenever bytes went.
-type moving struct {
+// progressReader is an io.Reader that calls moved after each read.
+type progressReader struct {
 	r     io.Reader
 	moved func()
 }
 
 // Read implements io.Reader.
-func (m moving) Read(b []byte) (int, error) {
+func (m progressReader) Read(b []byte) (int, error) {
 	defer m.moved()
 	return m.r.Read(b)
 }

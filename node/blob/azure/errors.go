@@ -17,13 +17,14 @@ import (
 func (s *Store) Gone(err error) error {
 	var u *url.Error
 	if errors.As(err, &u) {
-		err = u.Err // the address may have a signature
+		err = u.Err // the URL may contain a signature
 	}
 	return &doc.Error{Code: doc.Unavailable, Err: err, Message: fmt.Sprintf("the object store at %s does not answer: check the network, and blob.azure.url", s.host)}
 }
 
-// coded gives the coded error of err about key; nil stays nil.
-func (s *Store) coded(key string, err error) error {
+// translateError converts err, from an operation on key, into a *doc.Error with advice for the operator. It
+// returns nil, cancellation and already coded errors unchanged.
+func (s *Store) translateError(key string, err error) error {
 	if err == nil || errors.As(err, new(*doc.Error)) || errors.Is(err, context.Canceled) {
 		return err
 	}
@@ -32,7 +33,7 @@ func (s *Store) coded(key string, err error) error {
 		return s.Gone(err)
 	}
 	say := func(code doc.Code, format string, args ...any) error {
-		return &doc.Error{Code: code, Err: errors.New(res.ErrorCode), Message: fmt.Sprintf(format, args...)} // the whole one tells the address
+		return &doc.Error{Code: code, Err: errors.New(res.ErrorCode), Message: fmt.Sprintf(format, args...)} // the full error would reveal the URL
 	}
 	switch code := bloberror.Code(res.ErrorCode); {
 	case code == bloberror.BlobNotFound && key != "":
@@ -43,7 +44,7 @@ func (s *Store) coded(key string, err error) error {
 		return say(doc.Conflict, "container %s locks %s: it can be removed when that ends", s.container, key)
 	case res.StatusCode == http.StatusForbidden, res.StatusCode == http.StatusUnauthorized:
 		return say(doc.Unavailable, "the object store at %s refuses the key (%s): check blob.azure.key and its rights", s.host, res.ErrorCode)
-	case res.ErrorCode == "": // a proxy whose server is away
+	case res.ErrorCode == "": // a proxy whose upstream server is down
 		return s.Gone(err)
 	}
 	return say(doc.Unavailable, "the object store at %s cannot serve right now (%s): repeat later, and look into its log if that stays", s.host, res.ErrorCode)

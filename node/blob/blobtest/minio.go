@@ -17,14 +17,14 @@ import (
 	"github.com/recto-edge/recto/node/blob"
 )
 
-// Who may use the servers of tests, and what bounds every wait.
+// Credentials and start-up timeout of the test servers.
 const (
-	MinioUser   = "recto-test"
-	MinioSecret = "recto-test-secret"
-	Patience    = 60 * time.Second // for a server to start; never waited for when it is quick
+	MinioUser    = "recto-test"
+	MinioSecret  = "recto-test-secret"
+	StartTimeout = 60 * time.Second // upper bound for a server to become ready
 )
 
-// Minio is a MinIO server of a test's own, on loopback.
+// Minio is a MinIO server on the loopback interface that belongs to one test.
 type Minio struct {
 	Addr     string // host:port
 	bin, dir string
@@ -32,13 +32,13 @@ type Minio struct {
 	cmd      *exec.Cmd
 }
 
-// MinioBinary finds the server that "make minio" installs. Where tests must be
-// complete (CI) its absence is a failure.
+// MinioBinary returns the path of the server that "make minio" installs, or of the one in RECTO_MINIO. If it is
+// missing, the test is skipped, or fails in CI.
 func MinioBinary(t *testing.T) string {
 	t.Helper()
 	path := os.Getenv("RECTO_MINIO")
 	if path == "" {
-		path = filepath.Join(root(t), ".cache", "bin", "minio")
+		path = filepath.Join(moduleRoot(t), ".cache", "bin", "minio")
 	}
 	if _, err := os.Stat(path); err != nil {
 		if os.Getenv("CI") == "true" {
@@ -49,8 +49,8 @@ func MinioBinary(t *testing.T) string {
 	return path
 }
 
-// root is the folder of the module that is tested.
-func root(t *testing.T) string {
+// moduleRoot returns the nearest directory, from the working directory upwards, that contains go.mod.
+func moduleRoot(t *testing.T) string {
 	t.Helper()
 	dir, err := os.Getwd()
 	for err == nil {
@@ -66,10 +66,10 @@ func root(t *testing.T) string {
 	return ""
 }
 
-// StartMinio starts a server, which ends with the test.
+// StartMinio starts a MinIO server that is stopped when the test ends.
 func StartMinio(t *testing.T) *Minio { return LaunchMinio(t, MinioBinary(t)) }
 
-// LaunchMinio is StartMinio for a given program and more flags.
+// LaunchMinio is like StartMinio but runs the binary bin with additional flags.
 func LaunchMinio(t *testing.T, bin string, flags ...string) *Minio {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -85,7 +85,7 @@ func LaunchMinio(t *testing.T, bin string, flags ...string) *Minio {
 	return m
 }
 
-// Start runs the server and waits until it says that it is ready.
+// Start starts the server process and waits until its health check passes.
 func (m *Minio) Start(t *testing.T) {
 	t.Helper()
 	m.cmd = exec.Command(m.bin, append([]string{"server", m.dir, "--address", m.Addr, "--quiet"}, m.flags...)...)
@@ -94,9 +94,9 @@ func (m *Minio) Start(t *testing.T) {
 	if err := m.cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), Patience)
+	ctx, cancel := context.WithTimeout(t.Context(), StartTimeout)
 	defer cancel()
-	scheme, client := "http", &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}} // only asks whether it is up
+	scheme, client := "http", &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}} // only a readiness check
 	defer client.CloseIdleConnections()
 	if len(m.flags) > 0 {
 		scheme = "https"
@@ -118,12 +118,12 @@ func (m *Minio) Start(t *testing.T) {
 		select {
 		case <-tick.C:
 		case <-ctx.Done():
-			t.Fatalf("MinIO is not ready after %s: %v", Patience, err)
+			t.Fatalf("MinIO is not ready after %s: %v", StartTimeout, err)
 		}
 	}
 }
 
-// Kill ends the server as a power cut would, and waits until it is gone.
+// Kill kills the server without a clean shutdown and waits for the process to exit.
 func (m *Minio) Kill() {
 	if m.cmd.ProcessState == nil {
 		_ = m.cmd.Process.Kill()
@@ -133,7 +133,7 @@ func (m *Minio) Kill() {
 
 var buckets atomic.Int64
 
-// Config reaches a bucket that no other test uses.
+// Config returns the configuration for a new bucket on m that no other test uses.
 func (m *Minio) Config(t *testing.T) blob.S3Config {
 	return blob.S3Config{
 		Endpoint: m.Addr, Bucket: fmt.Sprintf("recto-%d", buckets.Add(1)), Prefix: "site-a",
@@ -142,7 +142,7 @@ func (m *Minio) Config(t *testing.T) blob.S3Config {
 	}
 }
 
-// OpenS3 makes the store of cfg.
+// OpenS3 returns the S3 store for cfg, failing the test on error.
 func OpenS3(t *testing.T, cfg blob.S3Config) *blob.S3 {
 	t.Helper()
 	s, err := blob.NewS3(cfg)
@@ -152,7 +152,7 @@ func OpenS3(t *testing.T, cfg blob.S3Config) *blob.S3 {
 	return s
 }
 
-// PrepareS3 is OpenS3 with the bucket made.
+// PrepareS3 is like OpenS3 but also creates the bucket.
 func PrepareS3(t *testing.T, cfg blob.S3Config) *blob.S3 {
 	t.Helper()
 	s := OpenS3(t, cfg)
@@ -171,7 +171,7 @@ func WantEmptyDir(t *testing.T, dir string) {
 	}
 }
 
-// WantInText fails the test unless err says all parts, and no secret.
+// WantInText fails the test unless the message of err contains all parts and does not contain MinioSecret.
 func WantInText(t *testing.T, err error, parts ...string) {
 	t.Helper()
 	for _, p := range parts {

@@ -15,21 +15,23 @@ import (
 	"github.com/recto-edge/recto/node/blob"
 )
 
-// FakeS3 is a server that keeps objects and has the habits that a test gives it. It looks
-// at no signature and knows no versions; what needs those is tried on MinIO.
+// FakeS3 is an in-memory S3 server whose behaviour a test can override per request. It checks no signatures and
+// has no versioning; tests that need those use MinIO.
 type FakeS3 struct {
 	mu      sync.Mutex
 	objects map[string][]byte
-	// habit answers a request by itself, or gives false.
-	habit func(w http.ResponseWriter, r *http.Request) bool
+	// intercept, if not nil, may handle a request itself. It reports whether it did.
+	intercept func(w http.ResponseWriter, r *http.Request) bool
 }
 
-// NewFakeS3 makes a server without objects; habit may be nil.
+// NewFakeS3 returns an empty FakeS3. The optional function habit sees each request first and returns true if it
+// has handled the request.
 func NewFakeS3(habit func(w http.ResponseWriter, r *http.Request) bool) *FakeS3 {
-	return &FakeS3{objects: map[string][]byte{}, habit: habit}
+	return &FakeS3{objects: map[string][]byte{}, intercept: habit}
 }
 
-// StartFakeS3 starts a FakeS3, which ends with the test.
+// StartFakeS3 starts a FakeS3 that is stopped when the test ends, and returns the configuration for connecting to
+// it.
 func StartFakeS3(t *testing.T, habit func(w http.ResponseWriter, r *http.Request) bool) blob.S3Config {
 	t.Helper()
 	srv := httptest.NewServer(NewFakeS3(habit))
@@ -40,7 +42,7 @@ func StartFakeS3(t *testing.T, habit func(w http.ResponseWriter, r *http.Request
 
 // ServeHTTP implements http.Handler.
 func (f *FakeS3) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if f.habit != nil && f.habit(w, r) {
+	if f.intercept != nil && f.intercept(w, r) {
 		return
 	}
 	f.mu.Lock()
@@ -50,9 +52,9 @@ func (f *FakeS3) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Last-Modified", "Mon, 23 Nov 2026 08:00:00 GMT")
 	switch {
 	case r.Method == http.MethodPut:
-		got, err := sentBody(r)
+		got, err := readRequestBody(r)
 		if err != nil {
-			SayS3(w, r, http.StatusBadRequest, "IncompleteBody")
+			WriteS3Error(w, r, http.StatusBadRequest, "IncompleteBody")
 			return
 		}
 		f.objects[r.URL.Path] = got
@@ -62,15 +64,16 @@ func (f *FakeS3) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		delete(f.objects, r.URL.Path)
 		w.WriteHeader(http.StatusNoContent)
 	case !there:
-		SayS3(w, r, http.StatusNotFound, "NoSuchKey")
+		WriteS3Error(w, r, http.StatusNotFound, "NoSuchKey")
 	default:
 		w.Header().Set("Content-Length", strconv.Itoa(len(body)))
 		_, _ = w.Write(body)
 	}
 }
 
-// SayS3 answers with an error as S3 does: a HEAD has no body to say it in.
-func SayS3(w http.ResponseWriter, r *http.Request, status int, code string) {
+// WriteS3Error writes an S3 error response with the given status and code. As in S3, the response to a HEAD
+// request has no body.
+func WriteS3Error(w http.ResponseWriter, r *http.Request, status int, code string) {
 	_, _ = io.Copy(io.Discard, r.Body)
 	w.Header().Set("Content-Type", "application/xml")
 	w.Header().Set("X-Amz-Request-Id", "1")
@@ -80,8 +83,8 @@ func SayS3(w http.ResponseWriter, r *http.Request, status int, code string) {
 	}
 }
 
-// sentBody reads a body, which comes in signed chunks over plain HTTP.
-func sentBody(r *http.Request) ([]byte, error) {
+// readRequestBody reads the body of an upload, decoding the signed chunks that clients use over plain HTTP.
+func readRequestBody(r *http.Request) ([]byte, error) {
 	if !strings.HasPrefix(r.Header.Get("X-Amz-Content-Sha256"), "STREAMING") {
 		return io.ReadAll(r.Body)
 	}

@@ -88,7 +88,7 @@ func Open(cfg Config) (*Copies, error) {
 	cfg.ScrubRate = defaulted(cfg.ScrubRate, 8<<20)
 	c := &Copies{cfg: cfg, local: cfg.Local, log: cfg.Logger, peers: map[string]*peer{}}
 	c.ctx, c.stop = context.WithCancel(context.Background())
-	if err := errors.Join(c.openRepair(), c.local.ShareSyncs()); err != nil {
+	if err := errors.Join(c.openRepair(), c.local.EnableGroupCommit()); err != nil {
 		return nil, fmt.Errorf("open copies: %w", err)
 	}
 	c.now.Store(newView(cfg.Self, nil))
@@ -146,13 +146,13 @@ func (c *Copies) Close() error {
 	c.mu.Unlock()
 	c.stop()
 	c.work.Wait()
-	return errors.Join(c.local.Settle(), c.keepWhole())
+	return errors.Join(c.local.FlushJournal(), c.saveProgress())
 }
 
 // keepSettling has objects that came together made durable one by one, when there is time.
 func (c *Copies) keepSettling(ctx context.Context) {
 	for sleep(ctx, settleEvery) == nil {
-		if err := c.local.Settle(); err != nil {
+		if err := c.local.FlushJournal(); err != nil {
 			c.log.Warn("objects stay in the journal for now", "error", err)
 		}
 	}

@@ -10,44 +10,44 @@ import (
 	"github.com/recto-edge/recto/node/blob"
 )
 
-// Extent says how far what a member has is copied to where it belongs. Its zero value knows
-// nothing, and what is not known counts as not copied.
+// Extent is the replication status of the objects on one node. The zero value means unknown, which counts as not
+// replicated.
 type Extent struct {
-	Set    string `json:"set"`    // names the members that shall keep copies, as this one sees them
-	Whole  bool   `json:"whole"`  // all of it is on every member that shall keep it
-	Spare  bool   `json:"spare"`  // all of it is on another member, too: this one may fail
-	Due    int    `json:"due"`    // objects that lack copies or were not compared yet; above 0 unless Whole
+	Set    string `json:"set"`    // identifies the set of replica nodes, as this node sees it
+	Whole  bool   `json:"whole"`  // every object is on every node that should hold it
+	Spare  bool   `json:"spare"`  // every object is also on another node, so this node may fail
+	Due    int    `json:"due"`    // objects that lack replicas or are not yet compared; above 0 unless Whole
 	Bytes  int64  `json:"bytes"`  // of all objects; 0: not counted yet
-	Copied int64  `json:"copied"` // of those whose copies are all there
+	Copied int64  `json:"copied"` // bytes of the fully replicated objects
 
 	// Unconfirmed lists the other members whose objects this member has not yet recorded as
 	// replicated. If one of them fails, this member cannot list objects.
 	Unconfirmed []string `json:"unconfirmed,omitempty"`
 }
 
-// tally is some objects.
-type tally struct {
+// objectTotals is a number of objects and their total size.
+type objectTotals struct {
 	Objects int   `json:"objects"`
 	Bytes   int64 `json:"bytes"`
 }
 
-// spread is what a member knows of the copies of what it has.
-type spread struct {
-	set    string   // the members for which everything was compared; what lacked copies is due
-	spare  []string // the members among whom everything was on two at least, once; what came since is, too
-	all    tally    // that this member has, as counted when the members had changed
-	passed tally    // of these, compared since
+// replicationProgress is what a node has established about the replicas of its objects.
+type replicationProgress struct {
+	set    string       // node set for which all objects were compared; those lacking replicas are due
+	spare  []string     // nodes among which every object had two replicas, as have all newer objects
+	all    objectTotals // objects on this node, counted after the last membership change
+	passed objectTotals // of those, the objects compared since
 }
 
-// Extent says how far what this member has is copied.
+// Extent returns the replication status of this node's objects.
 func (c *Copies) Extent() Extent {
 	v, s := c.now.Load(), &c.repair
 	unconfirmed := c.strangers()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	e := Extent{Set: v.set, Spare: s.spread.among(v), Bytes: s.spread.all.Bytes, Unconfirmed: unconfirmed}
+	e := Extent{Set: v.set, Spare: s.spread.isRedundant(v), Bytes: s.spread.all.Bytes, Unconfirmed: unconfirmed}
 	if len(v.members) == 0 {
-		return e // who the members are is not known yet
+		return e // the membership is not known yet
 	}
 	if len(v.members) == 1 {
 		e.Whole = true
@@ -87,14 +87,15 @@ func (c *Copies) Confirm(id string, reported Extent) error {
 	return nil
 }
 
-// among says whether those that had everything between them all stay. While one leaves, what
-// comes may be on one disk.
-func (s *spread) among(v *view) bool {
+// isRedundant reports whether all nodes among which every object was replicated are to remain members. While one
+// of them is leaving, a new object may be on a single disk.
+func (s *replicationProgress) isRedundant(v *view) bool {
 	return len(s.spare) >= mostSynced && !slices.ContainsFunc(s.spare, func(id string) bool { return !slices.Contains(v.goal, id) })
 }
 
-// count counts what this member has, unless it is known how far that is copied.
-func (c *Copies) count(ctx context.Context, v *view) error {
+// countLocalObjects counts this node's objects and resets the comparison progress. It does nothing if replication
+// was already checked for the node set of v, or if there are no other nodes.
+func (c *Copies) countLocalObjects(ctx context.Context, v *view) error {
 	s := &c.repair
 	s.mu.Lock()
 	known := s.spread.set == v.set
@@ -102,7 +103,7 @@ func (c *Copies) count(ctx context.Context, v *view) error {
 	if known || len(v.others()) == 0 {
 		return nil
 	}
-	var all tally
+	var all objectTotals
 	err := c.local.List(ctx, "", "", func(i blob.Info) error {
 		all.Objects++
 		all.Bytes += i.Size
@@ -110,49 +111,50 @@ func (c *Copies) count(ctx context.Context, v *view) error {
 	})
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.spread.all, s.spread.passed = all, tally{}
+	s.spread.all, s.spread.passed = all, objectTotals{}
 	return err
 }
 
-// pass notes that an object was compared.
-func (s *repairState) pass(size int64) {
+// recordCompared adds an object of the given size to the comparison progress.
+func (s *repairState) recordCompared(size int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.spread.passed.Objects++
 	s.spread.passed.Bytes += size
 }
 
-// Notes of what is known of the copies. The first holds as long as the members are there; the
-// second only from an orderly stop to the next start, since what is due changes all the time.
+// Local files that persist the replication status. spareFile is valid as long as its nodes remain members.
+// wholeFile is valid only from a clean shutdown to the next start, because the set of due objects changes
+// constantly.
 const (
 	spareFile = ".spare"
 	wholeFile = ".whole"
 )
 
-// maxNoted bounds the due objects that are written down.
-const maxNoted = 1000
+// maxSavedDue is the maximum number of due objects with which the status is still saved at shutdown.
+const maxSavedDue = 1000
 
-// noted is how wholeFile looks.
-type noted struct {
+// savedProgress is the JSON content of wholeFile.
+type savedProgress struct {
 	Set string           `json:"set"`
-	All tally            `json:"all"`
+	All objectTotals     `json:"all"`
 	Due map[string]int64 `json:"due"`
 }
 
-// recall reads what was known at the last stop.
-func (c *Copies) recall() error {
+// loadProgress restores the replication status that was saved before the last shutdown, and deletes wholeFile.
+func (c *Copies) loadProgress() error {
 	s := &c.repair
 	raw, err := c.local.ReadNote(spareFile)
 	if err != nil {
 		return err
 	}
 	if raw != nil && json.Unmarshal(raw, &s.spread.spare) != nil {
-		s.spread.spare = nil // found again by the next round
+		s.spread.spare = nil // the next repair round rebuilds it
 	}
 	if raw, err = c.local.ReadNote(wholeFile); err != nil || raw == nil {
 		return err
 	}
-	var n noted
+	var n savedProgress
 	if json.Unmarshal(raw, &n) == nil {
 		s.spread.set, s.spread.all = n.Set, n.All
 		maps.Copy(s.due, n.Due)
@@ -160,15 +162,16 @@ func (c *Copies) recall() error {
 	return c.local.DropNote(wholeFile)
 }
 
-// keepWhole writes down what is known when nothing changes it any more.
-func (c *Copies) keepWhole() error {
+// saveProgress writes the replication status to wholeFile at shutdown, when it can no longer change. It writes
+// nothing if the status is incomplete or too many objects are due.
+func (c *Copies) saveProgress() error {
 	s := &c.repair
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.spread.set == "" || s.spread.set != c.now.Load().set || s.more || len(s.due) > maxNoted {
+	if s.spread.set == "" || s.spread.set != c.now.Load().set || s.more || len(s.due) > maxSavedDue {
 		return nil
 	}
-	raw, err := json.Marshal(noted{s.spread.set, s.spread.all, s.due})
+	raw, err := json.Marshal(savedProgress{s.spread.set, s.spread.all, s.due})
 	if err != nil {
 		return err
 	}

@@ -204,7 +204,7 @@ func TestCopiesDoNotStandInLineForever(t *testing.T) {
 			return nil, errors.New("connection refused")
 		})
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 2*blobtest.Patience)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*blobtest.StartTimeout)
 	defer cancel()
 	var wg sync.WaitGroup
 	put := func(i int) error {
@@ -233,7 +233,7 @@ func TestCopiesDrainedOfADeadMember(t *testing.T) {
 	}
 	f.repair()
 	f.meet() // the others hear that n1 is placed
-	deadline, cancel := context.WithTimeout(t.Context(), blobtest.Patience)
+	deadline, cancel := context.WithTimeout(t.Context(), blobtest.StartTimeout)
 	defer cancel()
 	f.setDown("n1", true)
 	f.leaving["n1"] = true

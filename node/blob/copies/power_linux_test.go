@@ -87,7 +87,7 @@ func TestNothingKeptIsLostWithThePower(t *testing.T) {
 						gone[key] = true
 						mu.Unlock()
 					case 1:
-						if err := files.Settle(); err != nil {
+						if err := files.FlushJournal(); err != nil {
 							t.Error(err)
 						}
 					}

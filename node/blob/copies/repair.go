@@ -57,7 +57,7 @@ func (c *Copies) Repair(ctx context.Context) error {
 	v := c.now.Load()
 	s.begin(c.cfg.Now())
 	r := c.newRound(ctx, v)
-	err := c.count(ctx, v)
+	err := c.countLocalObjects(ctx, v)
 	if err == nil {
 		err = r.due(ctx)
 	}
@@ -261,7 +261,7 @@ func (r *round) one(ctx context.Context, i blob.Info) error {
 		r.c.repair.mended(i.Key)
 	}
 	if !r.force {
-		r.c.repair.pass(i.Size)
+		r.c.repair.recordCompared(i.Size)
 	}
 	if !mine && silent+len(lacking) == 0 && !r.leaving() {
 		r.spare = append(r.spare, spareCopy{blob.Object{Key: i.Key, Size: i.Size, Born: born}, owners})

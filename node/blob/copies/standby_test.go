@@ -34,14 +34,14 @@ func standbys(t *testing.T, f *fleet, cfg blob.S3Config) map[string]*copies.Stan
 // until waits until ok, looking often.
 func until(t *testing.T, what string, ok func() bool) {
 	t.Helper()
-	tick, end := time.NewTicker(20*time.Millisecond), time.NewTimer(blobtest.Patience)
+	tick, end := time.NewTicker(20*time.Millisecond), time.NewTimer(blobtest.StartTimeout)
 	defer tick.Stop()
 	defer end.Stop()
 	for !ok() {
 		select {
 		case <-tick.C:
 		case <-end.C:
-			t.Fatalf("not within %s: %s", blobtest.Patience, what)
+			t.Fatalf("not within %s: %s", blobtest.StartTimeout, what)
 		}
 	}
 }

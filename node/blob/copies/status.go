@@ -45,7 +45,7 @@ type repairState struct {
 	settled  string // the set of members for which a round ended with nothing short
 	leaves   string // the set for which a round of this member, which leaves, ended with something short: all of that is due
 
-	spread spread
+	spread replicationProgress
 
 	running           bool
 	walked, of        int64
@@ -59,7 +59,7 @@ const placedFile = ".placed" // IDs of members that had nothing alone at some ti
 func (c *Copies) openRepair() error {
 	s := &c.repair
 	s.wake, s.due, s.placedBy, s.whole = make(chan struct{}, 1), map[string]int64{}, map[string]bool{}, true
-	if err := c.recall(); err != nil {
+	if err := c.loadProgress(); err != nil {
 		return fmt.Errorf("read how far objects are copied: %w", err)
 	}
 	raw, err := c.local.ReadNote(placedFile)
@@ -125,7 +125,7 @@ func (c *Copies) membersChanged(v *view, set, back bool) {
 	if set {
 		s.whole = true
 		if s.spread.set != v.set {
-			s.spread.set, s.spread.all, s.spread.passed = "", tally{}, tally{}
+			s.spread.set, s.spread.all, s.spread.passed = "", objectTotals{}, objectTotals{}
 		}
 	}
 	if back && s.spread.set != v.set { // some could not be compared without it
@@ -345,7 +345,7 @@ func (c *Copies) Status() Status {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return Status{
-		Set: v.set, Settled: s.settled == v.set && !s.whole, Placed: s.spread.among(v),
+		Set: v.set, Settled: s.settled == v.set && !s.whole, Placed: s.spread.isRedundant(v),
 		Due: len(s.due), Walked: s.walked, Of: s.of, Running: s.running, Started: s.started, Finished: s.finished,
 		Trouble: s.trouble, Sent: s.sent, Dropped: s.dropped,
 		Checked: c.scrub.checked.Load(), Healed: c.scrub.healed.Load(), Damaged: aside, Scrubbed: c.scrub.last(),

@@ -1,5 +1,5 @@
-// Package lately writes down the keys of objects as they come, a file a day. What came
-// lately is asked for each night, of a store with millions of objects.
+// Package lately maintains an index of recently stored object keys, with one file per day. It lets nightly jobs
+// find the new objects without listing a store that has millions.
 package lately
 
 import (
@@ -18,23 +18,23 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 )
 
-const kept = 40 // days
+const keptDays = 40
 
-// Book is the files of a store. The first one has no complete day before it.
-type Book struct {
+// Index is the set of daily key files of one store. The day of the oldest file counts as incomplete.
+type Index struct {
 	Dir   string
 	FS    durable.FS
 	Valid func(key string) error
 
 	mu   sync.Mutex
-	day  string // of file
+	day  string // date of the open file
 	file durable.DataFile
 	end  int64
 }
 
-// Since gives the keys of all objects that came since then, and some that came earlier that
-// day. It is not complete when not all of that time was written down.
-func (b *Book) Since(then time.Time) (keys []string, complete bool, err error) {
+// Since returns the sorted keys of all objects stored since then, and some stored earlier on that day. If the
+// index does not cover the whole period, it returns no keys and complete is false.
+func (b *Index) Since(then time.Time) (keys []string, complete bool, err error) {
 	days, err := os.ReadDir(b.Dir) // in order
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, false, nil
@@ -51,14 +51,15 @@ func (b *Book) Since(then time.Time) (keys []string, complete bool, err error) {
 		if day.Name() < from {
 			continue
 		}
-		if err := b.readLines(filepath.Join(b.Dir, day.Name()), func(key string) { found[key] = true }); err != nil {
+		if err := b.readKeys(filepath.Join(b.Dir, day.Name()), func(key string) { found[key] = true }); err != nil {
 			return nil, false, fmt.Errorf("read what came lately: %w", err)
 		}
 	}
 	return slices.Sorted(maps.Keys(found)), true, nil
 }
 
-func (b *Book) readLines(path string, fn func(string)) error {
+// readKeys calls fn for each valid key in the daily file at path.
+func (b *Index) readKeys(path string, fn func(string)) error {
 	f, err := os.Open(path)
 	if err != nil {
 		return err
@@ -73,14 +74,13 @@ func (b *Book) readLines(path string, fn func(string)) error {
 	return lines.Err()
 }
 
-// Came writes down the key of an object that is about to be there. With sync, it is on the
-// disk when Came returns; else whoever syncs
-// the whole file system sees to it.
-func (b *Book) Came(key string, sync bool) error {
+// Came appends the key of an object that is about to be stored. If sync is set, the key is durable when Add
+// returns; otherwise it becomes durable with the next sync of the whole file system.
+func (b *Index) Came(key string, sync bool) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if today := time.Now().UTC().Format(time.DateOnly); today != b.day {
-		if err := b.begin(today); err != nil {
+		if err := b.rotate(today); err != nil {
 			return fmt.Errorf("write down what comes: %w", err)
 		}
 	}
@@ -96,8 +96,8 @@ func (b *Book) Came(key string, sync bool) error {
 	return nil
 }
 
-// begin begins the file of a day, and removes those that nobody will ask for.
-func (b *Book) begin(day string) error {
+// rotate opens the file for day and deletes the oldest files beyond keptDays.
+func (b *Index) rotate(day string) error {
 	dir := b.Dir
 	if err := (durable.Store{FS: b.FS}).MkdirAll(dir); err != nil {
 		return err
@@ -119,7 +119,7 @@ func (b *Book) begin(day string) error {
 	b.day, b.file, b.end = day, f, info.Size()
 	days, readErr := os.ReadDir(dir)
 	err = errors.Join(err, readErr)
-	for _, old := range days[:max(0, len(days)-kept)] {
+	for _, old := range days[:max(0, len(days)-keptDays)] {
 		err = errors.Join(err, b.FS.Remove(filepath.Join(dir, old.Name())))
 	}
 	return err

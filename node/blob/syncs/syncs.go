@@ -1,6 +1,6 @@
-// Package syncs lets small files of a store share the syncs that make them durable. A file
-// goes into a journal first, which is synced once for all that come together, and then
-// without a sync to its place. What a power cut left in the journal is put there later.
+// Package syncs implements group commit for the small files of a store. A file is first appended to a write-ahead
+// journal, which is synced once for all concurrent writes, and then moved to its final path without a sync. After
+// a power failure, the journal is replayed.
 package syncs
 
 import (
@@ -19,32 +19,32 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 )
 
-// maxSize is how large a file may be to go through the journal, where its bytes are written
-// once more. For a larger one the syncs of its own matter less.
+// maxSize is the size limit for files that go through the journal, which writes their bytes twice. For larger
+// files the cost of separate syncs matters less.
 const maxSize = 256 << 10
 
-// Config is the store whose files these are.
+// Config describes the store that a Journal serves.
 type Config struct {
 	Dir    string // of the journal
-	Temp   string // for files that are not finished
+	Temp   string // directory for incomplete files
 	FS     durable.FS
 	Path   func(key string) string
-	Came   func(key string) error                       // told before the file is there
-	Wanted func(key string, of time.Time) (bool, error) // whether a file of then may come back
+	Came   func(key string) error                       // called before a file is put in place
+	Wanted func(key string, of time.Time) (bool, error) // reports whether a file written at that time may be restored
 }
 
-// Journal is the journal of a store. Its zero value shares nothing.
+// Journal is the write-ahead journal of a store. The zero value is a disabled journal.
 type Journal struct {
 	cfg     Config
 	journal *durable.Journal
 
 	mu    sync.Mutex
-	keys  map[string]uint64 // that the journal may hold, and the number of each entry
-	added uint64            // the last number
+	keys  map[string]uint64 // keys that may be in the journal, with their sequence numbers
+	added uint64            // last sequence number
 }
 
-// Open opens the journal and puts in place what a power cut left in it. Where the system
-// cannot sync everything at once, files have syncs of their own.
+// Open opens the journal and replays the entries left by a crash. If the system cannot sync a whole file system at
+// once, the journal stays disabled and files are synced individually.
 func (j *Journal) Open(cfg Config) error {
 	j.cfg = cfg
 	opened, err := durable.OpenJournal(cfg.Dir, cfg.FS, j.replay)
@@ -55,7 +55,7 @@ func (j *Journal) Open(cfg Config) error {
 	return err
 }
 
-// Recover is Open for a store that goes on without a journal.
+// Recover replays and closes any leftover journal, for a store that runs without one.
 func Recover(cfg Config) error {
 	left, err := filepath.Glob(filepath.Join(cfg.Dir, "*"))
 	if err != nil || !slices.ContainsFunc(left, func(path string) bool {
@@ -71,54 +71,54 @@ func Recover(cfg Config) error {
 	return j.journal.Close()
 }
 
-// On says whether files share syncs.
+// On reports whether the journal is in use.
 func (j *Journal) On() bool { return j.journal != nil }
 
-// Commit makes a small file durable under its key. It says whether it did: if not, p is as
-// it was.
+// Commit makes the small file p durable under key through the journal, and reports whether it handled p. If it
+// returns false, p is unchanged and the caller must commit it directly.
 func (j *Journal) Commit(p *durable.Pending, key string) (bool, error) {
 	if j.journal == nil {
 		return false, nil
 	}
-	entry, err := entryOf(p, key)
+	entry, err := encodeEntry(p, key)
 	if entry == nil || err != nil {
 		return false, err
 	}
 	placed := false
 	err = j.journal.Add(entry, func() error {
 		placed = true
-		j.holds(key) // only now: Settle takes the number, and then waits for who is here
-		return j.place(p, key)
+		j.trackKey(key) // not earlier: Flush reads the number, then waits for running callbacks
+		return j.placeFile(p, key)
 	})
 	if err != nil && !placed {
-		j.holds(key)      // perhaps
-		return false, nil // the journal cannot be written: why not, the usual way says
+		j.trackKey(key)   // the entry may have been written
+		return false, nil // the direct write will report the cause
 	}
 	return true, err
 }
 
-// holds notes that the journal may hold the file of a key.
-func (j *Journal) holds(key string) {
+// trackKey records that the journal may contain the file for key.
+func (j *Journal) trackKey(key string) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	j.added++
 	j.keys[key] = j.added
 }
 
-// place puts a file that is in the journal under its key.
-func (j *Journal) place(p *durable.Pending, key string) error {
+// placeFile moves the journalled file p to the final path for key, without a sync.
+func (j *Journal) placeFile(p *durable.Pending, key string) error {
 	path := j.cfg.Path(key)
-	if err := errors.Join(j.mkdir(filepath.Dir(path)), j.cfg.Came(key)); err != nil {
+	if err := errors.Join(j.mkdirAll(filepath.Dir(path)), j.cfg.Came(key)); err != nil {
 		return err
 	}
 	return p.Place(path)
 }
 
-// mkdir makes a folder and those above it, without a sync.
-func (j *Journal) mkdir(dir string) error {
+// mkdirAll creates dir and any missing parents, without a sync.
+func (j *Journal) mkdirAll(dir string) error {
 	err := j.cfg.FS.Mkdir(dir)
 	if errors.Is(err, fs.ErrNotExist) && filepath.Dir(dir) != dir {
-		if err := j.mkdir(filepath.Dir(dir)); err != nil {
+		if err := j.mkdirAll(filepath.Dir(dir)); err != nil {
 			return err
 		}
 		err = j.cfg.FS.Mkdir(dir)
@@ -129,7 +129,8 @@ func (j *Journal) mkdir(dir string) error {
 	return err
 }
 
-// Settle makes durable in their place the files that are in the journal.
+// Settle makes the journalled files durable at their final paths, so that their journal entries are no longer
+// needed.
 func (j *Journal) Settle() error {
 	if j.journal == nil {
 		return nil
@@ -137,7 +138,7 @@ func (j *Journal) Settle() error {
 	j.mu.Lock()
 	last := j.added
 	j.mu.Unlock()
-	if err := j.journal.Settle(); err != nil {
+	if err := j.journal.Checkpoint(); err != nil {
 		return err
 	}
 	j.mu.Lock()
@@ -146,10 +147,11 @@ func (j *Journal) Settle() error {
 	return nil
 }
 
-// Forget takes a deleted file out of the journal, which would bring it back.
+// Forget ensures that a replay cannot restore the deleted file for key, by flushing the journal if it may contain
+// the key.
 func (j *Journal) Forget(key string) error {
 	j.mu.Lock()
-	_, there := j.keys[key] // also while it is being settled
+	_, there := j.keys[key] // also true during a flush
 	j.mu.Unlock()
 	if !there {
 		return nil
@@ -157,11 +159,10 @@ func (j *Journal) Forget(key string) error {
 	return j.Settle()
 }
 
-// entryOf gives what the journal keeps of a file: its key, its time, its bytes; nil for one
-// that is too large.
+// encodeEntry returns the journal entry for file p, or nil if the file is too large. The format is:
 //
 //	length of the key (uvarint) | key | time (nanoseconds, 8 bytes) | bytes
-func entryOf(p *durable.Pending, key string) ([]byte, error) {
+func encodeEntry(p *durable.Pending, key string) ([]byte, error) {
 	f, err := p.Open()
 	if err != nil {
 		return nil, err
@@ -179,18 +180,19 @@ func entryOf(p *durable.Pending, key string) ([]byte, error) {
 	return b, err
 }
 
-// replay puts a file of the journal in its place.
+// replay restores the file of one journal entry. If the file already has that content, it is rewritten so that it
+// reaches the disk. Otherwise it is recreated, unless placed is set or Config.Wanted declines it.
 func (j *Journal) replay(entry []byte, placed bool) error {
 	n, used := binary.Uvarint(entry)
 	if used <= 0 || n+8 > uint64(len(entry)-used) {
-		return nil // not of a store: the checksum was right
+		return nil // the checksum was valid, but this is not a store entry
 	}
 	key, rest := string(entry[used:used+int(n)]), entry[used+int(n):]
 	at, body := time.Unix(0, int64(binary.BigEndian.Uint64(rest))), rest[8:]
 	if there, err := os.ReadFile(j.cfg.Path(key)); err == nil && bytes.Equal(there, body) {
-		err := writeAgain(j.cfg.Path(key), body)
+		err := rewriteInPlace(j.cfg.Path(key), body)
 		if !placed && durable.IsFull(err) {
-			return nil // a full disk keeps nobody from starting
+			return nil // a full disk must not prevent start-up
 		}
 		return err
 	}
@@ -211,12 +213,12 @@ func (j *Journal) replay(entry []byte, placed bool) error {
 	if err := p.Date(at); err != nil {
 		return err
 	}
-	return j.place(p, key)
+	return j.placeFile(p, key)
 }
 
-// writeAgain writes the bytes that a file has to it: the system may have them in memory
-// alone, and take them for written. One that is deleted meanwhile stays so.
-func writeAgain(path string, body []byte) error {
+// rewriteInPlace overwrites a file with its own content and keeps its modification time, because the kernel may
+// hold the data only in memory while treating it as written. A file that has been deleted stays deleted.
+func rewriteInPlace(path string, body []byte) error {
 	f, err := os.OpenFile(path, os.O_WRONLY, 0)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

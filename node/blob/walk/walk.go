@@ -1,5 +1,5 @@
-// Package walk goes through the files below a folder in the order of their keys, which are
-// their paths. However many a folder holds, it keeps a bounded number of names in memory.
+// Package walk iterates over the files below a directory in the order of their keys, which are their relative
+// paths. It keeps a bounded number of names in memory, however large a directory is.
 package walk
 
 import (
@@ -15,27 +15,28 @@ import (
 	"syscall"
 )
 
-// ReadDir calls fn with what is in a folder, in no order.
+// ReadDir calls fn for each entry of a directory, in no particular order.
 type ReadDir func(dir string, fn func(fs.DirEntry)) error
 
-// Keys calls fn with each key below root that starts with prefix and is greater than after,
-// in byte order of keys, until fn gives an error.
+// Keys calls fn, in byte order, for each key below root that starts with prefix and is greater than after. It
+// stops at the first error from fn.
 func Keys(ctx context.Context, root, prefix, after string, read ReadDir, fn func(key string) error) error {
-	w := walk{root: root, prefix: prefix, after: after, read: read, fn: fn}
-	// Begin in the folder of the prefix: the folder of all documents may hold a million.
-	return w.folder(ctx, prefix[:strings.LastIndexByte(prefix, '/')+1])
+	w := walker{root: root, prefix: prefix, after: after, read: read, fn: fn}
+	// Start in the prefix's directory: the directory of all documents may have a million entries.
+	return w.walkDir(ctx, prefix[:strings.LastIndexByte(prefix, '/')+1])
 }
 
-type walk struct {
+// walker holds the arguments of one call to Keys.
+type walker struct {
 	root, prefix, after string
 	read                ReadDir
 	fn                  func(key string) error
 }
 
-// folder walks the folder with key prefix dir ("" or ending in a slash).
-func (w *walk) folder(ctx context.Context, dir string) error {
+// walkDir recursively walks the directory with key prefix dir, which is "" or ends in a slash.
+func (w *walker) walkDir(ctx context.Context, dir string) error {
 	for last := ""; ; {
-		page, more, err := w.page(dir, last)
+		page, more, err := w.nextPage(dir, last)
 		if err != nil {
 			return err
 		}
@@ -44,7 +45,7 @@ func (w *walk) folder(ctx context.Context, dir string) error {
 				return context.Cause(ctx)
 			}
 			if strings.HasSuffix(key, "/") {
-				err = w.folder(ctx, key)
+				err = w.walkDir(ctx, key)
 			} else {
 				err = w.fn(key)
 			}
@@ -59,17 +60,17 @@ func (w *walk) folder(ctx context.Context, dir string) error {
 	}
 }
 
-// pageNames is how many names of a folder are held in memory: one with more is read again
-// for the next ones.
+// pageNames is the number of names of one directory that are held in memory. A larger directory is read again for
+// each further page.
 const pageNames = 100_000
 
-// page gives the next keys behind last in the folder dir, in order; those of folders end
-// in a slash, which makes the order of a walk that of whole keys.
-func (w *walk) page(dir, last string) (page []string, more bool, err error) {
+// nextPage returns, sorted, up to pageNames keys in dir that follow last, and whether there are more. Directory
+// keys end in a slash, so that the walk yields full keys in order.
+func (w *walker) nextPage(dir, last string) (nextPage []string, more bool, err error) {
 	cut := func() {
-		slices.Sort(page)
-		if len(page) > pageNames {
-			page, more = page[:pageNames], true
+		slices.Sort(nextPage)
+		if len(nextPage) > pageNames {
+			nextPage, more = nextPage[:pageNames], true
 		}
 	}
 	err = w.read(filepath.Join(w.root, filepath.FromSlash(dir)), func(e fs.DirEntry) {
@@ -77,25 +78,26 @@ func (w *walk) page(dir, last string) (page []string, more bool, err error) {
 		if e.IsDir() {
 			key += "/"
 		}
-		if strings.HasPrefix(e.Name(), ".") || key <= last || more && key > page[pageNames-1] || !w.wants(key, e) {
+		if strings.HasPrefix(e.Name(), ".") || key <= last || more && key > nextPage[pageNames-1] || !w.inRange(key, e) {
 			return
 		}
-		if page = append(page, key); len(page) >= 2*pageNames {
+		if nextPage = append(nextPage, key); len(nextPage) >= 2*pageNames {
 			cut()
 		}
 	})
-	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) { // a key may be what the prefix calls a folder
+	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) { // the prefix's directory may be a file
 		return nil, false, nil
 	}
 	if err != nil {
 		return nil, false, fmt.Errorf("list objects: %w", err)
 	}
 	cut()
-	return page, more, nil
+	return nextPage, more, nil
 }
 
-// wants says whether the walk goes on in a folder, or gives an object.
-func (w *walk) wants(key string, e fs.DirEntry) bool {
+// inRange reports whether entry e is a file whose key matches the prefix and follows after, or a directory that
+// may contain such a file.
+func (w *walker) inRange(key string, e fs.DirEntry) bool {
 	if e.IsDir() {
 		related := strings.HasPrefix(key, w.prefix) || strings.HasPrefix(w.prefix, key)
 		return related && (key > w.after || strings.HasPrefix(w.after, key))
@@ -103,8 +105,8 @@ func (w *walk) wants(key string, e fs.DirEntry) bool {
 	return e.Type().IsRegular() && strings.HasPrefix(key, w.prefix) && key > w.after
 }
 
-// Folder is the ReadDir of the operating system.
-func Folder(dir string, fn func(fs.DirEntry)) error {
+// OSReadDir is the ReadDir that reads from the operating system's file system.
+func OSReadDir(dir string, fn func(fs.DirEntry)) error {
 	f, err := os.Open(dir)
 	if err != nil {
 		return err

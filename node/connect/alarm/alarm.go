@@ -1,8 +1,7 @@
-// Package alarm tells people when a connection, disk or node is in trouble, and when it works again: by mail, or by a
-// message to a chat.
+// Package alarm sends alerts by e-mail or chat message when a connection, disk or node fails and when it recovers.
 //
-// It guarantees that each trouble is told once, also when another member takes over, that what lasts only moments is not
-// told, and that nothing of what documents say leaves.
+// It guarantees that each problem is reported once, even if another node takes over, that brief problems are not
+// reported, and that no document content is sent.
 package alarm
 
 import (
@@ -24,7 +23,7 @@ import (
 //go:embed *.json
 var texts embed.FS
 
-// Kind is alarms in the list of connections.
+// Kind registers alerts as a kind of connection.
 var Kind = connect.Named[Recipients]{
 	Name: "alarm", Summary: "notify people of problems by mail or chat", Texts: texts, Apart: true,
 	Fields: []connect.Field{
@@ -42,26 +41,26 @@ var Kind = connect.Named[Recipients]{
 }.Kind()
 
 const (
-	period = 2 * time.Second
-	lasts  = 30 * time.Second // trouble that is over sooner is nobody's business
-	calm   = time.Minute      // that something has to work before people hear of it
+	pollInterval  = 2 * time.Second
+	alertAfter    = 30 * time.Second // shorter problems are not reported
+	recoveryAfter = time.Minute      // healthy time before a recovery is reported
 )
 
-// Recipients is where one group of people is told.
+// Recipients configures one alert channel: a mail server with its recipients, or a chat webhook.
 type Recipients struct {
 	Address  string   `json:"address"` // smtp://HOST:PORT, smtps://HOST:PORT, or the https:// address of a chat
 	To       []string `json:"to,omitempty"`
 	From     string   `json:"from,omitempty"`
 	User     string   `json:"user,omitempty"`
 	Password string   `json:"password,omitempty"`
-	Daily    string   `json:"daily,omitempty"`    // when a summary of what waits is sent each day, on this member's clock: 08:00
-	Answer   []string `json:"answer,omitempty"`   // mailboxes whose senders are told what could not be read; smtp: what came by SMTP
-	Language string   `json:"language,omitempty"` // of all that is sent
+	Daily    string   `json:"daily,omitempty"`    // time of the daily backlog summary, in this node's local time: 08:00
+	Answer   []string `json:"answer,omitempty"`   // mailboxes whose senders get a reply about unreadable files; smtp: mail received by SMTP
+	Language string   `json:"language,omitempty"` // of all messages
 	Private  []string `json:"private,omitempty"`
 	Trust    string   `json:"trust,omitempty"`
 }
 
-// At implements connect.System. What follows the host of a chat's address is a secret.
+// At implements connect.System. It omits the path of a chat webhook URL, which is a secret.
 func (a Recipients) At() string {
 	u, err := url.Parse(a.Address)
 	if err != nil {
@@ -89,7 +88,7 @@ func (a Recipients) Check() error {
 		return doc.Errorf(doc.Invalid, "there are no texts in the language %q: use en, de or fr", a.Language)
 	}
 	if u.Scheme == "https" {
-		return reach.To{Private: a.Private, CA: a.Trust}.Check()
+		return reach.Target{Private: a.Private, CA: a.Trust}.Check()
 	}
 	if len(a.To)+len(a.Answer) == 0 {
 		return doc.Errorf(doc.Invalid, "enter who gets the mail")
@@ -99,70 +98,72 @@ func (a Recipients) Check() error {
 			return doc.Errorf(doc.Invalid, "%q is not a mail address", who)
 		}
 	}
-	return reach.To{Private: a.Private, CA: a.Trust}.Check()
+	return reach.Target{Private: a.Private, CA: a.Trust}.Check()
 }
 
 // Test implements connect.System.
 func (a Recipients) Test(ctx context.Context) error {
-	if strings.HasPrefix(a.Address, "smtp") && len(a.To) == 0 { // it only answers
-		return a.ask(ctx)
+	if strings.HasPrefix(a.Address, "smtp") && len(a.To) == 0 { // configured for auto-replies only
+		return a.probeMailServer(ctx)
 	}
-	all, err := spoken()
+	all, err := loadTranslations()
 	if err != nil {
 		return err
 	}
-	in := words{all.In(a.Language)}
-	return a.send(ctx, message{in.say("test"), []string{in.say("test_text")}})
+	in := translator{all.In(a.Language)}
+	return a.sendNotification(ctx, message{in.format("test"), []string{in.format("test_text")}})
 }
 
-// memory is what was told. It is kept for the member that takes over.
-type memory struct {
-	Told  map[string]string `json:"told,omitempty"`  // trouble by its id
-	Daily string            `json:"daily,omitempty"` // day of the last summary
-	answers
+// alertState records what has already been sent. It is saved so that a node that takes over does not repeat
+// messages.
+type alertState struct {
+	Told  map[string]string `json:"told,omitempty"`  // names of the reported problems, by ID
+	Daily string            `json:"daily,omitempty"` // date of the last summary
+	replyHistory
 }
 
 // Run implements connect.System.
 func (a Recipients) Run(ctx context.Context, t *connect.Task) error {
-	var known memory
+	var known alertState
 	t.Kept(&known)
-	in := words{t.In(a.Language)}
-	w := watch{in: in, since: map[string]time.Time{}, quiet: map[string]time.Time{}}
+	in := translator{t.In(a.Language)}
+	w := problemTracker{in: in, since: map[string]time.Time{}, quiet: map[string]time.Time{}}
 	for ctx.Err() == nil {
-		if err := a.answerSenders(ctx, t, &known); err != nil {
+		if err := a.pollAutoReplies(ctx, t, &known); err != nil {
 			return err
 		}
 		if t.Works(ctx); strings.HasPrefix(a.Address, "smtp") && len(a.To) == 0 {
-			continue // it only answers
+			continue // configured for auto-replies only
 		}
 		now := time.Now()
-		news, next := w.look(in.of(t.Troubles()), known.Told, now)
+		news, next := w.diffProblems(in.localiseProblems(t.Problems()), known.Told, now)
 		if len(news.lines) > 0 {
-			if err := a.send(ctx, news); err != nil {
+			if err := a.sendNotification(ctx, news); err != nil {
 				return err
 			}
 			known.Told = next
-			t.Keep(ctx, known)
+			t.SaveState(ctx, known)
 		}
 		if today := now.Format(time.DateOnly); a.Daily != "" && known.Daily != today && now.Format("15:04") >= a.Daily {
-			if err := a.summary(ctx, t, in, now); err != nil {
+			if err := a.sendDailySummary(ctx, t, in, now); err != nil {
 				return err
 			}
 			known.Daily = today
-			t.Keep(ctx, known)
+			t.SaveState(ctx, known)
 		}
 	}
 	return ctx.Err()
 }
 
-// watch remembers since when trouble lasts, and since when it is over.
-type watch struct {
-	in           words
+// problemTracker debounces alerts by tracking when each problem began and when it cleared.
+type problemTracker struct {
+	in           translator
 	since, quiet map[string]time.Time
 }
 
-// look compares what is in trouble now with what people were told, and gives the news and what they know then.
-func (w watch) look(now []connect.Trouble, told map[string]string, at time.Time) (message, map[string]string) {
+// diffProblems compares the current problems (now) with those already reported (told). It returns a message about
+// new and resolved problems, which has no lines if there are none, and the updated set of reported problems.
+func (w problemTracker) diffProblems(now []connect.Problem, told map[string]string, at time.Time) (message, map[string]string) {
 	next := maps.Clone(told)
 	if next == nil {
 		next = map[string]string{}
@@ -179,7 +180,7 @@ func (w watch) look(now []connect.Trouble, told map[string]string, at time.Time)
 		if !x.Since.IsZero() && x.Since.Before(w.since[x.ID]) {
 			w.since[x.ID] = x.Since
 		}
-		if _, known := told[x.ID]; !known && at.Sub(w.since[x.ID]) >= lasts {
+		if _, known := told[x.ID]; !known && at.Sub(w.since[x.ID]) >= alertAfter {
 			next[x.ID] = x.Name
 			worse = append(worse, x.Name)
 			out.lines = append(out.lines, fmt.Sprintf("%s: %s", x.Name, x.Text))
@@ -193,35 +194,35 @@ func (w watch) look(now []connect.Trouble, told map[string]string, at time.Time)
 		if w.quiet[id].IsZero() {
 			w.quiet[id] = at
 		}
-		if at.Sub(w.quiet[id]) >= calm {
+		if at.Sub(w.quiet[id]) >= recoveryAfter {
 			delete(w.quiet, id)
 			delete(next, id)
 			better = append(better, told[id])
-			out.lines = append(out.lines, w.in.say("works", told[id]))
+			out.lines = append(out.lines, w.in.format("works", told[id]))
 		}
 	}
 	switch {
 	case len(worse) == 1:
-		out.subject = w.in.say("trouble", worse[0])
+		out.subject = w.in.format("trouble", worse[0])
 	case len(worse) > 1:
-		out.subject = w.in.say("troubles", len(worse))
+		out.subject = w.in.format("troubles", len(worse))
 	case len(better) == 1:
-		out.subject = w.in.say("works", better[0])
+		out.subject = w.in.format("works", better[0])
 	case len(better) > 1:
-		out.subject = w.in.say("solved", len(better))
+		out.subject = w.in.format("solved", len(better))
 	}
 	return out, next
 }
 
-// summary says what waits for people. When nothing does, nobody is disturbed.
-func (a Recipients) summary(ctx context.Context, t *connect.Task, in words, now time.Time) error {
+// sendDailySummary sends a summary of the review backlog and current problems, unless there is nothing to report.
+func (a Recipients) sendDailySummary(ctx context.Context, t *connect.Task, in translator, now time.Time) error {
 	waits, err := t.Waiting(ctx)
 	if err != nil {
 		return err
 	}
-	m := in.summary(waits, in.of(t.Troubles()), now.Location())
+	m := in.composeSummary(waits, in.localiseProblems(t.Problems()), now.Location())
 	if len(m.lines) == 0 {
 		return nil
 	}
-	return a.send(ctx, m)
+	return a.sendNotification(ctx, m)
 }

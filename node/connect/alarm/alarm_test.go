@@ -22,18 +22,18 @@ import (
 // Trouble is told once, and only when it lasts; so is its end.
 func TestWatch_TellsOnce(t *testing.T) {
 	t.Parallel()
-	all, err := spoken()
+	all, err := loadTranslations()
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := watch{in: words{all.In("en")}, since: map[string]time.Time{}, quiet: map[string]time.Time{}}
+	w := problemTracker{in: translator{all.In("en")}, since: map[string]time.Time{}, quiet: map[string]time.Time{}}
 	start := time.Date(2026, 12, 21, 8, 0, 0, 0, time.UTC)
-	down := []connect.Trouble{{ID: "postgres/postgres", Name: "Postgres", Text: "connection refused"}}
-	both := append([]connect.Trouble{{ID: "disk", Name: "Node a", Text: "its disk is full"}}, down...)
+	down := []connect.Problem{{ID: "postgres/postgres", Name: "Postgres", Text: "connection refused"}}
+	both := append([]connect.Problem{{ID: "disk", Name: "Node a", Text: "its disk is full"}}, down...)
 	var told map[string]string
 	for _, step := range []struct {
 		after   time.Duration
-		now     []connect.Trouble
+		now     []connect.Problem
 		subject string
 	}{
 		{0, down, ""},
@@ -50,7 +50,7 @@ func TestWatch_TellsOnce(t *testing.T) {
 		{241 * time.Second, nil, "Postgres works again"},
 		{400 * time.Second, nil, ""},
 	} {
-		m, next := w.look(step.now, told, start.Add(step.after))
+		m, next := w.diffProblems(step.now, told, start.Add(step.after))
 		if m.subject != step.subject {
 			t.Errorf("after %v: %q %q, want %q", step.after, m.subject, m.lines, step.subject)
 		}
@@ -61,26 +61,26 @@ func TestWatch_TellsOnce(t *testing.T) {
 // The morning's mail says what waits, in the language that was chosen.
 func TestSummary(t *testing.T) {
 	t.Parallel()
-	all, err := spoken()
+	all, err := loadTranslations()
 	if err != nil {
 		t.Fatal(err)
 	}
 	monday := time.Date(2026, 12, 21, 8, 0, 0, 0, time.UTC)
-	trouble := []connect.Trouble{{Kind: "postgres", Text: "connection refused"}, {Name: "box-2", Text: "clock 2 min late"}}
+	trouble := []connect.Problem{{Kind: "postgres", Text: "connection refused"}, {Name: "box-2", Text: "clock 2 min late"}}
 	for _, c := range []struct {
 		language string
-		waits    connect.Waiting
-		trouble  []connect.Trouble
+		waits    connect.ReviewBacklog
+		trouble  []connect.Problem
 		want     string
 	}{
-		{"en", connect.Waiting{Review: 14, Failed: 1, Oldest: monday}, nil, "14 documents to review|14 documents to review. The oldest has been waiting since Mon 21 Dec 2026.|1 document could not be processed."},
-		{"de", connect.Waiting{Review: 1, Oldest: monday}, nil, "1 Dokument zu prüfen|1 Dokument zu prüfen. Das älteste wartet seit Mo 21.12.2026."},
-		{"fr", connect.Waiting{Failed: 2}, nil, "2 documents n’ont pas pu être traités|2 documents n’ont pas pu être traités."},
-		{"de", connect.Waiting{}, trouble, "2 Störungen|Postgres: connection refused|Rechner box-2: clock 2 min late"},
-		{"en", connect.Waiting{}, nil, ""},
+		{"en", connect.ReviewBacklog{Review: 14, Failed: 1, Oldest: monday}, nil, "14 documents to review|14 documents to review. The oldest has been waiting since Mon 21 Dec 2026.|1 document could not be processed."},
+		{"de", connect.ReviewBacklog{Review: 1, Oldest: monday}, nil, "1 Dokument zu prüfen|1 Dokument zu prüfen. Das älteste wartet seit Mo 21.12.2026."},
+		{"fr", connect.ReviewBacklog{Failed: 2}, nil, "2 documents n’ont pas pu être traités|2 documents n’ont pas pu être traités."},
+		{"de", connect.ReviewBacklog{}, trouble, "2 Störungen|Postgres: connection refused|Rechner box-2: clock 2 min late"},
+		{"en", connect.ReviewBacklog{}, nil, ""},
 	} {
-		in := words{all.In(c.language)}
-		m := in.summary(c.waits, in.of(slices.Clone(c.trouble)), time.UTC)
+		in := translator{all.In(c.language)}
+		m := in.composeSummary(c.waits, in.localiseProblems(slices.Clone(c.trouble)), time.UTC)
 		if got := strings.Join(append([]string{m.subject}, m.lines...), "|"); len(m.lines) > 0 && got != c.want || len(m.lines) == 0 && c.want != "" {
 			t.Errorf("%s: %q, want %q", c.language, got, c.want)
 		}
@@ -180,7 +180,7 @@ func TestSend_Mail(t *testing.T) {
 	t.Parallel()
 	address, got := mailbox(t)
 	a := Recipients{Address: address, To: []string{"Anna Müller <anna@site.example>"}, From: "recto@site.example", Private: []string{"127.0.0.1"}}
-	if err := a.send(t.Context(), message{"Bücher\r\nBcc: x@y.example", []string{"Bücher: does not answer", "."}}); err != nil {
+	if err := a.sendNotification(t.Context(), message{"Bücher\r\nBcc: x@y.example", []string{"Bücher: does not answer", "."}}); err != nil {
 		t.Fatal(err)
 	}
 	m, err := mail.ReadMessage(strings.NewReader(<-got))
@@ -227,7 +227,7 @@ func TestSend_Chat(t *testing.T) {
 	}))
 	defer server.Close()
 	a := Recipients{Address: server.URL + "/hooks/abc", Private: []string{"127.0.0.1"}, Trust: certificateOf(server)}
-	if err := a.send(context.Background(), message{"Postgres needs attention", []string{"connection refused"}}); err != nil || body != `{"text":"Postgres needs attention\nconnection refused"}` {
+	if err := a.sendNotification(context.Background(), message{"Postgres needs attention", []string{"connection refused"}}); err != nil || body != `{"text":"Postgres needs attention\nconnection refused"}` {
 		t.Errorf("%v, sent %s", err, body)
 	}
 	status = http.StatusForbidden

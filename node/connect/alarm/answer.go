@@ -19,49 +19,50 @@ import (
 )
 
 const (
-	bySMTP     = "smtp"         // how a setting calls what came by SMTP
-	fresh      = 24 * time.Hour // a message that is older gets no answer
-	calmSender = time.Hour      // between two answers to one address
-	mostHeader = 256 << 10      // bytes
-	mostFiles  = 200            // of a message that are looked at
-	longest    = 150            // characters of a subject that is repeated
+	smtpSource        = "smtp"         // name in the settings for mail received by SMTP
+	maxReplyAge       = 24 * time.Hour // older messages get no reply
+	minReplyInterval  = time.Hour      // between two replies to one address
+	maxHeaderBytes    = 256 << 10
+	maxInspectedFiles = 200 // per message
+	maxSubjectRunes   = 150 // of the subject quoted in a reply
 )
 
-// answers is what keeps a sender from being answered twice.
-type answers struct {
-	Since    time.Time            `json:"since,omitzero"` // when senders began to be answered
+// replyHistory records recent auto-replies, so that no sender gets the same reply twice.
+type replyHistory struct {
+	Since    time.Time            `json:"since,omitzero"` // when auto-replies were enabled
 	Answered map[doc.ID]time.Time `json:"answered,omitempty"`
 	Senders  map[string]time.Time `json:"senders,omitempty"`
 }
 
-// answerSenders looks for some seconds for messages of which something could not be read.
-func (a Recipients) answerSenders(ctx context.Context, t *connect.Task, known *memory) error {
+// pollAutoReplies follows the document log for one pollInterval and replies to the senders of e-mails with
+// unreadable files. If auto-replies are off, it only waits.
+func (a Recipients) pollAutoReplies(ctx context.Context, t *connect.Task, known *alertState) error {
 	if len(a.Answer) == 0 {
-		if !known.Since.IsZero() { // what comes from now on is not answered later, either
-			known.answers = answers{}
-			t.Keep(ctx, *known)
+		if !known.Since.IsZero() { // mail that arrives while replies are off never gets one
+			known.replyHistory = replyHistory{}
+			t.SaveState(ctx, *known)
 		}
-		background.Pause(ctx, period)
+		background.Pause(ctx, pollInterval)
 		return nil
 	}
-	if known.Since.IsZero() { // what came before is nobody's business any more
-		known.Since = t.FromSetting()
-		t.Keep(ctx, *known)
+	if known.Since.IsZero() { // mail from before replies were enabled gets none
+		known.Since = t.SkipToSettingsChange()
+		t.SaveState(ctx, *known)
 	}
-	until := time.Now().Add(period)
-	for left := period; left > 0 && ctx.Err() == nil; left = time.Until(until) {
+	until := time.Now().Add(pollInterval)
+	for left := pollInterval; left > 0 && ctx.Err() == nil; left = time.Until(until) {
 		rev, some, err := t.Next(ctx, left)
 		switch {
-		case connect.Renewed(err):
+		case connect.IsLogReset(err):
 			return err
-		case err != nil: // alarms are told without the document log, too
+		case err != nil: // alerts must keep working without the document log
 			background.Pause(ctx, left)
 			return nil
 		case !some:
 			continue
 		}
-		err = a.answer(ctx, t, known, rev.Record)
-		if doc.CodeOf(err) == doc.Unavailable { // the node's trouble, of which alarms have to tell
+		err = a.replyIfUnreadable(ctx, t, known, rev.Record)
+		if doc.CodeOf(err) == doc.Unavailable { // a node problem, which the alerts must go on to report
 			t.Again()
 			background.Pause(ctx, time.Until(until))
 			return nil
@@ -74,64 +75,65 @@ func (a Recipients) answerSenders(ctx context.Context, t *connect.Task, known *m
 	return nil
 }
 
-// answer tells the sender of a message what of it could not be read, once all that is in it was.
-func (a Recipients) answer(ctx context.Context, t *connect.Task, known *memory, r doc.Record) error {
+// replyIfUnreadable tells the sender of the e-mail that contains r which of its files could not be read. It waits
+// until all files are processed, and replies at most once per e-mail and once per minReplyInterval per sender.
+func (a Recipients) replyIfUnreadable(ctx context.Context, t *connect.Task, known *alertState, r doc.Record) error {
 	if !r.State.Settled() {
 		return nil
 	}
 	for depth := 0; r.Parent != "" && depth < 5; depth++ {
 		above, err := t.Document(ctx, r.Parent)
 		if err != nil {
-			return unless(err, doc.NotFound)
+			return ignoreCode(err, doc.NotFound)
 		}
 		r = above
 	}
 	now := time.Now().UTC()
-	if _, done := known.Answered[r.ID]; done || !a.wanted(r) || r.ReceivedAt.Before(known.Since) || now.Sub(r.ReceivedAt) > fresh {
+	if _, done := known.Answered[r.ID]; done || !a.repliesEnabledFor(r) || r.ReceivedAt.Before(known.Since) || now.Sub(r.ReceivedAt) > maxReplyAge {
 		return nil
 	}
-	left := mostFiles
-	wrong, settled, err := unread(ctx, t, r, &left)
+	left := maxInspectedFiles
+	wrong, settled, err := findUnreadableFiles(ctx, t, r, &left)
 	if err != nil || !settled || len(wrong) == 0 {
 		return err
 	}
-	head, err := header(ctx, t, r.ID)
+	head, err := readMailHeader(ctx, t, r.ID)
 	if err != nil {
-		return unless(err, doc.NotFound)
+		return ignoreCode(err, doc.NotFound)
 	}
-	to := a.sender(r, head)
-	before := known.answers
-	known.answers = before.with(r.ID, to, now)
-	if to == nil || now.Sub(before.Senders[strings.ToLower(to.Address)]) < calmSender {
-		t.Keep(ctx, *known)
+	to := a.replyAddress(r, head)
+	before := known.replyHistory
+	known.replyHistory = before.withReply(r.ID, to, now)
+	if to == nil || now.Sub(before.Senders[strings.ToLower(to.Address)]) < minReplyInterval {
+		t.SaveState(ctx, *known)
 		return nil
 	}
-	if !t.Keep(ctx, *known) { // first: nobody is told twice, whatever happens now
-		known.answers = before
+	if !t.SaveState(ctx, *known) { // save first, so that a crash cannot cause a second reply
+		known.replyHistory = before
 		return doc.Errorf(doc.Unavailable, "the shared settings cannot be written at the moment")
 	}
-	err = a.reply(ctx, to, head, wrong)
-	if errors.As(err, new(nobody)) { // the sender made the address up
+	err = a.sendAutoReply(ctx, to, head, wrong)
+	if errors.As(err, new(recipientRejectedError)) { // the return address does not exist
 		return nil
 	}
 	if err != nil {
-		known.answers = before
-		t.Keep(ctx, *known)
+		known.replyHistory = before
+		t.SaveState(ctx, *known)
 	}
 	return err
 }
 
-// with adds an answer, and forgets what is too old to matter.
-func (a answers) with(id doc.ID, to *mail.Address, now time.Time) answers {
-	out := answers{Since: a.Since, Answered: maps.Clone(a.Answered), Senders: maps.Clone(a.Senders)}
+// withReply returns a copy of the history with a reply for document id added and expired entries removed.
+func (a replyHistory) withReply(id doc.ID, to *mail.Address, now time.Time) replyHistory {
+	out := replyHistory{Since: a.Since, Answered: maps.Clone(a.Answered), Senders: maps.Clone(a.Senders)}
 	if out.Answered == nil {
 		out.Answered = map[doc.ID]time.Time{}
 	}
 	if out.Senders == nil {
 		out.Senders = map[string]time.Time{}
 	}
-	maps.DeleteFunc(out.Answered, func(_ doc.ID, at time.Time) bool { return now.Sub(at) > 2*fresh })
-	maps.DeleteFunc(out.Senders, func(_ string, at time.Time) bool { return now.Sub(at) >= calmSender })
+	maps.DeleteFunc(out.Answered, func(_ doc.ID, at time.Time) bool { return now.Sub(at) > 2*maxReplyAge })
+	maps.DeleteFunc(out.Senders, func(_ string, at time.Time) bool { return now.Sub(at) >= minReplyInterval })
 	out.Answered[id] = now
 	if to != nil && out.Senders[strings.ToLower(to.Address)].IsZero() {
 		out.Senders[strings.ToLower(to.Address)] = now
@@ -139,48 +141,52 @@ func (a answers) with(id doc.ID, to *mail.Address, now time.Time) answers {
 	return out
 }
 
-func unless(err error, code doc.Code) error {
+// ignoreCode returns nil if err has the given code, and err otherwise.
+func ignoreCode(err error, code doc.Code) error {
 	if doc.CodeOf(err) == code {
 		return nil
 	}
 	return err
 }
 
-// wanted says whether senders of what came this way are to be answered.
-func (a Recipients) wanted(r doc.Record) bool {
+// repliesEnabledFor reports whether r is an e-mail from a mailbox, or from SMTP, for which auto-replies are
+// enabled.
+func (a Recipients) repliesEnabledFor(r doc.Record) bool {
 	name, mailbox := strings.CutPrefix(r.Sender, "mailbox:")
 	if !mailbox {
-		name = bySMTP
+		name = smtpSource
 	}
 	return r.Channel == "email" && slices.Contains(a.Answer, name)
 }
 
-// fault is why a file could not be read.
-type fault struct {
+// unreadableFile is the name of a file that could not be read, with the reasons.
+type unreadableFile struct {
 	file string
-	why  []string // sentences in English
+	why  []string // English messages
 }
 
-// leftOut are parts of the sentences that tell of files of a message which were not taken.
-var leftOut = []string{"was left out", "is cut off or damaged", "there is no file in it that Recto reads"}
+// skippedFilePhrases are substrings of the notices about e-mail attachments that were not imported.
+var skippedFilePhrases = []string{"was left out", "is cut off or damaged", "there is no file in it that Recto reads"}
 
-const encrypted = "it is protected by a password: send it without one"
+const reasonPasswordProtected = "it is protected by a password: send it without one"
 
-// unread gives what could not be read of a document and of what is in it. What a person decided is no matter of the sender.
-func unread(ctx context.Context, t *connect.Task, r doc.Record, left *int) (out []fault, settled bool, err error) {
+// findUnreadableFiles returns the unreadable files among r and its descendants, examining at most *left documents.
+// The result settled is false if any is still being processed. Outcomes that a user decided are not reported to
+// the sender.
+func findUnreadableFiles(ctx context.Context, t *connect.Task, r doc.Record, left *int) (out []unreadableFile, settled bool, err error) {
 	if *left--; !r.State.Settled() {
 		return nil, false, nil
 	}
-	f := fault{file: r.Name}
+	f := unreadableFile{file: r.Name}
 	switch {
 	case r.By != "worker":
 	case r.Reason != nil && r.Reason.Detail == doc.DetailPassword:
-		f.why = []string{encrypted}
+		f.why = []string{reasonPasswordProtected}
 	case r.State == doc.StateFailed && r.Reason != nil && r.Reason.Code != doc.Internal:
 		f.why = []string{r.Reason.Message}
 	case r.State == doc.StateReview && r.Result != nil:
 		for _, n := range r.Result.Notices() {
-			if n.Again || slices.ContainsFunc(leftOut, func(part string) bool { return strings.Contains(n.Text, part) }) {
+			if n.Again || slices.ContainsFunc(skippedFilePhrases, func(part string) bool { return strings.Contains(n.Text, part) }) {
 				f.why = append(f.why, n.Text)
 			}
 		}
@@ -194,12 +200,12 @@ func unread(ctx context.Context, t *connect.Task, r doc.Record, left *int) (out 
 		}
 		child, err := t.Document(ctx, id)
 		if doc.CodeOf(err) == doc.NotFound {
-			return nil, false, nil // its first revision is still to come
+			return nil, false, nil // its first revision has not arrived yet
 		}
 		if err != nil {
 			return nil, false, err
 		}
-		more, settled, err := unread(ctx, t, child, left)
+		more, settled, err := findUnreadableFiles(ctx, t, child, left)
 		if err != nil || !settled {
 			return nil, false, err
 		}
@@ -208,25 +214,27 @@ func unread(ctx context.Context, t *connect.Task, r doc.Record, left *int) (out 
 	return out, true, nil
 }
 
-func header(ctx context.Context, t *connect.Task, id doc.ID) (mail.Header, error) {
+// readMailHeader returns the header of the e-mail stored as document id, or an empty header if it cannot be
+// parsed.
+func readMailHeader(ctx context.Context, t *connect.Task, id doc.ID) (mail.Header, error) {
 	body, err := t.Original(ctx, id)
 	if err != nil {
 		return nil, err
 	}
 	defer body.Close()
-	m, err := mail.ReadMessage(bufio.NewReader(io.LimitReader(body, mostHeader)))
+	m, err := mail.ReadMessage(bufio.NewReader(io.LimitReader(body, maxHeaderBytes)))
 	if err != nil {
-		return mail.Header{}, nil // sender gives nobody for it
+		return mail.Header{}, nil // an empty header has no return path
 	}
 	return m.Header, nil
 }
 
-// sender gives whom an answer may go to, by RFC 3834: the return path and nobody else; and no program, list or bounce, nor
-// ourselves. nil: nobody.
-func (a Recipients) sender(r doc.Record, h mail.Header) *mail.Address {
+// replyAddress returns the address for an auto-reply according to RFC 3834, which is always the return path. It
+// returns nil for automated mail, mailing lists, bounces and Recto's own addresses.
+func (a Recipients) replyAddress(r doc.Record, h mail.Header) *mail.Address {
 	to, err := mail.ParseAddress(cmp.Or(r.ReturnPath, h.Get("Return-Path")))
 	if err != nil {
-		return nil // <> among them
+		return nil // includes the null path <>
 	}
 	name, domain, _ := strings.Cut(strings.ToLower(to.Address), "@")
 	first := func(key string) string {
@@ -254,9 +262,10 @@ func (a Recipients) sender(r doc.Record, h mail.Header) *mail.Address {
 	return to
 }
 
-// reply sends an answer. Nobody hears when it cannot be delivered, so that no mail goes round in circles.
-func (a Recipients) reply(ctx context.Context, to *mail.Address, h mail.Header, wrong []fault) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+// sendAutoReply sends the reply about unreadable files. It uses an empty envelope sender, so that a bounce cannot
+// cause a mail loop.
+func (a Recipients) sendAutoReply(ctx context.Context, to *mail.Address, h mail.Header, wrong []unreadableFile) error {
+	ctx, cancel := context.WithTimeout(ctx, sendTimeout)
 	defer cancel()
 	u, err := url.Parse(a.Address)
 	if err != nil {
@@ -266,27 +275,27 @@ func (a Recipients) reply(ctx context.Context, to *mail.Address, h mail.Header, 
 	if err != nil {
 		return err
 	}
-	m, err := inWords(a.Language, subject(h), wrong)
+	m, err := composeAutoReply(a.Language, shortSubject(h), wrong)
 	if err != nil {
 		return err
 	}
 	more := [][2]string{{"Auto-Submitted", "auto-replied"}}
-	if id := h.Get("Message-Id"); messageID(id) {
+	if id := h.Get("Message-Id"); isSafeMessageID(id) {
 		more = append(more, [2]string{"In-Reply-To", id}, [2]string{"References", id})
 	}
-	return a.mail(ctx, u, letter{to: []*mail.Address{to}, text: write(from, []*mail.Address{to}, m, time.Now(), more...)})
+	return a.sendSMTP(ctx, u, envelope{to: []*mail.Address{to}, text: formatMail(from, []*mail.Address{to}, m, time.Now(), more...)})
 }
 
-// messageID says whether a text of the sender may stand in a header as it is.
-func messageID(id string) bool {
+// isSafeMessageID reports whether id is a well-formed Message-ID that can be copied into a header unchanged.
+func isSafeMessageID(id string) bool {
 	return len(id) < 250 && strings.HasPrefix(id, "<") && strings.HasSuffix(id, ">") && !strings.ContainsFunc(id, func(c rune) bool { return c <= ' ' || c > '~' })
 }
 
-// subject gives that of a message, in one line of ordinary length.
-func subject(h mail.Header) string {
-	said := []rune(strings.Join(strings.Fields(connect.Subject(h.Get("Subject"))), " "))
-	if len(said) > longest {
-		said = append(said[:longest], '…')
+// shortSubject returns the decoded subject of an e-mail as one line, truncated to maxSubjectRunes.
+func shortSubject(h mail.Header) string {
+	said := []rune(strings.Join(strings.Fields(connect.DecodeSubject(h.Get("Subject"))), " "))
+	if len(said) > maxSubjectRunes {
+		said = append(said[:maxSubjectRunes], '…')
 	}
 	return string(said)
 }

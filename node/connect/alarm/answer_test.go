@@ -94,7 +94,7 @@ func TestAnswer_FromTheSettingOn(t *testing.T) {
 			log, kept := &book{applied: c.applied, stalls: c.stalls}, state{authtest.New()}
 			log.receive("early")
 			now, end := time.Now().UTC(), record.Position{Log: "first", Seq: 2}
-			entry := map[string]any{"made": now, "from": end, "setting": Recipients{Address: address, From: "in@site.example", Answer: []string{bySMTP}, Private: []string{"127.0.0.1"}}}
+			entry := map[string]any{"made": now, "from": end, "setting": Recipients{Address: address, From: "in@site.example", Answer: []string{smtpSource}, Private: []string{"127.0.0.1"}}}
 			if c.changed {
 				entry["made"], entry["from"], entry["saved"] = now.Add(-time.Hour), record.Position{Log: "first"}, map[string]any{"at": now, "end": end}
 			}

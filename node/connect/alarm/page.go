@@ -8,12 +8,13 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// spoken are the texts of the pages: senders read why in the same words as people here.
-var spoken = sync.OnceValues(func() (*ui.UI, error) { return ui.New(ui.Section{Name: "alarm", Files: texts}) })
+// loadTranslations returns the UI texts, so that senders get the same explanations as Recto's users.
+var loadTranslations = sync.OnceValues(func() (*ui.UI, error) { return ui.New(ui.Section{Name: "alarm", Files: texts}) })
 
-// inWords writes an answer in a language. What the sender wrote stays plain text.
-func inWords(language, about string, wrong []fault) (message, error) {
-	all, err := spoken()
+// composeAutoReply builds the reply, in the given language, that lists the unreadable files of the e-mail with
+// subject about. Text from the sender is included only as plain text.
+func composeAutoReply(language, about string, wrong []unreadableFile) (message, error) {
+	all, err := loadTranslations()
 	if err != nil {
 		return message{}, err
 	}

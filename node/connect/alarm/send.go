@@ -24,29 +24,30 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// message is what people read.
+// message is the subject and paragraphs of a notification.
 type message struct {
 	subject string
 	lines   []string
 }
 
-const patience = 30 * time.Second // for a mail server: some let strangers wait
+const sendTimeout = 30 * time.Second // some mail servers delay unknown clients
 
-func (a Recipients) send(ctx context.Context, m message) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+// sendNotification delivers m to the chat webhook or, by e-mail, to all recipients.
+func (a Recipients) sendNotification(ctx context.Context, m message) error {
+	ctx, cancel := context.WithTimeout(ctx, sendTimeout)
 	defer cancel()
 	u, err := url.Parse(a.Address)
 	if err != nil {
 		return err
 	}
 	if u.Scheme == "https" {
-		return a.post(ctx, m)
+		return a.postToChat(ctx, m)
 	}
 	from, err := mail.ParseAddress(a.From)
 	if err != nil {
 		return err
 	}
-	l := letter{from: from.Address}
+	l := envelope{from: from.Address}
 	for _, who := range a.To {
 		x, err := mail.ParseAddress(who)
 		if err != nil {
@@ -55,21 +56,21 @@ func (a Recipients) send(ctx context.Context, m message) error {
 		l.to = append(l.to, x)
 	}
 	m.subject = "Recto: " + m.subject
-	l.text = write(from, l.to, m, time.Now(), [2]string{"Auto-Submitted", "auto-generated"})
-	return a.mail(ctx, u, l)
+	l.text = formatMail(from, l.to, m, time.Now(), [2]string{"Auto-Submitted", "auto-generated"})
+	return a.sendSMTP(ctx, u, l)
 }
 
-// letter is a mail with its envelope.
-type letter struct {
-	from string // who hears when it cannot be delivered; empty: nobody
+// envelope is an e-mail with its SMTP sender and recipients.
+type envelope struct {
+	from string // address for bounces; empty: none
 	to   []*mail.Address
-	text []byte // nil: the server is only asked whether it would take one
+	text []byte // nil: only check that the server accepts the addresses
 }
 
-// ask looks whether the server takes mail from here, and sends none: where its own address is that of a mailbox that is
-// fetched, a mail would be a document.
-func (a Recipients) ask(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+// probeMailServer checks that the server accepts mail from and to the configured sender address, without sending
+// any. If Recto imports from that mailbox, a test mail would become a document.
+func (a Recipients) probeMailServer(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, sendTimeout)
 	defer cancel()
 	u, err := url.Parse(a.Address)
 	if err != nil {
@@ -79,16 +80,16 @@ func (a Recipients) ask(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return a.mail(ctx, u, letter{from: from.Address, to: []*mail.Address{from}})
+	return a.sendSMTP(ctx, u, envelope{from: from.Address, to: []*mail.Address{from}})
 }
 
-// post sends a message in the form that chats take: Slack, Mattermost, Rocket.Chat, Teams.
-func (a Recipients) post(ctx context.Context, m message) error {
+// postToChat posts m in the webhook format that Slack, Mattermost, Rocket.Chat and Teams accept.
+func (a Recipients) postToChat(ctx context.Context, m message) error {
 	body, err := json.Marshal(map[string]string{"text": m.subject + "\n" + strings.Join(m.lines, "\n")})
 	if err != nil {
 		return fmt.Errorf("write a message: %w", err)
 	}
-	client, err := reach.To{Private: a.Private, CA: a.Trust}.Client(1)
+	client, err := reach.Target{Private: a.Private, CA: a.Trust}.Client(1)
 	if err != nil {
 		return err
 	}
@@ -109,10 +110,10 @@ func (a Recipients) post(ctx context.Context, m message) error {
 	return nil
 }
 
-// mail hands a mail to the server. Within the site it may go unencrypted, where the setting names the server's address;
-// a password never does.
-func (a Recipients) mail(ctx context.Context, u *url.URL, l letter) error {
-	conn, encrypted, plain, err := a.connect(ctx, u)
+// sendSMTP delivers l to the mail server at u. It allows an unencrypted connection only to a local server whose
+// address the settings list, and never with a password.
+func (a Recipients) sendSMTP(ctx context.Context, u *url.URL, l envelope) error {
+	conn, encrypted, plain, err := a.dialSMTP(ctx, u)
 	if err != nil {
 		return err
 	}
@@ -124,7 +125,7 @@ func (a Recipients) mail(ctx context.Context, u *url.URL, l letter) error {
 	}
 	c, err := smtp.NewClient(conn, u.Hostname())
 	if err != nil {
-		return refused(err)
+		return explainSMTPError(err)
 	}
 	if starts, _ := c.Extension("STARTTLS"); starts && encrypted != nil {
 		if err := c.StartTLS(encrypted); err != nil {
@@ -135,36 +136,39 @@ func (a Recipients) mail(ctx context.Context, u *url.URL, l letter) error {
 	}
 	if a.User != "" {
 		if err := c.Auth(smtp.PlainAuth("", a.User, a.Password, u.Hostname())); err != nil {
-			return refused(err)
+			return explainSMTPError(err)
 		}
 	}
-	return refused(hand(c, l))
+	return explainSMTPError(runMailTransaction(c, l))
 }
 
-// connect opens the way to the server. encrypted is how it is to be encrypted after the greeting; nil: it is.
-func (a Recipients) connect(ctx context.Context, u *url.URL) (conn net.Conn, encrypted *tls.Config, plain bool, err error) {
-	to := reach.To{Private: a.Private, CA: a.Trust}
+// dialSMTP connects to the mail server. It returns the TLS configuration for STARTTLS in encrypted, which is nil
+// if the connection already uses TLS, and whether plain text is allowed.
+func (a Recipients) dialSMTP(ctx context.Context, u *url.URL) (conn net.Conn, encrypted *tls.Config, plain bool, err error) {
+	to := reach.Target{Private: a.Private, CA: a.Trust}
 	if u.Scheme == "smtps" {
 		conn, err = to.Dial(ctx, "tcp", u.Host)
 		return conn, nil, false, err
 	}
-	return to.Greet(ctx, u.Host)
+	return to.DialStartTLS(ctx, u.Host)
 }
 
-// nobody says that the server takes no mail for an address, also later.
-type nobody struct{ error }
+// recipientRejectedError indicates that the mail server permanently rejected a recipient address.
+type recipientRejectedError struct{ error }
 
-// Unwrap gives the cause.
-func (n nobody) Unwrap() error { return n.error }
+// Unwrap returns the underlying error.
+func (n recipientRejectedError) Unwrap() error { return n.error }
 
-func hand(c *smtp.Client, l letter) error {
+// runMailTransaction sends the MAIL, RCPT and DATA commands for l. If l has no text, it resets the transaction
+// after the recipients.
+func runMailTransaction(c *smtp.Client, l envelope) error {
 	if err := c.Mail(l.from); err != nil {
 		return err
 	}
 	for _, who := range l.to {
 		var said *textproto.Error
 		if err := c.Rcpt(who.Address); errors.As(err, &said) && said.Code/100 == 5 {
-			return nobody{err}
+			return recipientRejectedError{err}
 		} else if err != nil {
 			return err
 		}
@@ -179,15 +183,16 @@ func hand(c *smtp.Client, l letter) error {
 	if _, err := w.Write(l.text); err != nil {
 		return err
 	}
-	if err := w.Close(); err != nil { // now the server has it
+	if err := w.Close(); err != nil { // the server has now accepted the mail
 		return err
 	}
-	_ = c.Quit() // whatever it says: a mail that is sent again would be there twice
+	_ = c.Quit() // ignore errors: a retry would deliver the mail twice
 	return nil
 }
 
-// write gives a mail as it is sent. Names of connections are people's text: they are encoded, so that none is a header.
-func write(from *mail.Address, to []*mail.Address, m message, at time.Time, more ...[2]string) []byte {
+// formatMail returns m as a MIME message with the additional headers in more. The subject and body may contain
+// user-supplied connection names, so they are encoded to prevent header injection.
+func formatMail(from *mail.Address, to []*mail.Address, m message, at time.Time, more ...[2]string) []byte {
 	id := make([]byte, 12)
 	_, _ = rand.Read(id) // never fails
 	_, host, _ := strings.Cut(from.Address, "@")
@@ -205,13 +210,14 @@ func write(from *mail.Address, to []*mail.Address, m message, at time.Time, more
 	}
 	b.WriteString("\r\n")
 	body := quotedprintable.NewWriter(&b)
-	_, _ = body.Write([]byte(strings.Join(m.lines, "\r\n\r\n") + "\r\n")) // into memory
+	_, _ = body.Write([]byte(strings.Join(m.lines, "\r\n\r\n") + "\r\n")) // writes to memory cannot fail
 	_ = body.Close()
 	return b.Bytes()
 }
 
-// refused says what a mail server answered.
-func refused(err error) error {
+// explainSMTPError converts an SMTP or network error to a cause with advice for the user, preserving a
+// recipientRejectedError. It returns nil for nil.
+func explainSMTPError(err error) error {
 	if err == nil {
 		return nil
 	}
@@ -220,8 +226,8 @@ func refused(err error) error {
 		return reach.Explain(err)
 	}
 	cause := doc.NewCause("refused", "the mail server answers: %[1]s", "correct the setting, or allow it there", err.Error())
-	if errors.As(err, new(nobody)) {
-		return nobody{cause}
+	if errors.As(err, new(recipientRejectedError)) {
+		return recipientRejectedError{cause}
 	}
 	return cause
 }

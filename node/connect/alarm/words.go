@@ -8,10 +8,11 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 )
 
-// words are those in which people are told.
-type words struct{ connect.Language }
+// translator formats alert texts in one language.
+type translator struct{ connect.Language }
 
-func (in words) say(name string, args ...any) string {
+// format returns the translated alert text with the given name, formatted with args.
+func (in translator) format(name string, args ...any) string {
 	text := in.Word("alarm", name)
 	if len(args) == 0 {
 		return text
@@ -19,40 +20,43 @@ func (in words) say(name string, args ...any) string {
 	return fmt.Sprintf(text, args...)
 }
 
-func (in words) count(name string, n int) string {
+// plural returns the singular or plural form of the named text for the count n.
+func (in translator) plural(name string, n int) string {
 	if n == 1 {
-		return in.say(name + "_one")
+		return in.format(name + "_one")
 	}
-	return in.say(name+"_other", n)
+	return in.format(name+"_other", n)
 }
 
-// of gives trouble as people call it: Webhook erp.
-func (in words) of(all []connect.Trouble) []connect.Trouble {
+// localiseProblems replaces, in place, the name of each problem by a display name such as "Webhook erp" and
+// translates its text.
+func (in translator) localiseProblems(all []connect.Problem) []connect.Problem {
 	for i, x := range all {
 		kind := "Recto"
 		if x.Kind != "" {
 			kind = in.Word("connection_kind", x.Kind)
 		} else if x.Name != "" {
-			kind = in.say("node")
+			kind = in.format("node")
 		}
 		all[i].Name, all[i].Text = strings.TrimSpace(kind+" "+x.Name), in.Said(x.Text)
 	}
 	return all
 }
 
-// summary writes what waits for people, and which trouble there is; no lines: nothing.
-func (in words) summary(waits connect.Waiting, trouble []connect.Trouble, here *time.Location) message {
+// composeSummary builds the daily summary of the review backlog and current problems. The message has no lines if
+// there is nothing to report.
+func (in translator) composeSummary(waits connect.ReviewBacklog, trouble []connect.Problem, here *time.Location) message {
 	var m message
 	if waits.Review > 0 {
-		m.subject = in.count("review", waits.Review)
+		m.subject = in.plural("review", waits.Review)
 		line := m.subject + "."
 		if !waits.Oldest.IsZero() {
-			line += " " + in.say("oldest", in.Day(waits.Oldest.In(here)))
+			line += " " + in.format("oldest", in.Day(waits.Oldest.In(here)))
 		}
 		m.lines = append(m.lines, line)
 	}
 	if waits.Failed > 0 {
-		m.lines = append(m.lines, in.count("failed", waits.Failed))
+		m.lines = append(m.lines, in.plural("failed", waits.Failed))
 	}
 	for _, x := range trouble {
 		m.lines = append(m.lines, fmt.Sprintf("%s: %s", x.Name, x.Text))
@@ -60,11 +64,11 @@ func (in words) summary(waits connect.Waiting, trouble []connect.Trouble, here *
 	switch {
 	case m.subject != "":
 	case len(trouble) == 1:
-		m.subject = in.say("trouble", trouble[0].Name)
+		m.subject = in.format("trouble", trouble[0].Name)
 	case len(trouble) > 1:
-		m.subject = in.say("troubles", len(trouble))
+		m.subject = in.format("troubles", len(trouble))
 	default:
-		m.subject = strings.TrimSuffix(in.count("failed", waits.Failed), ".")
+		m.subject = strings.TrimSuffix(in.plural("failed", waits.Failed), ".")
 	}
 	return m
 }

@@ -1,4 +1,4 @@
-// Package all lists the ways to other systems, in the order in which people see them.
+// Package all lists all kinds of connection to external systems, in the order in which the UI shows them.
 package all
 
 import (
@@ -18,7 +18,7 @@ import (
 	"github.com/recto-edge/recto/ui"
 )
 
-// Kinds gives them. A new one is a line here.
+// Kinds returns all kinds of connection. To add a kind, add it to this list.
 func Kinds() []connect.Kind {
 	return []connect.Kind{
 		station.Kind,
@@ -34,7 +34,7 @@ func Kinds() []connect.Kind {
 	}
 }
 
-// Sections are what they add to the pages.
+// Sections returns the UI sections of all kinds of connection.
 func Sections() []ui.Section {
 	var out []ui.Section
 	for _, k := range Kinds() {
@@ -43,13 +43,14 @@ func Sections() []ui.Section {
 	return out
 }
 
-var pages = sync.OnceValues(func() (*ui.UI, error) { return ui.New(Sections()...) })
+var loadUI = sync.OnceValues(func() (*ui.UI, error) { return ui.New(Sections()...) })
 
-// In gives the words of the pages in a language, for messages to people.
-func In(language string) connect.Language {
-	all, err := pages()
+// Translations returns the UI translations for a language, including those of all connections, for use in
+// notifications.
+func Translations(language string) connect.Language {
+	all, err := loadUI()
 	if err != nil {
-		panic("connect: the texts of the pages: " + err.Error()) // they are part of the program
+		panic("connect: the texts of the pages: " + err.Error()) // the texts are embedded in the binary
 	}
 	return all.In(language)
 }

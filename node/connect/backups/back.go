@@ -14,12 +14,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// write writes a backup of all, or of what came after a time.
-type write func(ctx context.Context, w io.Writer, after time.Time) error
+// backupWriter writes a backup to w: a full one if after is zero, otherwise an incremental one with what was added
+// after that time.
+type backupWriter func(ctx context.Context, w io.Writer, after time.Time) error
 
-// back makes a backup, proves it, and removes old ones.
-func (s Schedule) back(ctx context.Context, all write, good, now time.Time) error {
-	p, err := s.place()
+// createBackup writes a full or incremental backup, verifies it and deletes expired backups. good is the start
+// time of the last successful backup.
+func (s Schedule) createBackup(ctx context.Context, all backupWriter, good, now time.Time) error {
+	p, err := s.openDestination()
 	if err != nil {
 		return err
 	}
@@ -27,19 +29,19 @@ func (s Schedule) back(ctx context.Context, all write, good, now time.Time) erro
 	if err != nil {
 		return err
 	}
-	name, full := s.named(there, good, now)
+	name, full := s.nextBackupName(there, good, now)
 	after := good
 	if full {
 		after = time.Time{}
 	}
-	sum, err := s.store(ctx, p, name, func(ctx context.Context, w io.Writer) error { return all(ctx, w, after) })
+	sum, err := s.storeBackup(ctx, p, name, func(ctx context.Context, w io.Writer) error { return all(ctx, w, after) })
 	if err != nil {
 		return err
 	}
-	if err := same(ctx, p, name, sum); err != nil {
+	if err := verifyChecksum(ctx, p, name, sum); err != nil {
 		return errors.Join(err, p.remove(context.WithoutCancel(ctx), name))
 	}
-	for _, n := range s.old(append(there, name)) {
+	for _, n := range s.expiredBackups(append(there, name)) {
 		if err := p.remove(ctx, n); err != nil {
 			return err
 		}
@@ -47,9 +49,10 @@ func (s Schedule) back(ctx context.Context, all write, good, now time.Time) erro
 	return nil
 }
 
-// store writes a backup under a name, encrypted if there is a key, and gives the SHA-256 of what is kept. Meanwhile it
-// is restored into nothing: one that could not be restored never gets the name.
-func (s Schedule) store(ctx context.Context, p place, name string, all func(context.Context, io.Writer) error) (sum [sha256.Size]byte, err error) {
+// storeBackup writes a backup to p under name, encrypted if a key is configured, and returns the SHA-256 of the
+// stored bytes. The stream is checked with a dry-run restore while it is written; a backup that fails the check
+// never appears under name.
+func (s Schedule) storeBackup(ctx context.Context, p destination, name string, all func(context.Context, io.Writer) error) (sum [sha256.Size]byte, err error) {
 	keys, err := s.recipients()
 	if err != nil {
 		return sum, err
@@ -59,17 +62,17 @@ func (s Schedule) store(ctx context.Context, p place, name string, all func(cont
 	kept, out := io.Pipe()
 	h, made := sha256.New(), make(chan error, 1)
 	go func() {
-		err := proven(ctx, io.MultiWriter(out, h), keys, all)
+		err := writeVerified(ctx, io.MultiWriter(out, h), keys, all)
 		made <- err
-		out.CloseWithError(err) // nil: its end
+		out.CloseWithError(err) // nil signals EOF
 	}()
 	err = p.put(ctx, name, kept)
 	select {
-	case wrong := <-made: // the backup came to its end, or failed by itself
+	case wrong := <-made: // the writer finished or failed on its own
 		if wrong != nil {
 			err = wrong
 		}
-	default: // it cannot be kept there
+	default: // the destination failed first
 		cancel()
 		kept.CloseWithError(err)
 		err = cmp.Or(err, <-made)
@@ -77,14 +80,15 @@ func (s Schedule) store(ctx context.Context, p place, name string, all func(cont
 	return [sha256.Size]byte(h.Sum(nil)), err
 }
 
-// proven writes a backup to w while it is restored into nothing.
-func proven(ctx context.Context, w io.Writer, keys []age.Recipient, all func(context.Context, io.Writer) error) error {
+// writeVerified writes a backup to w, encrypted for keys if there are any, and checks the plaintext with a
+// concurrent dry-run restore.
+func writeVerified(ctx context.Context, w io.Writer, keys []age.Recipient, all func(context.Context, io.Writer) error) error {
 	if len(keys) > 0 {
 		secret, err := age.Encrypt(w, keys...)
 		if err != nil {
 			return err
 		}
-		if err := proven(ctx, secret, nil, all); err != nil {
+		if err := writeVerified(ctx, secret, nil, all); err != nil {
 			return err
 		}
 		return secret.Close()
@@ -98,7 +102,7 @@ func proven(ctx context.Context, w io.Writer, keys []age.Recipient, all func(con
 			read.CloseWithError(err)
 			return
 		}
-		_, _ = io.Copy(io.Discard, read) // what follows the end of a tar
+		_, _ = io.Copy(io.Discard, read) // drain the padding after the tar archive
 	}()
 	err := all(ctx, io.MultiWriter(w, copied))
 	copied.CloseWithError(err)
@@ -108,10 +112,10 @@ func proven(ctx context.Context, w io.Writer, keys []age.Recipient, all func(con
 	return err
 }
 
-func sumOf(text string) [sha256.Size]byte { return sha256.Sum256([]byte(text)) }
+func checksumOf(text string) [sha256.Size]byte { return sha256.Sum256([]byte(text)) }
 
-// same reads a file where it is kept, and says whether it is what was written.
-func same(ctx context.Context, p place, name string, want [sha256.Size]byte) error {
+// verifyChecksum reads the named file back from p and returns an error unless its SHA-256 equals want.
+func verifyChecksum(ctx context.Context, p destination, name string, want [sha256.Size]byte) error {
 	f, err := p.open(ctx, name)
 	if err != nil {
 		return err

@@ -1,8 +1,8 @@
-// Package backups backs up everything on a schedule, to a folder or a bucket.
+// Package backups implements scheduled backups to a folder or an S3 bucket.
 //
-// It guarantees that a backup has its name only when it is whole: its bytes were restored into nothing while they were
-// written, and read back from where they are kept. An old one goes when there are enough newer ones, and never one that
-// a newer one goes on from. One member does it for all.
+// A backup gets its final name only when it is complete. It is checked with a dry-run restore while it is written,
+// and is then read back from the destination. An old backup is deleted once there are enough newer ones, but never
+// while a retained incremental backup depends on it. One node runs the backups for the whole cluster.
 package backups
 
 import (
@@ -29,7 +29,7 @@ import (
 //go:embed *.json
 var texts embed.FS
 
-// Kind is scheduled backups in the list of connections.
+// Kind is the connection kind for scheduled backups.
 var Kind = connect.Named[Schedule]{
 	Name: "backups", Summary: "back up every day to a folder or bucket", Texts: texts, Apart: true,
 	Fields: []connect.Field{
@@ -45,7 +45,7 @@ var Kind = connect.Named[Schedule]{
 	},
 	Figures: map[string]string{"age_seconds": "Age of the last backup that can be restored; -1: there is none."},
 	Measure: func(kept json.RawMessage) map[string]float64 {
-		var m memory
+		var m scheduleState
 		if json.Unmarshal(kept, &m) != nil || m.Good.IsZero() {
 			return map[string]float64{"age_seconds": -1}
 		}
@@ -54,11 +54,12 @@ var Kind = connect.Named[Schedule]{
 }.Kind()
 
 const (
-	period    = 5 * time.Second
-	retryTime = 15 * time.Minute // after a backup that failed
+	pollInterval = 5 * time.Second
+	retryDelay   = 15 * time.Minute // wait after a failed backup
 )
 
-// Schedule is where backups go, and when.
+// Schedule holds the settings of a backup connection: the destination, the time of day and how many backups to
+// retain.
 type Schedule struct {
 	Address   string   `json:"address"` // an absolute path, or https://SERVER/BUCKET/PREFIX
 	Time      string   `json:"time,omitempty"`
@@ -84,7 +85,7 @@ func (s Schedule) Check() error {
 	case bucket && u.Scheme == "http" && len(s.Private) == 0:
 		return doc.Errorf(doc.Invalid, "http works only inside your network: use https, or also enter the server's IP address")
 	}
-	if _, err := time.Parse("15:04", s.at()); err != nil {
+	if _, err := time.Parse("15:04", s.timeOfDay()); err != nil {
 		return doc.Errorf(doc.Invalid, "%q is not a time of day: use the form 02:00", s.Time)
 	}
 	for _, n := range []string{s.Keep, s.Full} {
@@ -95,32 +96,36 @@ func (s Schedule) Check() error {
 	if _, err := s.recipients(); err != nil {
 		return doc.Errorf(doc.Invalid, "this is not a key to encrypt backups with: recto backup --new-key FILE creates one")
 	}
-	return reach.To{Private: s.Private, CA: s.Trust}.Check()
+	return reach.Target{Private: s.Private, CA: s.Trust}.Check()
 }
 
-// digest tells settings apart without showing them.
+// digest returns a short hash of the settings, to detect changes without storing secrets.
 func (s Schedule) digest() string {
-	raw, _ := json.Marshal(s) // texts
+	raw, _ := json.Marshal(s) // strings always marshal
 	sum := sha256.Sum256(raw)
 	return hex.EncodeToString(sum[:8])
 }
 
-func (s Schedule) at() string { return or(s.Time, "02:00") }
+// timeOfDay returns the daily backup time as HH:MM, by default 02:00.
+func (s Schedule) timeOfDay() string { return stringOrDefault(s.Time, "02:00") }
 
-func or(typed, otherwise string) string {
+func stringOrDefault(typed, otherwise string) string {
 	if typed == "" {
 		return otherwise
 	}
 	return typed
 }
 
-func number(typed string, otherwise int) int {
+// intOrDefault parses typed as an integer, or returns otherwise if it is not one.
+func intOrDefault(typed string, otherwise int) int {
 	if n, err := strconv.Atoi(typed); err == nil {
 		return n
 	}
 	return otherwise
 }
 
+// recipients parses the comma-separated age public keys that backups are encrypted to. It returns nil if none is
+// configured.
 func (s Schedule) recipients() ([]age.Recipient, error) {
 	if s.To == "" {
 		return nil, nil
@@ -128,9 +133,9 @@ func (s Schedule) recipients() ([]age.Recipient, error) {
 	return age.ParseRecipients(strings.NewReader(strings.ReplaceAll(s.To, ",", "\n")))
 }
 
-// Test implements connect.System: it writes a small file there, reads it and removes it.
+// Test implements connect.System. It writes a small file to the destination, reads it back and deletes it.
 func (s Schedule) Test(ctx context.Context) error {
-	p, err := s.place()
+	p, err := s.openDestination()
 	if err != nil {
 		return err
 	}
@@ -138,33 +143,35 @@ func (s Schedule) Test(ctx context.Context) error {
 	if err := p.put(ctx, name, strings.NewReader(text)); err != nil {
 		return err
 	}
-	if err := same(ctx, p, name, sumOf(text)); err != nil {
+	if err := verifyChecksum(ctx, p, name, checksumOf(text)); err != nil {
 		return err
 	}
 	return p.remove(ctx, name)
 }
 
-// memory is kept for the member that takes over.
-type memory struct {
-	Of    string    `json:"of,omitempty"`   // the setting: with another one what failed is tried again at once
-	At    string    `json:"at,omitempty"`   // its address: another one has no backups yet
-	Good  time.Time `json:"good,omitzero"`  // when the last backup was begun that can be restored
-	Tried time.Time `json:"tried,omitzero"` // when the last one was begun that cannot
-	Away  bool      `json:"away,omitempty"` // then the folder or bucket could not be used
+// scheduleState records the outcome of recent backups. It is persisted so that another node can take over.
+type scheduleState struct {
+	Of    string    `json:"of,omitempty"`   // digest of the settings; a change retries a failed backup at once
+	At    string    `json:"at,omitempty"`   // destination; a new one has no backups yet
+	Good  time.Time `json:"good,omitzero"`  // start of the last successful backup
+	Tried time.Time `json:"tried,omitzero"` // start of the last failed backup
+	Away  bool      `json:"away,omitempty"` // the destination was unusable at that failure
 }
 
-// mended gives what is still true of it now: when the folder or bucket can be used again, what failed is tried at once.
-func (m memory) mended(ctx context.Context, s Schedule) memory {
+// resetIfReachable clears the retry delay if the destination was unusable and now passes the connection test. It
+// returns the updated state.
+func (m scheduleState) resetIfReachable(ctx context.Context, s Schedule) scheduleState {
 	if m.Away && s.Test(ctx) == nil {
 		m.Away, m.Tried = false, time.Time{}
 	}
 	return m
 }
 
-// under gives what is still true of it under a setting.
-func (m memory) under(s Schedule) memory {
+// forSettings returns the state adjusted to the settings s. A new destination resets the state; any other change
+// clears the retry delay.
+func (m scheduleState) forSettings(s Schedule) scheduleState {
 	if m.At != s.Address {
-		return memory{Of: s.digest(), At: s.Address}
+		return scheduleState{Of: s.digest(), At: s.Address}
 	}
 	if m.Of != s.digest() {
 		m.Of, m.Tried = s.digest(), time.Time{}
@@ -172,88 +179,92 @@ func (m memory) under(s Schedule) memory {
 	return m
 }
 
-// due says whether to make a backup now: the first one at once, then one a day.
-func (m memory) due(at string, now time.Time) bool {
+// due reports whether a backup should start now. The first backup is due at once, later ones daily at the time at
+// (HH:MM).
+func (m scheduleState) due(at string, now time.Time) bool {
 	clock, err := time.Parse("15:04", at)
 	if err != nil {
-		return false // Check refused it
+		return false // Check rejects such a time
 	}
 	last := time.Date(now.Year(), now.Month(), now.Day(), clock.Hour(), clock.Minute(), 0, 0, now.Location())
 	if last.After(now) {
 		last = last.AddDate(0, 0, -1)
 	}
-	return m.Good.Before(last) && now.Sub(m.Tried) >= retryTime
+	return m.Good.Before(last) && now.Sub(m.Tried) >= retryDelay
 }
 
 // Run implements connect.System.
 func (s Schedule) Run(ctx context.Context, t *connect.Task) error {
-	var known memory
+	var known scheduleState
 	t.Kept(&known)
-	known = known.under(s)
-	for ; ctx.Err() == nil; background.Pause(ctx, period) {
-		known = known.mended(ctx, s)
+	known = known.forSettings(s)
+	for ; ctx.Err() == nil; background.Pause(ctx, pollInterval) {
+		known = known.resetIfReachable(ctx, s)
 		now := time.Now()
-		if !known.due(s.at(), now) {
+		if !known.due(s.timeOfDay(), now) {
 			if known.Tried.IsZero() {
 				t.Works(ctx)
 			}
 			continue
 		}
-		err := s.back(ctx, t.Backup, known.Good, now)
+		err := s.createBackup(ctx, t.Backup, known.Good, now)
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
 		if err != nil {
 			known.Tried, known.Away = now, s.Test(ctx) != nil
-			t.Keep(ctx, known)
-			return known.failed(err)
+			t.SaveState(ctx, known)
+			return known.describeFailure(err)
 		}
 		known.Good, known.Tried = now, time.Time{}
-		t.Keep(ctx, known)
+		t.SaveState(ctx, known)
 	}
 	return ctx.Err()
 }
 
-// failed says what is wrong, and how old the last good backup is.
-func (m memory) failed(err error) error {
+// describeFailure wraps a backup error in a message that states when the last successful backup was made.
+func (m scheduleState) describeFailure(err error) error {
 	if m.Good.IsZero() {
 		return doc.NewCause("no_backup", "there is no backup yet", "%[1]s", err.Error())
 	}
 	return doc.NewCause("backup_failed", "the last backup that can be restored is from %[1]s", "%[2]s", m.Good.UTC().Format("2006-01-02 15:04 UTC"), err.Error())
 }
 
-// Names begin so, and go on with the time and with what they hold.
+// Parts of a backup's file name: the prefix, a timestamp, the suffix for full or incremental, and an extension if
+// encrypted.
 const (
-	prefix = "recto-"
-	whole  = "-full.tar"
-	rest   = "-next.tar"
-	locked = ".age"
-	stamp  = "20060102-150405"
+	namePrefix        = "recto-"
+	fullSuffix        = "-full.tar"
+	incrementalSuffix = "-next.tar"
+	encryptedSuffix   = ".age"
+	timestampLayout   = "20060102-150405"
 )
 
-func isFull(name string) bool { return strings.Contains(name, whole) }
+func isFull(name string) bool { return strings.Contains(name, fullSuffix) }
 
-// named says whether a backup is to be complete, and what it is called.
-func (s Schedule) named(there []string, good, now time.Time) (name string, full bool) {
-	since := 0 // backups from the last complete one on
+// nextBackupName returns the file name of the next backup and whether it must be a full one. there lists the
+// existing backups, oldest first; good is the start time of the last successful one.
+func (s Schedule) nextBackupName(there []string, good, now time.Time) (name string, full bool) {
+	since := 0 // backups since the last full one, inclusive
 	for i, n := range slices.Backward(there) {
 		if isFull(n) {
 			since = len(there) - i
 			break
 		}
 	}
-	hasBase := slices.ContainsFunc(there, func(n string) bool { return strings.HasPrefix(n, prefix+good.UTC().Format(stamp)) })
-	full = !hasBase || since == 0 || since >= number(s.Full, 7)
-	name = prefix + now.UTC().Format(stamp) + map[bool]string{true: whole, false: rest}[full]
+	hasBase := slices.ContainsFunc(there, func(n string) bool { return strings.HasPrefix(n, namePrefix+good.UTC().Format(timestampLayout)) })
+	full = !hasBase || since == 0 || since >= intOrDefault(s.Full, 7)
+	name = namePrefix + now.UTC().Format(timestampLayout) + map[bool]string{true: fullSuffix, false: incrementalSuffix}[full]
 	if s.To != "" {
-		name += locked
+		name += encryptedSuffix
 	}
 	return name, full
 }
 
-// old gives the backups that may go: all before the complete one that the oldest of those goes on from which are kept.
-func (s Schedule) old(there []string) []string {
-	first := len(there) - number(s.Keep, 14)
+// expiredBackups returns the backups that can be deleted: all that precede the full backup on which the oldest
+// retained backup depends. there is sorted oldest first.
+func (s Schedule) expiredBackups(there []string) []string {
+	first := len(there) - intOrDefault(s.Keep, 14)
 	for ; first > 0 && !isFull(there[first]); first-- {
 	}
 	return there[:max(0, first)]

@@ -21,7 +21,7 @@ import (
 )
 
 // kept is a store with some objects, and what writes its backup.
-func kept(t *testing.T, n int) (*blob.Files, write) {
+func kept(t *testing.T, n int) (*blob.Files, backupWriter) {
 	t.Helper()
 	s, err := blob.OpenFiles(t.TempDir())
 	if err != nil {
@@ -75,12 +75,12 @@ func keepsAndRestores(t *testing.T, s Schedule) {
 	var good time.Time
 	for day := range 14 {
 		now := began.AddDate(0, 0, day)
-		if err := s.back(t.Context(), all, good, now); err != nil {
+		if err := s.createBackup(t.Context(), all, good, now); err != nil {
 			t.Fatal(err)
 		}
 		good = now
 	}
-	there, err := s.place()
+	there, err := s.openDestination()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -128,7 +128,7 @@ func TestBackups_OneThatCannotBeRestoredHasNoName(t *testing.T) {
 	t.Parallel()
 	_, all := kept(t, 3)
 	cut := errors.New("the disk fails")
-	for name, broken := range map[string]write{
+	for name, broken := range map[string]backupWriter{
 		"fails": func(context.Context, io.Writer, time.Time) error { return cut },
 		"is cut": func(ctx context.Context, w io.Writer, after time.Time) error {
 			return all(ctx, &limited{w, 2000}, after)
@@ -138,30 +138,30 @@ func TestBackups_OneThatCannotBeRestoredHasNoName(t *testing.T) {
 		},
 	} {
 		s := Schedule{Address: t.TempDir()}
-		err := s.back(t.Context(), broken, time.Time{}, time.Now())
+		err := s.createBackup(t.Context(), broken, time.Time{}, time.Now())
 		left, _ := os.ReadDir(s.Address)
 		if err == nil || len(left) > 0 {
 			t.Errorf("a backup that %s: %v, and %v is left", name, err, left)
 		}
 	}
 	s := Schedule{Address: filepath.Join(t.TempDir(), "away")}
-	err := s.back(t.Context(), all, time.Time{}, time.Now())
+	err := s.createBackup(t.Context(), all, time.Time{}, time.Now())
 	if !errors.As(err, new(*doc.Cause)) {
 		t.Errorf("a folder that is not there: %v", err)
 	}
 	now := time.Now()
-	m := memory{Tried: now, Away: true}
-	if m = m.mended(t.Context(), s); m.due("02:00", now) {
+	m := scheduleState{Tried: now, Away: true}
+	if m = m.resetIfReachable(t.Context(), s); m.due("02:00", now) {
 		t.Error("a folder that is away is tried again at once")
 	}
 	if err := os.Mkdir(s.Address, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if m = m.mended(t.Context(), s); !m.due("02:00", now) {
+	if m = m.resetIfReachable(t.Context(), s); !m.due("02:00", now) {
 		t.Error("a folder that is back waits")
 	}
-	good := memory{Good: time.Date(2026, 12, 19, 2, 0, 0, 0, time.UTC)}
-	if text := good.failed(err).Error(); !strings.HasPrefix(text, "the last backup that can be restored is from 2026-12-19 02:00 UTC: ") || !strings.Contains(text, "check that the folder exists") {
+	good := scheduleState{Good: time.Date(2026, 12, 19, 2, 0, 0, 0, time.UTC)}
+	if text := good.describeFailure(err).Error(); !strings.HasPrefix(text, "the last backup that can be restored is from 2026-12-19 02:00 UTC: ") || !strings.Contains(text, "check that the folder exists") {
 		t.Error(text)
 	}
 }
@@ -195,16 +195,16 @@ func TestSchedule_IsDueOnceADay(t *testing.T) {
 	t.Parallel()
 	at := func(day, hour int) time.Time { return time.Date(2026, 12, day, hour, 0, 0, 0, time.Local) }
 	for _, c := range []struct {
-		m    memory
+		m    scheduleState
 		now  time.Time
 		want bool
 	}{
-		{memory{}, at(5, 12), true},
-		{memory{Good: at(5, 12)}, at(5, 23), false},
-		{memory{Good: at(5, 12)}, at(6, 1), false},
-		{memory{Good: at(5, 12)}, at(6, 2), true},
-		{memory{Good: at(5, 12), Tried: at(6, 2)}, at(6, 2), false},
-		{memory{Good: at(5, 12), Tried: at(6, 2)}, at(6, 3), true},
+		{scheduleState{}, at(5, 12), true},
+		{scheduleState{Good: at(5, 12)}, at(5, 23), false},
+		{scheduleState{Good: at(5, 12)}, at(6, 1), false},
+		{scheduleState{Good: at(5, 12)}, at(6, 2), true},
+		{scheduleState{Good: at(5, 12), Tried: at(6, 2)}, at(6, 2), false},
+		{scheduleState{Good: at(5, 12), Tried: at(6, 2)}, at(6, 3), true},
 	} {
 		if got := c.m.due("02:00", c.now); got != c.want {
 			t.Errorf("%+v at %v: %v", c.m, c.now, got)
@@ -216,12 +216,12 @@ func TestSchedule_IsDueOnceADay(t *testing.T) {
 		}
 	}
 	s, now := Schedule{Address: "/b"}, at(5, 12)
-	m := memory{Good: now, Tried: now}.under(s)
-	if m.Good, m.Tried = now, now; m.under(s) != m || !m.under(Schedule{Address: "/b", Keep: "9"}).Tried.IsZero() || m.under(Schedule{Address: "/b", Keep: "9"}).Good != now || !m.under(Schedule{Address: "/c"}).Good.IsZero() {
+	m := scheduleState{Good: now, Tried: now}.forSettings(s)
+	if m.Good, m.Tried = now, now; m.forSettings(s) != m || !m.forSettings(Schedule{Address: "/b", Keep: "9"}).Tried.IsZero() || m.forSettings(Schedule{Address: "/b", Keep: "9"}).Good != now || !m.forSettings(Schedule{Address: "/c"}).Good.IsZero() {
 		t.Errorf("%+v is not what is true under other settings", m)
 	}
 	there := []string{"recto-1-full.tar", "recto-2-next.tar", "recto-3-full.tar", "recto-4-next.tar"}
-	if old := (Schedule{Keep: "1"}).old(there); !slices.Equal(old, there[:2]) {
+	if old := (Schedule{Keep: "1"}).expiredBackups(there); !slices.Equal(old, there[:2]) {
 		t.Errorf("%q may go", old)
 	}
 }

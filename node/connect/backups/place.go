@@ -19,25 +19,27 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// place is where backups are kept. Its errors say what a person can do.
-type place interface {
-	// put keeps all that r gives under a name; nothing when r fails.
+// destination is the folder or bucket in which backups are stored. Its errors include advice for the
+// administrator.
+type destination interface {
+	// put stores the contents of r under name. It stores nothing if reading r fails.
 	put(ctx context.Context, name string, r io.Reader) error
 	open(ctx context.Context, name string) (io.ReadCloser, error)
-	list(ctx context.Context) ([]string, error) // names of backups, the oldest first
+	list(ctx context.Context) ([]string, error) // backup names, oldest first
 	remove(ctx context.Context, name string) error
 	explain(err error) error
 }
 
-func (s Schedule) place() (place, error) {
+// openDestination returns the folder or bucket that the schedule's address refers to.
+func (s Schedule) openDestination() (destination, error) {
 	if filepath.IsAbs(s.Address) {
-		return folder(s.Address), nil
+		return folderDestination(s.Address), nil
 	}
 	u, err := url.Parse(s.Address)
 	if err != nil {
 		return nil, err
 	}
-	c, err := reach.To{Private: s.Private, CA: s.Trust, Plain: u.Scheme == "http"}.Client(2)
+	c, err := reach.Target{Private: s.Private, CA: s.Trust, Plain: u.Scheme == "http"}.Client(2)
 	if err != nil {
 		return nil, err
 	}
@@ -51,22 +53,24 @@ func (s Schedule) place() (place, error) {
 	if before != "" {
 		before += "/"
 	}
-	return bucket{server, name, before}, nil
+	return bucketDestination{server, name, before}, nil
 }
 
-// ours are the names of backups among others, which are sorted as their times are.
-func ours(names []string) []string {
+// sortedBackupNames removes the names that are not backups and sorts the rest, oldest first.
+func sortedBackupNames(names []string) []string {
 	names = slices.DeleteFunc(names, func(n string) bool {
-		return !strings.HasPrefix(n, prefix) || !strings.Contains(n, whole) && !strings.Contains(n, rest)
+		return !strings.HasPrefix(n, namePrefix) || !strings.Contains(n, fullSuffix) && !strings.Contains(n, incrementalSuffix)
 	})
 	slices.Sort(names)
 	return names
 }
 
-// folder is one that exists: a share that is not mounted must not be written to this machine's own disk.
-type folder string
+// folderDestination stores backups in a directory. It never creates the directory, so that backups for an
+// unmounted share do not end up on the local disk.
+type folderDestination string
 
-func (f folder) explain(err error) error {
+// explain converts a file system error to a doc.Cause with advice for the administrator.
+func (f folderDestination) explain(err error) error {
 	var at *fs.PathError
 	if errors.As(err, &at) {
 		err = at.Err
@@ -77,7 +81,7 @@ func (f folder) explain(err error) error {
 	return doc.NewCause("folder_not_written", "%[1]s cannot be used (%[2]s)", "check that the folder exists on every node and that the service may write to it", string(f), err.Error())
 }
 
-func (f folder) put(_ context.Context, name string, r io.Reader) error {
+func (f folderDestination) put(_ context.Context, name string, r io.Reader) error {
 	if _, err := os.Stat(string(f)); err != nil {
 		return f.explain(err)
 	}
@@ -87,7 +91,7 @@ func (f folder) put(_ context.Context, name string, r io.Reader) error {
 	return nil
 }
 
-func (f folder) open(_ context.Context, name string) (io.ReadCloser, error) {
+func (f folderDestination) open(_ context.Context, name string) (io.ReadCloser, error) {
 	file, err := os.Open(filepath.Join(string(f), name))
 	if err != nil {
 		return nil, f.explain(err)
@@ -95,7 +99,7 @@ func (f folder) open(_ context.Context, name string) (io.ReadCloser, error) {
 	return file, nil
 }
 
-func (f folder) list(context.Context) ([]string, error) {
+func (f folderDestination) list(context.Context) ([]string, error) {
 	all, err := os.ReadDir(string(f))
 	if err != nil {
 		return nil, f.explain(err)
@@ -104,25 +108,27 @@ func (f folder) list(context.Context) ([]string, error) {
 	for _, e := range all {
 		names = append(names, e.Name())
 	}
-	return ours(names), nil
+	return sortedBackupNames(names), nil
 }
 
-func (f folder) remove(_ context.Context, name string) error {
+func (f folderDestination) remove(_ context.Context, name string) error {
 	if err := os.Remove(filepath.Join(string(f), name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return f.explain(err)
 	}
 	return nil
 }
 
-// partSize is what a bucket takes at once, in bytes; 10,000 of them are the largest backup.
+// partSize is the size of one part of a multipart upload, in bytes. A backup can have at most 10,000 parts.
 const partSize = 64 << 20
 
-type bucket struct {
-	c            *minio.Client
-	name, before string
+// bucketDestination stores backups in an S3 bucket under a key prefix.
+type bucketDestination struct {
+	c               *minio.Client
+	name, keyPrefix string
 }
 
-func (b bucket) explain(err error) error {
+// explain converts an S3 or network error to a doc.Cause with advice for the administrator.
+func (b bucketDestination) explain(err error) error {
 	if errors.As(err, new(*doc.Cause)) {
 		return err
 	}
@@ -132,34 +138,34 @@ func (b bucket) explain(err error) error {
 	return reach.Explain(err)
 }
 
-func (b bucket) put(ctx context.Context, name string, r io.Reader) error {
-	if _, err := b.c.PutObject(ctx, b.name, b.before+name, r, -1, minio.PutObjectOptions{PartSize: partSize, ContentType: "application/octet-stream"}); err != nil {
+func (b bucketDestination) put(ctx context.Context, name string, r io.Reader) error {
+	if _, err := b.c.PutObject(ctx, b.name, b.keyPrefix+name, r, -1, minio.PutObjectOptions{PartSize: partSize, ContentType: "application/octet-stream"}); err != nil {
 		return b.explain(err)
 	}
 	return nil
 }
 
-func (b bucket) open(ctx context.Context, name string) (io.ReadCloser, error) {
-	o, err := b.c.GetObject(ctx, b.name, b.before+name, minio.GetObjectOptions{})
+func (b bucketDestination) open(ctx context.Context, name string) (io.ReadCloser, error) {
+	o, err := b.c.GetObject(ctx, b.name, b.keyPrefix+name, minio.GetObjectOptions{})
 	if err != nil {
 		return nil, b.explain(err)
 	}
 	return o, nil
 }
 
-func (b bucket) list(ctx context.Context) ([]string, error) {
+func (b bucketDestination) list(ctx context.Context) ([]string, error) {
 	var names []string
-	for o := range b.c.ListObjects(ctx, b.name, minio.ListObjectsOptions{Prefix: b.before + prefix}) {
+	for o := range b.c.ListObjects(ctx, b.name, minio.ListObjectsOptions{Prefix: b.keyPrefix + namePrefix}) {
 		if o.Err != nil {
 			return nil, b.explain(o.Err)
 		}
-		names = append(names, strings.TrimPrefix(o.Key, b.before))
+		names = append(names, strings.TrimPrefix(o.Key, b.keyPrefix))
 	}
-	return ours(names), nil
+	return sortedBackupNames(names), nil
 }
 
-func (b bucket) remove(ctx context.Context, name string) error {
-	if err := b.c.RemoveObject(ctx, b.name, b.before+name, minio.RemoveObjectOptions{}); err != nil {
+func (b bucketDestination) remove(ctx context.Context, name string) error {
+	if err := b.c.RemoveObject(ctx, b.name, b.keyPrefix+name, minio.RemoveObjectOptions{}); err != nil {
 		return b.explain(err)
 	}
 	return nil

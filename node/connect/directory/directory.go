@@ -1,7 +1,7 @@
-// Package directory lets people sign in with the name and password that a directory has: LDAP and Active Directory.
+// Package directory implements sign-in with a user name and password from LDAP or Active Directory.
 //
-// It guarantees that no password is kept here, that none leaves unencrypted, and that who is gone or locked there is
-// out here within minutes.
+// Users' passwords are never stored and never sent unencrypted. A user who is deleted or locked in the directory
+// is signed out within minutes.
 package directory
 
 import (
@@ -24,11 +24,11 @@ import (
 //go:embed *.json
 var texts embed.FS
 
-const name = "ldap"
+const kindName = "ldap"
 
-// Kind is directories in the list of connections.
+// Kind is the connection kind for LDAP directories.
 var Kind = connect.Named[Directory]{
-	Name: name, Summary: "let people sign in with their account of a directory (LDAP, Active Directory)", Texts: texts, Apart: true,
+	Name: kindName, Summary: "let people sign in with their account of a directory (LDAP, Active Directory)", Texts: texts, Apart: true,
 	Fields: []connect.Field{
 		{Name: "address", Example: "ldaps://dc.site.example:636", Form: connect.Text},
 		{Name: "user", Example: "cn=recto,ou=services,dc=site,dc=example", Form: connect.Text, About: "account that looks people up"},
@@ -44,15 +44,15 @@ var Kind = connect.Named[Directory]{
 		{Name: "private", Example: "10.0.0.5", Form: connect.List, About: "addresses inside your network that it may use, with commas between"},
 		{Name: "trust", Example: "-----BEGIN CERTIFICATE-----", Form: connect.File, About: "certificate (PEM) of the authority that signed the server's"},
 	},
-	Besides: besides,
+	Besides: registerPasswordSignIn,
 }.Kind()
 
 const (
-	period   = 2 * time.Minute // after which those who are signed in are looked up again
-	patience = 10 * time.Second
+	recheckInterval = 2 * time.Minute // between lookups of signed-in users
+	requestTimeout  = 10 * time.Second
 )
 
-// Directory is one.
+// Directory holds the settings of an LDAP connection.
 type Directory struct {
 	Address  string `json:"address"` // ldaps://HOST:PORT, or ldap:// for STARTTLS
 	User     string `json:"user,omitempty"`
@@ -68,7 +68,8 @@ type Directory struct {
 // At implements connect.System.
 func (d Directory) At() string { return d.Address }
 
-func (d Directory) to() reach.To { return reach.To{Private: d.Private, CA: d.Trust} }
+// dialTarget returns the allowed private addresses and the trusted CA for connecting to the server.
+func (d Directory) dialTarget() reach.Target { return reach.Target{Private: d.Private, CA: d.Trust} }
 
 // Check implements connect.System.
 func (d Directory) Check() error {
@@ -85,19 +86,19 @@ func (d Directory) Check() error {
 	if err := d.Groups.Check(); err != nil {
 		return err
 	}
-	return d.to().Check()
+	return d.dialTarget().Check()
 }
 
 // Test implements connect.System.
 func (d Directory) Test(ctx context.Context) error {
-	c, err := d.open(ctx)
+	c, err := d.dialAndBind(ctx)
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	found, err := c.Search(ldap.NewSearchRequest(d.Base, ldap.ScopeWholeSubtree, ldap.NeverDerefAliases, 1, int(patience.Seconds()), false, people, []string{"1.1"}, nil))
-	if err != nil && !ldap.IsErrorWithCode(err, ldap.LDAPResultSizeLimitExceeded) { // which means that there is more than one
-		return explain(err)
+	found, err := c.Search(ldap.NewSearchRequest(d.Base, ldap.ScopeWholeSubtree, ldap.NeverDerefAliases, 1, int(requestTimeout.Seconds()), false, allUsersFilter, []string{"1.1"}, nil))
+	if err != nil && !ldap.IsErrorWithCode(err, ldap.LDAPResultSizeLimitExceeded) { // that code means more than one match
+		return explainError(err)
 	}
 	if err == nil && len(found.Entries) == 0 {
 		return doc.NewCause("nobody_found", "the directory shows nobody", "check where people are, and what the account may read")
@@ -105,26 +106,29 @@ func (d Directory) Test(ctx context.Context) error {
 	return d.checkGroups(c)
 }
 
-// Run implements connect.System: it looks up those who signed in, and expels who is gone.
+// Run implements connect.System. It periodically looks up the users who signed in through this directory and signs
+// out those who are no longer valid.
 func (d Directory) Run(ctx context.Context, t *connect.Task) error {
-	from := name + ":" + t.Name()
+	from := kindName + ":" + t.Name()
 	for {
-		guests, err := t.People().Guests(from)
+		guests, err := t.People().ExternalUsers(from)
 		if err != nil {
 			return err
 		}
-		if err := d.look(ctx, t.People(), guests); err != nil {
+		if err := d.recheckUsers(ctx, t.People(), guests); err != nil {
 			return err
 		}
-		t.Answered(ctx)
-		if !background.Pause(ctx, period) {
+		t.MarkHealthy(ctx)
+		if !background.Pause(ctx, recheckInterval) {
 			return nil
 		}
 	}
 }
 
-func (d Directory) look(ctx context.Context, people *auth.Auth, guests []auth.User) error {
-	c, err := d.open(ctx)
+// recheckUsers looks up each user in the directory and signs out those who were removed, locked or given other
+// rights. It checks all users and returns the first error.
+func (d Directory) recheckUsers(ctx context.Context, people *auth.Auth, guests []auth.User) error {
+	c, err := d.dialAndBind(ctx)
 	if err != nil {
 		return err
 	}
@@ -133,7 +137,7 @@ func (d Directory) look(ctx context.Context, people *auth.Auth, guests []auth.Us
 	for _, u := range guests { // an error about one user must not keep the others signed in
 		valid, err := d.stillValid(ctx, c, people, u)
 		if doc.CodeOf(err) == doc.NotFound || err == nil && !valid {
-			err = people.Expel(ctx, auth.Guest{Name: u.Name, From: u.From}) // with other rights they come back at once
+			err = people.Deprovision(ctx, auth.ExternalUser{Name: u.Name, From: u.From}) // a user with other rights can sign in again at once
 		}
 		trouble = cmp.Or(trouble, err)
 	}
@@ -143,107 +147,109 @@ func (d Directory) look(ctx context.Context, people *auth.Auth, guests []auth.Us
 // stillValid reports whether the directory has a user with the same identity, role and scope as at sign-in.
 func (d Directory) stillValid(ctx context.Context, c *ldap.Conn, people *auth.Auth, u auth.User) (bool, error) {
 	login, _ := people.ExternalLogin(u.Name)
-	who, err := d.find(c, login)
+	who, err := d.findUser(c, login)
 	if err != nil || hasLockTime(who) { // the sign-in removed any earlier lock time
 		return false, err
 	}
-	g, err := d.guest(c, who, login)
+	g, err := d.externalUser(c, who, login)
 	if err != nil {
 		return false, err
 	}
 	return people.Reconfirm(ctx, u, g)
 }
 
-// prove signs somebody in.
-func (d Directory) prove(ctx context.Context, which, person, password string) (auth.Guest, error) {
-	c, err := d.open(ctx)
+// authenticate verifies a user's password with an LDAP bind and returns the user. which is the name of the
+// connection.
+func (d Directory) authenticate(ctx context.Context, which, person, password string) (auth.ExternalUser, error) {
+	c, err := d.dialAndBind(ctx)
 	if err != nil {
-		return auth.Guest{}, unavailable(err)
+		return auth.ExternalUser{}, wrapUnavailable(err)
 	}
 	defer c.Close()
-	who, err := d.find(c, person)
+	who, err := d.findUser(c, person)
 	if err != nil {
-		return auth.Guest{}, unavailable(err)
+		return auth.ExternalUser{}, wrapUnavailable(err)
 	}
-	g, err := d.guest(c, who, person)
+	g, err := d.externalUser(c, who, person)
 	if err != nil {
-		return auth.Guest{}, unavailable(err)
+		return auth.ExternalUser{}, wrapUnavailable(err)
 	}
-	if err := c.Bind(who.DN, password); err != nil { // Bind refuses an empty password, which would prove nothing
+	if err := c.Bind(who.DN, password); err != nil { // Bind rejects an empty password, which would bind anonymously
 		if ldap.IsErrorAnyOf(err, ldap.LDAPResultInvalidCredentials, ldap.ErrorEmptyPassword, ldap.LDAPResultUnwillingToPerform, ldap.LDAPResultInappropriateAuthentication) {
-			return auth.Guest{}, doc.Errorf(doc.Unauthorized, "user name or password is wrong")
+			return auth.ExternalUser{}, doc.Errorf(doc.Unauthorized, "user name or password is wrong")
 		}
-		return auth.Guest{}, unavailable(explain(err))
+		return auth.ExternalUser{}, wrapUnavailable(explainError(err))
 	}
 	if hasLockTime(who) {
 		if err := d.checkUnlocked(ctx, person); err != nil {
-			return auth.Guest{}, unavailable(err)
+			return auth.ExternalUser{}, wrapUnavailable(err)
 		}
 	}
-	g.From = name + ":" + which
+	g.From = kindName + ":" + which
 	return g, nil
 }
 
 // checkUnlocked returns NotFound if an account still has a lock time after a
 // successful bind, as on a server that records locks without enforcing them.
 func (d Directory) checkUnlocked(ctx context.Context, person string) error {
-	c, err := d.open(ctx)
+	c, err := d.dialAndBind(ctx)
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	who, err := d.find(c, person)
+	who, err := d.findUser(c, person)
 	if err == nil && hasLockTime(who) {
 		return doc.Errorf(doc.NotFound, "the account is locked in the directory")
 	}
 	return err
 }
 
-func unavailable(err error) error {
+// wrapUnavailable wraps err as an Unavailable error for the sign-in page. It returns NotFound errors unchanged.
+func wrapUnavailable(err error) error {
 	if doc.CodeOf(err) == doc.NotFound {
 		return err
 	}
 	return doc.Errorf(doc.Unavailable, "the directory does not answer, so only users with a password of this site can sign in: %w", err)
 }
 
-// open connects, encrypted, and signs in as the account that looks people up.
-func (d Directory) open(ctx context.Context) (*ldap.Conn, error) {
+// dialAndBind connects with TLS or STARTTLS and binds as the service account, if one is configured.
+func (d Directory) dialAndBind(ctx context.Context) (*ldap.Conn, error) {
 	u, err := url.Parse(d.Address)
 	if err != nil {
 		return nil, err
 	}
 	var c *ldap.Conn
 	if u.Scheme == "ldaps" {
-		line, err := d.to().Dial(ctx, "tcp", u.Host)
+		line, err := d.dialTarget().Dial(ctx, "tcp", u.Host)
 		if err != nil {
 			return nil, err
 		}
 		c = ldap.NewConn(line, true)
-		c.SetTimeout(patience)
+		c.SetTimeout(requestTimeout)
 		c.Start()
 	} else {
-		line, encrypted, _, err := d.to().Greet(ctx, u.Host)
+		line, encrypted, _, err := d.dialTarget().DialStartTLS(ctx, u.Host)
 		if err != nil {
 			return nil, err
 		}
 		c = ldap.NewConn(line, false)
-		c.SetTimeout(patience)
+		c.SetTimeout(requestTimeout)
 		c.Start()
 		if err := c.StartTLS(encrypted); err != nil {
-			return nil, errors.Join(explain(err), c.Close())
+			return nil, errors.Join(explainError(err), c.Close())
 		}
 	}
 	if d.User != "" {
 		err = c.Bind(d.User, d.Password)
 	}
 	if err != nil {
-		return nil, errors.Join(explain(err), c.Close())
+		return nil, errors.Join(explainError(err), c.Close())
 	}
 	return c, nil
 }
 
-// explain says what went wrong, and what to do.
-func explain(err error) error {
+// explainError converts an LDAP or network error to a doc.Cause with advice for the administrator.
+func explainError(err error) error {
 	var answer *ldap.Error
 	if !errors.As(err, &answer) {
 		return reach.Explain(err)

@@ -141,7 +141,7 @@ func TestGroupsAndLocks(t *testing.T) {
 		"carla": "reviewer *", "nested": "reviewer contract", "posix": "reviewer *", "primary": "reviewer *", "unlocked": "reviewer *", "lasting": "reviewer *",
 		"locked": string(doc.Unauthorized), "banned": string(doc.NotFound), "expired": string(doc.NotFound), "unenforced": string(doc.NotFound),
 	} {
-		g, err := d.prove(t.Context(), "site", uid, "secret")
+		g, err := d.authenticate(t.Context(), "site", uid, "secret")
 		got := string(g.Role) + " " + g.Sees.String()
 		if err != nil {
 			got = string(doc.CodeOf(err))
@@ -165,19 +165,19 @@ func TestRenamedUserKeepsTheAccount(t *testing.T) {
 	d.Readers = "*"
 	signIn := func(uid string) {
 		t.Helper()
-		g, err := d.prove(ctx, "site", uid, "secret")
+		g, err := d.authenticate(ctx, "site", uid, "secret")
 		if err != nil {
 			t.Fatal(err)
 		}
-		if s, err := people.Enter(ctx, g); err != nil || s.Principal.Name != "carla" {
+		if s, err := people.LoginExternal(ctx, g); err != nil || s.Principal.Name != "carla" {
 			t.Fatalf("%s signs in as %q: %v", uid, s.Principal.Name, err)
 		}
 	}
 	stays := func() bool {
 		t.Helper()
-		users, err := people.Guests("ldap:site")
+		users, err := people.ExternalUsers("ldap:site")
 		if err == nil {
-			err = d.look(ctx, people, users)
+			err = d.recheckUsers(ctx, people, users)
 		}
 		if err != nil {
 			t.Fatal(err)
@@ -185,7 +185,7 @@ func TestRenamedUserKeepsTheAccount(t *testing.T) {
 		return people.UserName("carla") != ""
 	}
 	signIn("carla")
-	c, err := d.open(ctx)
+	c, err := d.dialAndBind(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}

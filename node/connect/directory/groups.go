@@ -26,12 +26,12 @@ func (d Directory) groupBase(c *ldap.Conn) (string, error) {
 	// The topmost entry above the users that the account can read is the naming context.
 	for i := len(base.RDNs) - 1; i > 0; i-- {
 		above := (&ldap.DN{RDNs: base.RDNs[i:]}).String()
-		found, err := c.Search(ldap.NewSearchRequest(above, ldap.ScopeBaseObject, ldap.NeverDerefAliases, 0, int(patience.Seconds()), false, "(objectClass=*)", noAttributes, nil))
+		found, err := c.Search(ldap.NewSearchRequest(above, ldap.ScopeBaseObject, ldap.NeverDerefAliases, 0, int(requestTimeout.Seconds()), false, "(objectClass=*)", noAttributes, nil))
 		if err == nil && len(found.Entries) > 0 {
 			return above, nil
 		}
 		if err != nil && !ldap.IsErrorAnyOf(err, ldap.LDAPResultNoSuchObject, ldap.LDAPResultReferral, ldap.LDAPResultInsufficientAccessRights, ldap.LDAPResultUnwillingToPerform) {
-			return "", explain(err)
+			return "", explainError(err)
 		}
 	}
 	return d.Base, nil
@@ -60,11 +60,11 @@ func (d Directory) groupsOf(c *ldap.Conn, who *ldap.Entry) ([]string, error) {
 	}
 	add(who.GetEqualFoldAttributeValues("memberOf")...)
 	filter := memberFilter(who.DN) + primaryGroupFilter(who)
-	if uid := called(who, ""); uid != "" {
+	if uid := canonicalUserName(who, ""); uid != "" {
 		filter += "(memberUid=" + ldap.EscapeFilter(uid) + ")"
 	}
 	for searched := 0; filter != ""; {
-		found, err := search(c, base, "(|"+filter+")", []string{"memberOf"})
+		found, err := searchSubtree(c, base, "(|"+filter+")", []string{"memberOf"})
 		if err != nil {
 			return nil, err
 		}
@@ -141,7 +141,7 @@ func findGroup(c *ldap.Conn, base, name string) (bool, error) {
 		first := dn.RDNs[0].Attributes[0]
 		filter = "(" + ldap.EscapeFilter(first.Type) + "=" + ldap.EscapeFilter(first.Value) + ")"
 	}
-	found, err := search(c, base, filter, noAttributes)
+	found, err := searchSubtree(c, base, filter, noAttributes)
 	return slices.ContainsFunc(found, func(e *ldap.Entry) bool {
 		_, matches := auth.Groups{Readers: name}.Role([]string{e.DN})
 		return matches

@@ -13,27 +13,30 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// people finds everybody who can sign in, and one those whom a name means: as directories of different makers have it.
+// LDAP search filters that cover the attributes of different vendors. allUsersFilter matches every account that
+// can sign in; userFilter matches accounts by login name.
 const (
-	people = "(|(uid=*)(sAMAccountName=*)(userPrincipalName=*))"
-	one    = "(|(uid=%[1]s)(sAMAccountName=%[1]s)(userPrincipalName=%[1]s)(mail=%[1]s))"
+	allUsersFilter = "(|(uid=*)(sAMAccountName=*)(userPrincipalName=*))"
+	userFilter     = "(|(uid=%[1]s)(sAMAccountName=%[1]s)(userPrincipalName=%[1]s)(mail=%[1]s))"
 )
 
 // idAttributes hold the identifier that survives a rename: in Active Directory, OpenLDAP, 389 and eDirectory.
 var idAttributes = []string{"objectGUID", "entryUUID", "nsUniqueId", "GUID"}
 
-var asked = append([]string{
+// userAttributes are the attributes requested when a user is looked up.
+var userAttributes = append([]string{
 	"uid", "sAMAccountName", "memberOf", "objectSid", "primaryGroupID", "gidNumber",
 	"userAccountControl", "accountExpires", "pwdAccountLockedTime", "nsAccountLock", "loginDisabled",
 }, idAttributes...)
 
-// find gives the one person whom a name means. Errors: NotFound, also for a disabled account.
-func (d Directory) find(c *ldap.Conn, person string) (*ldap.Entry, error) {
+// findUser returns the only entry that matches a login name. Errors: NotFound, also for an ambiguous name or a
+// disabled account.
+func (d Directory) findUser(c *ldap.Conn, person string) (*ldap.Entry, error) {
 	unknown := doc.Errorf(doc.NotFound, "the directory does not know this name")
 	if person == "" {
 		return nil, unknown
 	}
-	found, err := search(c, d.Base, fmt.Sprintf(one, ldap.EscapeFilter(person)), asked)
+	found, err := searchSubtree(c, d.Base, fmt.Sprintf(userFilter, ldap.EscapeFilter(person)), userAttributes)
 	if err != nil {
 		return nil, err
 	}
@@ -43,10 +46,11 @@ func (d Directory) find(c *ldap.Conn, person string) (*ldap.Entry, error) {
 	return found[0], nil
 }
 
-func search(c *ldap.Conn, base, filter string, attributes []string) ([]*ldap.Entry, error) {
-	found, err := c.Search(ldap.NewSearchRequest(base, ldap.ScopeWholeSubtree, ldap.NeverDerefAliases, 0, int(patience.Seconds()), false, filter, attributes, nil))
+// searchSubtree returns the entries below base that match filter, with the given attributes.
+func searchSubtree(c *ldap.Conn, base, filter string, attributes []string) ([]*ldap.Entry, error) {
+	found, err := c.Search(ldap.NewSearchRequest(base, ldap.ScopeWholeSubtree, ldap.NeverDerefAliases, 0, int(requestTimeout.Seconds()), false, filter, attributes, nil))
 	if err != nil {
-		return nil, explain(err)
+		return nil, explainError(err)
 	}
 	return found.Entries, nil
 }
@@ -90,8 +94,8 @@ func subjectOf(who *ldap.Entry) string {
 	return ""
 }
 
-// called is the name that somebody has here, however they typed it.
-func called(who *ldap.Entry, typed string) string {
+// canonicalUserName returns the entry's sAMAccountName or uid, or the name typed at sign-in if it has neither.
+func canonicalUserName(who *ldap.Entry, typed string) string {
 	for _, attribute := range []string{"sAMAccountName", "uid"} {
 		if name := who.GetAttributeValue(attribute); name != "" {
 			return name
@@ -100,16 +104,17 @@ func called(who *ldap.Entry, typed string) string {
 	return typed
 }
 
-// guest returns a user with the role and scope that the user's groups grant. Errors: NotFound if none grants a role.
-func (d Directory) guest(c *ldap.Conn, who *ldap.Entry, typed string) (auth.Guest, error) {
+// externalUser returns a user with the role and scope that the user's groups grant. Errors: NotFound if no group
+// grants a role.
+func (d Directory) externalUser(c *ldap.Conn, who *ldap.Entry, typed string) (auth.ExternalUser, error) {
 	groups, err := d.groupsOf(c, who)
 	if err != nil {
-		return auth.Guest{}, err
+		return auth.ExternalUser{}, err
 	}
 	role, ok := d.Role(groups)
 	if !ok {
-		return auth.Guest{}, doc.Errorf(doc.NotFound, "no group of this person has a role here")
+		return auth.ExternalUser{}, doc.Errorf(doc.NotFound, "no group of this person has a role here")
 	}
 	// The identifiers are globally unique, so the issuer need not name the server, whose address may change.
-	return auth.Guest{Name: called(who, typed), Role: role, Sees: d.Sight(groups), Issuer: name, Subject: subjectOf(who)}, nil
+	return auth.ExternalUser{Name: canonicalUserName(who, typed), Role: role, Sees: d.AccessScope(groups), Issuer: kindName, Subject: subjectOf(who)}, nil
 }

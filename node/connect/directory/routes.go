@@ -11,18 +11,19 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// besides has auth ask all directories.
-func besides(site connect.Site, get func() map[string]Directory) []api.Route {
-	site.Deliver.Auth.Ask(auth.Outside{Password: func(ctx context.Context, person, password string) (auth.Guest, error) {
+// registerPasswordSignIn registers a password check with package auth that tries each configured directory in name
+// order. It adds no routes.
+func registerPasswordSignIn(site connect.Site, get func() map[string]Directory) []api.Route {
+	site.Deliver.Auth.Ask(auth.ExternalAuthenticator{Password: func(ctx context.Context, person, password string) (auth.ExternalUser, error) {
 		set := get()
 		err := doc.Errorf(doc.NotFound, "no directory knows this name")
 		for _, which := range slices.Sorted(maps.Keys(set)) {
-			g, wrong := set[which].prove(ctx, which, person, password)
+			g, wrong := set[which].authenticate(ctx, which, person, password)
 			if doc.CodeOf(wrong) != doc.NotFound {
 				return g, wrong
 			}
 		}
-		return auth.Guest{}, err
+		return auth.ExternalUser{}, err
 	}})
 	return nil
 }

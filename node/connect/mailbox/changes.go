@@ -11,16 +11,16 @@ import (
 	"github.com/recto-edge/recto/node/connect"
 )
 
-// mark is the category that messages have in Outlook which were taken. It is kept there, so that none is taken twice even when
-// nobody here remembers.
-const mark = "Recto"
+// importedCategory is the Outlook category given to processed messages. It is stored in the mailbox, so no message
+// is imported twice even if the local state is lost.
+const importedCategory = "Recto"
 
-// change is a message that was added to a folder, or changed in it.
-type change struct {
+// messageChange is an entry of a Graph delta query: a message that was added to a folder, changed or removed.
+type messageChange struct {
 	ID         string   `json:"id"`
 	Categories []string `json:"categories"`
 	Removed    any      `json:"@removed"`
-	Subject    string   `json:"subject"` // this and From: only where there is a filter
+	Subject    string   `json:"subject"` // Subject and From are requested only with a filter
 	From       struct {
 		EmailAddress struct {
 			Address string `json:"address"`
@@ -28,69 +28,75 @@ type change struct {
 	} `json:"from"`
 }
 
-// graphFolder is a source that is reached by Microsoft Graph.
+// graphFolder is a message source backed by a Microsoft Graph mail folder.
 type graphFolder struct {
-	*graph
+	*graphClient
 	task     *connect.Task
 	from, to string // folder IDs; to is empty if messages stay
 }
 
-// followGraph works for a mailbox until ctx ends.
+// followGraph imports messages through Microsoft Graph until ctx is cancelled or an error occurs.
 func (m Mailbox) followGraph(ctx context.Context, t *connect.Task, at *place) error {
-	g, err := m.graph(at)
+	g, err := m.newGraphClient(at)
 	if err != nil {
 		return err
 	}
 	defer g.client.CloseIdleConnections()
-	f := &graphFolder{graph: g, task: t}
-	f.from, err = g.folder(ctx, m.folder(), false)
+	f := &graphFolder{graphClient: g, task: t}
+	f.from, err = g.resolveFolder(ctx, m.folderName(), false)
 	if err == nil && m.Move != "" {
-		f.to, err = g.folder(ctx, m.Move, true)
+		f.to, err = g.resolveFolder(ctx, m.Move, true)
 	}
 	if err != nil {
-		return cmp.Or(ctx.Err(), g.explained(err))
+		return cmp.Or(ctx.Err(), g.explainGraphError(err))
 	}
 	return (&importer{task: t, state: at, source: f}).run(ctx)
 }
 
-func (g *graphFolder) folderURL() string { return g.user() + "/mailFolders/" + url.PathEscape(g.from) }
+func (g *graphFolder) folderURL() string {
+	return g.userURL() + "/mailFolders/" + url.PathEscape(g.from)
+}
 
 func (g *graphFolder) messageURL(id string) string {
-	return g.user() + "/messages/" + url.PathEscape(id)
+	return g.userURL() + "/messages/" + url.PathEscape(id)
 }
 
+// check verifies that the folder's changes can be queried.
 func (g *graphFolder) check(ctx context.Context) error {
-	return g.call(ctx, http.MethodGet, g.folderURL()+"/messages/delta?$select=categories", nil, nil)
+	return g.doJSON(ctx, http.MethodGet, g.folderURL()+"/messages/delta?$select=categories", nil, nil)
 }
 
-func (g *graphFolder) explain(err error) error { return g.explained(err) }
+// explain converts a Graph error to a doc.Cause with advice for the administrator.
+func (g *graphFolder) explain(err error) error { return g.explainGraphError(err) }
 
+// listNew calls handle for each message that still needs processing, using a delta query that resumes from the
+// stored link.
 func (g *graphFolder) listNew(ctx context.Context, handle func(message) error) error {
-	for _, id := range slices.Clone(g.at.Taken) { // the work ended between importing and marking
+	for _, id := range slices.Clone(g.progress.Taken) { // interrupted between importing and marking
 		if err := handle(message{ID: id, Imported: true}); err != nil {
 			return err
 		}
 		g.clearTaken(ctx, id) // marked, or on the retry list
 	}
 	first := g.folderURL() + "/messages/delta?$select=categories"
-	if g.m.filter() != "" {
+	if g.m.filterKey() != "" {
 		first += ",from,subject"
 	}
-	if g.at.Folder != first {
-		g.at.Folder, g.at.Delta = first, ""
+	if g.progress.Folder != first {
+		g.progress.Folder, g.progress.Delta = first, ""
 	}
 	var roundOver error // later pages are still read, for removals that make room on the retry list
-	for link := cmp.Or(g.at.Delta, first); ; {
+	for link := cmp.Or(g.progress.Delta, first); ; {
 		var page struct {
-			Value []change `json:"value"`
-			Next  string   `json:"@odata.nextLink"`
-			Delta string   `json:"@odata.deltaLink"`
+			Value []messageChange `json:"value"`
+			Next  string          `json:"@odata.nextLink"`
+			Delta string          `json:"@odata.deltaLink"`
 		}
-		err := g.call(ctx, http.MethodGet, link, nil, &page)
-		if is(err, http.StatusGone) && link != first { // Microsoft forgot how far we were: the marks say it
+		err := g.doJSON(ctx, http.MethodGet, link, nil, &page)
+		if hasStatus(err, http.StatusGone) && link != first { // the delta link expired: list everything and rely on the category
 			// The full listing has the failed messages that are still in the folder.
-			g.at.Failed = slices.DeleteFunc(g.at.Failed, func(msg message) bool { return !msg.Imported })
-			g.at.Delta, link = "", first
+			g.progress.Failed = slices.DeleteFunc(g.progress.Failed, func(msg message) bool { return !msg.Imported })
+			g.progress.Delta, link = "", first
 			continue
 		}
 		if err == nil {
@@ -102,9 +108,9 @@ func (g *graphFolder) listNew(ctx context.Context, handle func(message) error) e
 			return err
 		}
 		if link = page.Next; link == "" {
-			if roundOver == nil && g.at.Delta != page.Delta {
-				g.at.Delta = page.Delta
-				g.task.Keep(ctx, *g.at)
+			if roundOver == nil && g.progress.Delta != page.Delta {
+				g.progress.Delta = page.Delta
+				g.task.SaveState(ctx, *g.progress)
 			}
 			return roundOver
 		}
@@ -113,14 +119,14 @@ func (g *graphFolder) listNew(ctx context.Context, handle func(message) error) e
 
 // handleChanges calls handle for each new message in a page of changes, and takes messages that
 // left the folder off the retry list. It returns the first error of handle.
-func (g *graphFolder) handleChanges(ctx context.Context, changes []change, handle func(message) error) (err error) {
+func (g *graphFolder) handleChanges(ctx context.Context, changes []messageChange, handle func(message) error) (err error) {
 	for _, x := range changes {
 		switch {
 		case x.Removed != nil:
-			if g.at.forget(x.ID) {
-				g.task.Keep(ctx, *g.at)
+			if g.progress.forget(x.ID) {
+				g.task.SaveState(ctx, *g.progress)
 			}
-		case err == nil && !slices.Contains(x.Categories, mark) && g.m.wants(x.From.EmailAddress.Address, x.Subject):
+		case err == nil && !slices.Contains(x.Categories, importedCategory) && g.m.matchesFilter(x.From.EmailAddress.Address, x.Subject):
 			err = handle(message{ID: x.ID})
 		}
 	}
@@ -131,16 +137,18 @@ func (g *graphFolder) handleChanges(ctx context.Context, changes []change, handl
 // flagged and stays.
 func (g *graphFolder) take(ctx context.Context, msg *message) error {
 	err := g.importAndMark(ctx, msg)
-	if err != nil && !is(err, http.StatusNotFound) { // not found: the message was deleted
+	if err != nil && !hasStatus(err, http.StatusNotFound) { // not found: the message was deleted
 		return err
 	}
 	g.clearTaken(ctx, msg.ID)
 	return nil
 }
 
+// importAndMark downloads and submits a message unless it is already imported, then marks it as read and moves it
+// if configured. A rejected message is flagged instead.
 func (g *graphFolder) importAndMark(ctx context.Context, msg *message) error {
 	if !msg.Imported {
-		resp, err := g.ask(ctx, http.MethodGet, g.messageURL(msg.ID)+"/$value", nil)
+		resp, err := g.doWithRetry(ctx, http.MethodGet, g.messageURL(msg.ID)+"/$value", nil)
 		if err != nil {
 			return err
 		}
@@ -150,48 +158,52 @@ func (g *graphFolder) importAndMark(ctx context.Context, msg *message) error {
 			return err
 		}
 		if rejected {
-			return g.markTaken(ctx, msg.ID, flagged())
+			return g.markTaken(ctx, msg.ID, flaggedProperties())
 		}
-		msg.Imported, g.at.Taken = true, append(g.at.Taken, msg.ID)
-		g.task.Keep(ctx, *g.at)
+		msg.Imported, g.progress.Taken = true, append(g.progress.Taken, msg.ID)
+		g.task.SaveState(ctx, *g.progress)
 	}
 	if err := g.markTaken(ctx, msg.ID, map[string]any{"isRead": true}); err != nil || g.to == "" {
 		return err
 	}
-	return g.call(ctx, http.MethodPost, g.messageURL(msg.ID)+"/move", map[string]string{"destinationId": g.to}, nil)
+	return g.doJSON(ctx, http.MethodPost, g.messageURL(msg.ID)+"/move", map[string]string{"destinationId": g.to}, nil)
 }
 
+// clearTaken removes id from the persisted list of messages that are imported but not yet marked.
 func (g *graphFolder) clearTaken(ctx context.Context, id string) {
-	if i := slices.Index(g.at.Taken, id); i >= 0 {
-		g.at.Taken = slices.Delete(g.at.Taken, i, i+1)
-		g.task.Keep(ctx, *g.at)
+	if i := slices.Index(g.progress.Taken, id); i >= 0 {
+		g.progress.Taken = slices.Delete(g.progress.Taken, i, i+1)
+		g.task.SaveState(ctx, *g.progress)
 	}
 }
 
-// markTaken adds the category mark to a message, and sets the given properties.
+// markTaken adds importedCategory to a message and sets the given properties.
 func (g *graphFolder) markTaken(ctx context.Context, id string, properties map[string]any) error {
-	var x change
-	if err := g.call(ctx, http.MethodGet, g.messageURL(id)+"?$select=categories", nil, &x); err != nil {
+	var x messageChange
+	if err := g.doJSON(ctx, http.MethodGet, g.messageURL(id)+"?$select=categories", nil, &x); err != nil {
 		return err
 	}
-	if !slices.Contains(x.Categories, mark) {
-		x.Categories = append(x.Categories, mark)
+	if !slices.Contains(x.Categories, importedCategory) {
+		x.Categories = append(x.Categories, importedCategory)
 	}
 	properties["categories"] = x.Categories
-	return g.call(ctx, http.MethodPatch, g.messageURL(id), properties, nil)
+	return g.doJSON(ctx, http.MethodPatch, g.messageURL(id), properties, nil)
 }
 
-func flagged() map[string]any {
+// flaggedProperties returns the Graph message properties that set the follow-up flag.
+func flaggedProperties() map[string]any {
 	return map[string]any{"flag": map[string]string{"flagStatus": "flagged"}}
 }
 
+// flag sets the follow-up flag on a message.
 func (g *graphFolder) flag(ctx context.Context, id string) error {
-	return g.call(ctx, http.MethodPatch, g.messageURL(id), flagged(), nil)
+	return g.doJSON(ctx, http.MethodPatch, g.messageURL(id), flaggedProperties(), nil)
 }
 
+// describe returns a display name for a message from its subject and sender, or "" if the lookup fails.
 func (g *graphFolder) describe(ctx context.Context, id string) string {
-	var x change
-	if g.call(ctx, http.MethodGet, g.messageURL(id)+"?$select=from,subject", nil, &x) != nil {
+	var x messageChange
+	if g.doJSON(ctx, http.MethodGet, g.messageURL(id)+"?$select=from,subject", nil, &x) != nil {
 		return ""
 	}
 	return messageName(x.Subject, x.From.EmailAddress.Address)

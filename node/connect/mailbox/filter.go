@@ -7,14 +7,16 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// filter names what the setting chooses from the folder, so that a change is noticed; empty: everything.
-func (m Mailbox) filter() string {
+// filterKey returns a string that identifies the sender and subject filter, to detect changes. It is empty if
+// there is no filter.
+func (m Mailbox) filterKey() string {
 	if len(m.From) == 0 && m.Subject == "" {
 		return ""
 	}
 	return strings.Join(m.From, " ") + "\n" + m.Subject
 }
 
+// checkFilter returns an error if an entry of From is neither an e-mail address nor a domain.
 func (m Mailbox) checkFilter() error {
 	for _, who := range m.From {
 		if domain := who[strings.LastIndexByte(who, '@')+1:]; domain == "" || strings.ContainsAny(who, "*<> ") {
@@ -24,8 +26,8 @@ func (m Mailbox) checkFilter() error {
 	return nil
 }
 
-// wants says whether a message is to be taken, by the address of its sender and its subject.
-func (m Mailbox) wants(from, subject string) bool {
+// matchesFilter reports whether a message with this sender address and subject should be imported.
+func (m Mailbox) matchesFilter(from, subject string) bool {
 	from = strings.ToLower(from)
 	known := slices.ContainsFunc(m.From, func(who string) bool {
 		who = strings.TrimPrefix(strings.ToLower(who), "@")
@@ -38,8 +40,8 @@ func (m Mailbox) wants(from, subject string) bool {
 	return (known || len(m.From) == 0) && strings.Contains(words(subject), words(m.Subject))
 }
 
-// address gives that of a From line, however the name before it is written.
-func address(line string) string {
+// senderAddress extracts the e-mail address from a From header, ignoring any display name or comment.
+func senderAddress(line string) string {
 	if i := strings.LastIndexByte(line, '<'); i >= 0 {
 		line, _, _ = strings.Cut(line[i+1:], ">")
 	}

@@ -16,7 +16,7 @@ func TestFilter_Senders(t *testing.T) {
 		"anna@ONE.example": true, "joanna@one.example": false, "a@two.example": true, "a@mail.two.example": true,
 		"a@nottwo.example": false, "a@two.example.org": false, "a@three.example": true, "": false,
 	} {
-		if m.wants(from, "") != want {
+		if m.matchesFilter(from, "") != want {
 			t.Errorf("%q: want %v", from, want)
 		}
 	}

@@ -21,55 +21,55 @@ import (
 )
 
 const (
-	atOnce      = 50               // messages of a list
-	mostWait    = 5 * time.Minute  // that Microsoft may ask for before the trouble is shown
-	messageTime = 10 * time.Minute // for one message
-	mostAnswer  = 16 << 20         // bytes of a list
+	graphPageSize    = 50               // messages per page
+	maxThrottleWait  = 5 * time.Minute  // total throttling delay before an error is reported
+	messageTimeout   = 10 * time.Minute // for downloading one message
+	maxResponseBytes = 16 << 20         // of a JSON response
 )
 
-// graph speaks to Microsoft Graph for one mailbox.
-type graph struct {
-	m      Mailbox
-	at     *place
-	base   string // https://graph.microsoft.com/v1.0
-	client *http.Client
-	token  string
+// graphClient is a Microsoft Graph client for one mailbox.
+type graphClient struct {
+	m        Mailbox
+	progress *place
+	base     string // https://graph.microsoft.com/v1.0
+	client   *http.Client
+	token    string
 }
 
-// overGraph says whether the mailbox is reached by Microsoft Graph.
-func (m Mailbox) overGraph() bool { return strings.HasPrefix(m.Address, "https://") }
+// usesGraph reports whether the mailbox is accessed through Microsoft Graph rather than IMAP.
+func (m Mailbox) usesGraph() bool { return strings.HasPrefix(m.Address, "https://") }
 
-func (m Mailbox) graph(at *place) (*graph, error) {
-	client, err := m.to().Client(1)
+func (m Mailbox) newGraphClient(at *place) (*graphClient, error) {
+	client, err := m.dialTarget().Client(1)
 	if err != nil {
 		return nil, err
 	}
 	base := strings.TrimSuffix(strings.TrimSuffix(m.Address, "/"), "/v1.0") + "/v1.0"
-	return &graph{m: m, at: at, base: base, client: client}, nil
+	return &graphClient{m: m, progress: at, base: base, client: client}, nil
 }
 
-func (g *graph) user() string { return g.base + "/users/" + url.PathEscape(g.m.User) }
+func (g *graphClient) userURL() string { return g.base + "/users/" + url.PathEscape(g.m.User) }
 
-// fault is what Graph answers when it does not do what it was asked for.
-type fault struct {
+// graphError is an error response from Microsoft Graph.
+type graphError struct {
 	status  int
 	Code    string `json:"code"`
 	Message string `json:"message"`
 }
 
 // Error implements error.
-func (f *fault) Error() string { return fmt.Sprintf("%d %s: %s", f.status, f.Code, f.Message) }
+func (f *graphError) Error() string { return fmt.Sprintf("%d %s: %s", f.status, f.Code, f.Message) }
 
-// is says whether an error is an answer with one of these states.
-func is(err error, status ...int) bool {
-	var f *fault
+// hasStatus reports whether err is a Graph error response with one of the given HTTP status codes.
+func hasStatus(err error, status ...int) bool {
+	var f *graphError
 	return errors.As(err, &f) && slices.Contains(status, f.status)
 }
 
-// ask sends a request, with a new token when the old one has expired, and again when Microsoft asked to wait. The caller closes
-// the body of the answer.
-func (g *graph) ask(ctx context.Context, method, address string, body any) (*http.Response, error) {
-	if !strings.HasPrefix(address, g.base+"/") { // a link in an answer: the token is for nobody else
+// doWithRetry sends a Graph request. It renews an expired access token and retries when throttled. The caller must
+// close the response body.
+func (g *graphClient) doWithRetry(ctx context.Context, method, address string, body any) (*http.Response, error) {
+	if !strings.HasPrefix(address, g.base+"/") { // a link from a response: never send the token to another server
 		return nil, doc.NewCause("refused", "the mail server answers: %[1]s", "check the settings of this mailbox", "a link to another server")
 	}
 	raw, err := json.Marshal(body)
@@ -82,18 +82,18 @@ func (g *graph) ask(ctx context.Context, method, address string, body any) (*htt
 	renewed, waited, pause := g.token == "", time.Duration(0), 5*time.Second
 	for ctx.Err() == nil {
 		if g.token == "" {
-			if g.token, err = g.m.token(ctx, g.at); err != nil {
+			if g.token, err = g.m.accessToken(ctx, g.progress); err != nil {
 				return nil, err
 			}
 		}
-		resp, err := g.once(ctx, method, address, raw)
-		var busy *wait
+		resp, err := g.doOnce(ctx, method, address, raw)
+		var busy *throttledError
 		switch {
-		case is(err, http.StatusUnauthorized) && !renewed: // it is good for about an hour
+		case hasStatus(err, http.StatusUnauthorized) && !renewed: // tokens expire after about an hour
 			g.token, renewed = "", true
 		case errors.As(err, &busy):
 			rest := cmp.Or(busy.after, pause)
-			if waited += rest; waited > mostWait {
+			if waited += rest; waited > maxThrottleWait {
 				return nil, doc.NewCause("throttled", "Microsoft asks to wait: too many requests", "it is tried again; other programs may use this mailbox too much")
 			}
 			pause *= 2
@@ -105,26 +105,28 @@ func (g *graph) ask(ctx context.Context, method, address string, body any) (*htt
 	return nil, ctx.Err()
 }
 
-// wait is an answer that asks to come again.
-type wait struct {
-	fault
-	after time.Duration // 0: it does not say when
+// throttledError is a Graph error response that asks the client to retry later.
+type throttledError struct {
+	graphError
+	after time.Duration // from Retry-After; 0 if absent
 }
 
-func (g *graph) once(ctx context.Context, method, address string, body []byte) (*http.Response, error) {
+// doOnce sends a single Graph request without retrying. It returns a non-2xx response as a graphError or
+// throttledError.
+func (g *graphClient) doOnce(ctx context.Context, method, address string, body []byte) (*http.Response, error) {
 	q, err := http.NewRequestWithContext(ctx, method, address, bytes.NewReader(body))
 	if err != nil {
 		return nil, reach.Explain(err)
 	}
 	q.Header.Set("Authorization", "Bearer "+g.token)
-	q.Header.Add("Prefer", `IdType="ImmutableId"`) // else a message has another name once it was moved
-	q.Header.Add("Prefer", fmt.Sprintf("odata.maxpagesize=%d", atOnce))
+	q.Header.Add("Prefer", `IdType="ImmutableId"`) // otherwise a message's ID changes when it is moved
+	q.Header.Add("Prefer", fmt.Sprintf("odata.maxpagesize=%d", graphPageSize))
 	if body != nil {
 		q.Header.Set("Content-Type", "application/json")
 	}
 	client := *g.client
 	if strings.HasSuffix(address, "/$value") {
-		client.Timeout = messageTime
+		client.Timeout = messageTimeout
 	}
 	resp, err := client.Do(q)
 	if err != nil {
@@ -135,20 +137,20 @@ func (g *graph) once(ctx context.Context, method, address string, body []byte) (
 	}
 	defer resp.Body.Close()
 	said := struct {
-		Error fault `json:"error"`
-	}{fault{Message: resp.Status}}
-	_ = json.NewDecoder(io.LimitReader(resp.Body, mostToken)).Decode(&said) // a proxy answers something else
+		Error graphError `json:"error"`
+	}{graphError{Message: resp.Status}}
+	_ = json.NewDecoder(io.LimitReader(resp.Body, maxTokenResponseBytes)).Decode(&said) // a proxy's response may not be JSON
 	said.Error.status = resp.StatusCode
 	if slices.Contains([]int{http.StatusTooManyRequests, http.StatusServiceUnavailable, http.StatusGatewayTimeout, 509}, resp.StatusCode) {
-		seconds, _ := strconv.ParseFloat(resp.Header.Get("Retry-After"), 64) // none: 0
-		return nil, &wait{said.Error, time.Duration(seconds * float64(time.Second))}
+		seconds, _ := strconv.ParseFloat(resp.Header.Get("Retry-After"), 64) // 0 if absent
+		return nil, &throttledError{said.Error, time.Duration(seconds * float64(time.Second))}
 	}
 	return nil, &said.Error
 }
 
-// call sends a request, and reads its answer into a value; nil: nobody wants it.
-func (g *graph) call(ctx context.Context, method, address string, body, into any) error {
-	resp, err := g.ask(ctx, method, address, body)
+// doJSON sends a Graph request and decodes the JSON response into into, unless into is nil.
+func (g *graphClient) doJSON(ctx context.Context, method, address string, body, into any) error {
+	resp, err := g.doWithRetry(ctx, method, address, body)
 	if err != nil {
 		return err
 	}
@@ -156,30 +158,33 @@ func (g *graph) call(ctx context.Context, method, address string, body, into any
 	if into == nil {
 		return nil
 	}
-	if err := json.NewDecoder(io.LimitReader(resp.Body, mostAnswer)).Decode(into); err != nil {
+	if err := json.NewDecoder(io.LimitReader(resp.Body, maxResponseBytes)).Decode(into); err != nil {
 		return reach.Explain(err)
 	}
 	return nil
 }
 
-// wellKnown are folders that Microsoft finds by these names, whatever the mailbox calls them.
-var wellKnown = []string{"inbox", "archive", "deleteditems", "junkemail", "sentitems"}
+// wellKnownFolders are the folder names that Graph resolves regardless of their display names.
+var wellKnownFolders = []string{"inbox", "archive", "deleteditems", "junkemail", "sentitems"}
 
-// folder finds a folder by its name; those in others are written Inbox/Invoices.
-func (g *graph) folder(ctx context.Context, name string, create bool) (id string, err error) {
-	in := g.user() + "/mailFolders"
+// resolveFolder returns the ID of the folder at a path such as Inbox/Invoices. If create is set, it creates
+// missing folders.
+func (g *graphClient) resolveFolder(ctx context.Context, name string, create bool) (id string, err error) {
+	in := g.userURL() + "/mailFolders"
 	for part := range strings.SplitSeq(name, "/") {
-		if known := strings.ToLower(part); id == "" && slices.Contains(wellKnown, known) {
+		if known := strings.ToLower(part); id == "" && slices.Contains(wellKnownFolders, known) {
 			id = known
-		} else if id, err = g.child(ctx, in, part, create); err != nil {
+		} else if id, err = g.resolveChildFolder(ctx, in, part, create); err != nil {
 			return "", err
 		}
-		in = g.user() + "/mailFolders/" + url.PathEscape(id) + "/childFolders"
+		in = g.userURL() + "/mailFolders/" + url.PathEscape(id) + "/childFolders"
 	}
 	return id, nil
 }
 
-func (g *graph) child(ctx context.Context, in, name string, create bool) (string, error) {
+// resolveChildFolder returns the ID of the named folder in the collection at the URL in. If create is set, it
+// creates a missing folder.
+func (g *graphClient) resolveChildFolder(ctx context.Context, in, name string, create bool) (string, error) {
 	type folder struct {
 		ID   string `json:"id"`
 		Name string `json:"displayName"`
@@ -189,7 +194,7 @@ func (g *graph) child(ctx context.Context, in, name string, create bool) (string
 			Value []folder `json:"value"`
 			Next  string   `json:"@odata.nextLink"`
 		}
-		if err := g.call(ctx, http.MethodGet, link, nil, &page); err != nil {
+		if err := g.doJSON(ctx, http.MethodGet, link, nil, &page); err != nil {
 			return "", err
 		}
 		for _, f := range page.Value {
@@ -203,13 +208,14 @@ func (g *graph) child(ctx context.Context, in, name string, create bool) (string
 		return "", doc.NewCause("no_folder", "there is no folder %[1]s in this mailbox", "correct its name; a folder inside another is written Inbox/Invoices", name)
 	}
 	var made folder
-	err := g.call(ctx, http.MethodPost, in, map[string]string{"displayName": name}, &made)
+	err := g.doJSON(ctx, http.MethodPost, in, map[string]string{"displayName": name}, &made)
 	return made.ID, err
 }
 
-// explained says in a sentence what Microsoft does not like.
-func (g *graph) explained(err error) error {
-	var f *fault
+// explainGraphError converts a Graph error response to a doc.Cause with advice for the administrator. It returns
+// other errors unchanged.
+func (g *graphClient) explainGraphError(err error) error {
+	var f *graphError
 	switch {
 	case !errors.As(err, &f):
 		return err

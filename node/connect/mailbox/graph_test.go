@@ -37,8 +37,8 @@ type microsoft struct {
 	cut      bool // the next message breaks off
 	folders  map[string]string
 	messages map[string]*graphMessage
-	log      []change // what changed, in its order
-	in       []string // folder of each change
+	log      []messageChange // what changed, in its order
+	in       []string        // folder of each change
 	fetched  int
 
 	failsAfterListing bool // an outage begins with the next download
@@ -78,7 +78,7 @@ func (s *microsoft) put(folder string, n int, categories ...string) {
 
 func (s *microsoft) changed(id string) {
 	m := s.messages[id]
-	s.log, s.in = append(s.log, change{ID: id, Categories: m.categories}), append(s.in, m.folder)
+	s.log, s.in = append(s.log, messageChange{ID: id, Categories: m.categories}), append(s.in, m.folder)
 }
 
 func (s *microsoft) say(w http.ResponseWriter, status int, v any) {
@@ -196,7 +196,7 @@ func (s *microsoft) delta(w http.ResponseWriter, r *http.Request, folder string)
 	for ; at < len(s.log) && len(value) < 2; at++ {
 		x := s.log[at]
 		m := s.messages[x.ID]
-		last := !slices.ContainsFunc(s.log[at+1:], func(y change) bool { return y.ID == x.ID })
+		last := !slices.ContainsFunc(s.log[at+1:], func(y messageChange) bool { return y.ID == x.ID })
 		switch {
 		case s.in[at] != folder || !last:
 		case m == nil || m.folder != folder:
@@ -205,7 +205,7 @@ func (s *microsoft) delta(w http.ResponseWriter, r *http.Request, folder string)
 			value = append(value, map[string]any{"@odata.type": "#microsoft.graph.message", "id": x.ID, "categories": m.categories})
 			if head, err := mail.ReadMessage(strings.NewReader(m.text)); err == nil && strings.HasSuffix(q.Get("$select"), ",from,subject") {
 				maps.Copy(value[len(value)-1], map[string]any{
-					"subject": connect.Subject(head.Header.Get("Subject")), "from": map[string]any{"emailAddress": map[string]string{"address": head.Header.Get("From")}},
+					"subject": connect.DecodeSubject(head.Header.Get("Subject")), "from": map[string]any{"emailAddress": map[string]string{"address": head.Header.Get("From")}},
 				})
 			}
 		}
@@ -243,7 +243,7 @@ func (s *microsoft) message(w http.ResponseWriter, r *http.Request, call, id str
 		}
 		s.say(w, http.StatusOK, map[string]any{
 			"id": id, "categories": m.categories,
-			"subject": connect.Subject(head.Header.Get("Subject")), "from": map[string]any{"emailAddress": map[string]string{"address": head.Header.Get("From")}},
+			"subject": connect.DecodeSubject(head.Header.Get("Subject")), "from": map[string]any{"emailAddress": map[string]string{"address": head.Header.Get("From")}},
 		})
 	case "PATCH messages":
 		var in struct {
@@ -281,7 +281,7 @@ func (s *microsoft) count(folder string) (all, taken, fetched int) {
 	for _, m := range s.messages {
 		if m.folder == folder {
 			all++
-			if slices.Contains(m.categories, mark) && (m.read || m.flag == "flagged") {
+			if slices.Contains(m.categories, importedCategory) && (m.read || m.flag == "flagged") {
 				taken++
 			}
 		}
@@ -309,7 +309,7 @@ func TestGraph_TakesEachMessageOnce(t *testing.T) {
 	wait.until("all are taken and marked", func() bool { _, taken, _ := s.count("AAMkAF/x="); return taken == 5 && len(d.all()) == 4 })
 	one.Stop()
 	s.mu.Lock()
-	if x := s.messages["AAkALg/0+x="]; !slices.Equal(x.categories, []string{"Blue", mark}) {
+	if x := s.messages["AAkALg/0+x="]; !slices.Equal(x.categories, []string{"Blue", importedCategory}) {
 		t.Errorf("its categories are %q", x.categories)
 	}
 	if x := s.messages["AAkALg/3+x="]; x.flag != "flagged" || x.read {

@@ -46,9 +46,9 @@ func (m Mailbox) followIMAP(ctx context.Context, t *connect.Task, state *place) 
 func (f *imapFolder) connect(ctx context.Context) error {
 	f.disconnect()
 	refresh := f.state.Refresh
-	c, err := f.m.open(ctx, f.state)
+	c, err := f.m.dialIMAP(ctx, f.state)
 	if f.state.Refresh != refresh {
-		f.task.Keep(ctx, *f.state)
+		f.task.SaveState(ctx, *f.state)
 	}
 	if err != nil {
 		return err
@@ -59,12 +59,12 @@ func (f *imapFolder) connect(ctx context.Context) error {
 }
 
 func (f *imapFolder) check(ctx context.Context) error {
-	box, err := f.client.Select(f.m.folder(), nil).Wait()
+	box, err := f.client.Select(f.m.folderName(), nil).Wait()
 	if err != nil { // some servers drop the connection when a message is unreadable
 		if err := f.connect(ctx); err != nil {
 			return err
 		}
-		box, err = f.client.Select(f.m.folder(), nil).Wait()
+		box, err = f.client.Select(f.m.folderName(), nil).Wait()
 	}
 	if err == nil && box.UIDValidity != f.state.Validity {
 		return errors.New("the server renumbered the messages of the folder")
@@ -72,11 +72,11 @@ func (f *imapFolder) check(ctx context.Context) error {
 	return err
 }
 
-func (f *imapFolder) explain(err error) error { return explain(err) }
+func (f *imapFolder) explain(err error) error { return explainIMAPError(err) }
 
 func (f *imapFolder) listNew(ctx context.Context, handle func(message) error) error {
 	at := f.state
-	box, err := f.client.Select(f.m.folder(), nil).Wait()
+	box, err := f.client.Select(f.m.folderName(), nil).Wait()
 	if err != nil {
 		return err
 	}
@@ -97,13 +97,13 @@ func (f *imapFolder) listNew(ctx context.Context, handle func(message) error) er
 				return err
 			}
 		}
-		if at.Last = uid; n%keepEvery == keepEvery-1 {
-			f.task.Keep(ctx, *at)
+		if at.Last = uid; n%checkpointEvery == checkpointEvery-1 {
+			f.task.SaveState(ctx, *at)
 		}
 	}
 	if len(uids) > 0 || at.Recheck != 0 {
 		at.Recheck = 0
-		f.task.Keep(ctx, *at)
+		f.task.SaveState(ctx, *at)
 	}
 	return nil
 }
@@ -160,8 +160,8 @@ func (f *imapFolder) take(ctx context.Context, msg *message) error {
 // imported is flagged and stays.
 func (f *imapFolder) importAndMark(ctx context.Context, one imap.UIDSet, msg *message) error {
 	if !msg.Imported {
-		if f.m.filter() != "" { // servers search too differently to leave the filter to them
-			if sender, subject, err := f.header(one); err != nil || !f.m.wants(sender, subject) {
+		if f.m.filterKey() != "" { // servers search too differently to leave the filter to them
+			if sender, subject, err := f.header(one); err != nil || !f.m.matchesFilter(sender, subject) {
 				return err
 			}
 		}
@@ -227,7 +227,7 @@ func (f *imapFolder) header(one imap.UIDSet) (sender, subject string, err error)
 				continue
 			}
 			if head, err := mail.ReadMessage(bytes.NewReader(section.Bytes)); err == nil {
-				sender, subject = address(head.Header.Get("From")), connect.Subject(head.Header.Get("Subject"))
+				sender, subject = senderAddress(head.Header.Get("From")), connect.DecodeSubject(head.Header.Get("Subject"))
 			}
 			return sender, subject, nil
 		}

@@ -78,14 +78,14 @@ type importer struct {
 
 // run imports messages until ctx ends or the whole mailbox fails.
 func (im *importer) run(ctx context.Context) error {
-	for ; ctx.Err() == nil; background.Pause(ctx, period) {
+	for ; ctx.Err() == nil; background.Pause(ctx, pollInterval) {
 		if err := im.round(ctx); err != nil {
 			return cmp.Or(ctx.Err(), im.source.explain(err))
 		}
 		if cause := im.status(); cause != nil {
 			im.task.Degraded(ctx, cause)
 		} else {
-			im.task.Answered(ctx)
+			im.task.MarkHealthy(ctx)
 		}
 	}
 	return ctx.Err()
@@ -153,14 +153,14 @@ func (im *importer) recordSuccess(ctx context.Context, msg message) {
 		}
 	}
 	if changed {
-		im.task.Keep(ctx, *im.state)
+		im.task.SaveState(ctx, *im.state)
 	}
 }
 
 func (im *importer) recordFailure(ctx context.Context, msg message, cause error) error {
 	msg.Attempts++
 	msg.Cause = clip(cause.Error())
-	msg.retryAt = time.Now().Add(min(period<<min(msg.Attempts-1, 10), maxRetryDelay))
+	msg.retryAt = time.Now().Add(min(pollInterval<<min(msg.Attempts-1, 10), maxRetryDelay))
 	if msg.Attempts == 1 {
 		msg.Name = clip(cmp.Or(im.source.describe(ctx, msg.ID), "ID "+msg.ID))
 		im.task.Skipped("message "+msg.ID, cause)
@@ -173,7 +173,7 @@ func (im *importer) recordFailure(ctx context.Context, msg message, cause error)
 	} else {
 		im.state.Failed = append(im.state.Failed, msg)
 	}
-	im.task.Keep(ctx, *im.state)
+	im.task.SaveState(ctx, *im.state)
 	if err := im.source.check(ctx); err != nil { // describing the message may have dropped the connection
 		return err
 	}
@@ -257,9 +257,9 @@ func messageName(subject, sender string) string {
 // can never be imported, for example because it is too large.
 func (m Mailbox) submit(ctx context.Context, t *connect.Task, body io.Reader) (rejected bool, err error) {
 	in := &errorRecorder{Reader: body}
-	name, whole, err := connect.Message(in)
+	name, whole, err := connect.PeekMessage(in)
 	if err == nil {
-		_, err = t.Take(ctx, whole, doc.Delivery{Name: name, Channel: "email", Type: m.Type})
+		_, err = t.Submit(ctx, whole, doc.Delivery{Name: name, Channel: "email", Type: m.Type})
 	}
 	switch code := doc.CodeOf(err); {
 	case err == nil:
@@ -267,7 +267,7 @@ func (m Mailbox) submit(ctx context.Context, t *connect.Task, body io.Reader) (r
 	case in.err != nil:
 		return false, in.err
 	case code == doc.Invalid || code == doc.TooLarge || code == doc.Conflict:
-		t.Skipped(m.folder(), err)
+		t.Skipped(m.folderName(), err)
 		return true, nil
 	}
 	return false, intakeError{err}

@@ -82,7 +82,7 @@ func TestGraph_UnfetchableMessageIsNamedAndRetried(t *testing.T) {
 		return len(failed) == 2 && failed[0].Flagged && failed[1].Flagged
 	})
 	s.with(func() {
-		if m := s.messages[graphID(0)]; m.flag != "flagged" || m.read || slices.Contains(m.categories, mark) {
+		if m := s.messages[graphID(0)]; m.flag != "flagged" || m.read || slices.Contains(m.categories, importedCategory) {
 			t.Errorf("the failed message is flag=%q read=%v categories=%q; want only the flag", m.flag, m.read, m.categories)
 		}
 		s.messages[graphID(0)].opaque = false
@@ -173,7 +173,7 @@ func twinMailboxes(t *testing.T) (anna, ben Mailbox) {
 		if err := errors.Join(os.WriteFile(list, []byte("3 V14 N1\n"), 0o666), os.Chmod(list, 0o666)); err != nil {
 			t.Fatal(err)
 		}
-		c, err := m.open(t.Context(), &place{})
+		c, err := m.dialIMAP(t.Context(), &place{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -209,7 +209,7 @@ func TestIMAP_StateOfEarlierRelease(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			_, ben := twinMailboxes(t)
-			c, err := ben.open(t.Context(), &place{})
+			c, err := ben.dialIMAP(t.Context(), &place{})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -273,7 +273,7 @@ func TestToken_RevokedStoredTokenFallsBackToTheSetting(t *testing.T) {
 	m := Mailbox{TokenURL: issuer.URL, RefreshToken: "entered", Private: []string{"127.0.0.1"}}
 	m.Trust = string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: issuer.Certificate().Raw}))
 	p := place{Refresh: "revoked"}
-	if token, err := m.token(t.Context(), &p); token != "good" || err != nil || p.Refresh != "" {
+	if token, err := m.accessToken(t.Context(), &p); token != "good" || err != nil || p.Refresh != "" {
 		t.Errorf("token %q, %v; stored refresh token %q", token, err, p.Refresh)
 	}
 }

@@ -1,5 +1,6 @@
-// Package mailbox fetches messages from the folders of mailboxes, by IMAP or Microsoft Graph. It guarantees that a message is moved or
-// marked only when it is durable here, that none is a document twice, and that one which cannot be taken stops no other.
+// Package mailbox imports messages from mailbox folders over IMAP or Microsoft Graph. A message is moved or marked
+// only after it is stored durably, no message is imported twice, and a message that cannot be imported does not
+// block others.
 package mailbox
 
 import (
@@ -21,7 +22,7 @@ import (
 //go:embed *.json
 var texts embed.FS
 
-// Kind is mailboxes in the list of connections.
+// Kind is the connection kind for mailboxes.
 var Kind = connect.Named[Mailbox]{
 	Name: "mailbox", Summary: "fetch documents from mailboxes (IMAP, Microsoft 365)", Texts: texts, Apart: true,
 	Fields: []connect.Field{
@@ -43,18 +44,18 @@ var Kind = connect.Named[Mailbox]{
 }.Kind()
 
 const (
-	period    = 20 * time.Second // after which the folder is looked at again
-	keepEvery = 50               // messages after which the others learn how far it is
+	pollInterval    = 20 * time.Second // between polls of the folder
+	checkpointEvery = 50               // messages between saves of the progress
 )
 
-// Mailbox is a folder of a mailbox.
+// Mailbox holds the settings of a connection that imports from one mailbox folder.
 type Mailbox struct {
 	Address      string   `json:"address"` // imaps://HOST:PORT, imap:// for STARTTLS, or https://graph.microsoft.com
 	User         string   `json:"user"`
 	Password     string   `json:"password,omitempty"`
 	Folder       string   `json:"folder,omitempty"`
 	From         []string `json:"from,omitempty"`    // addresses and domains; empty: all
-	Subject      string   `json:"subject,omitempty"` // that a message has in its own
+	Subject      string   `json:"subject,omitempty"` // text that the subject must contain
 	Move         string   `json:"move,omitempty"`
 	Type         string   `json:"type,omitempty"`
 	TokenURL     string   `json:"token_url,omitempty"`
@@ -66,19 +67,20 @@ type Mailbox struct {
 }
 
 // At implements connect.System.
-func (m Mailbox) At() string { return m.User + ", " + m.folder() }
+func (m Mailbox) At() string { return m.User + ", " + m.folderName() }
 
-func (m Mailbox) folder() string { return cmp.Or(m.Folder, "INBOX") }
+func (m Mailbox) folderName() string { return cmp.Or(m.Folder, "INBOX") }
 
-func (m Mailbox) to() reach.To { return reach.To{Private: m.Private, CA: m.Trust} }
+// dialTarget returns the allowed private addresses and the trusted CA for connecting to the server.
+func (m Mailbox) dialTarget() reach.Target { return reach.Target{Private: m.Private, CA: m.Trust} }
 
 // Check implements connect.System.
 func (m Mailbox) Check() error {
 	u, err := url.Parse(m.Address)
-	if err != nil || u.Hostname() == "" || u.Port() == "" && !m.overGraph() || u.User != nil || !slices.Contains([]string{"imap", "imaps", "https"}, u.Scheme) {
+	if err != nil || u.Hostname() == "" || u.Port() == "" && !m.usesGraph() || u.User != nil || !slices.Contains([]string{"imap", "imaps", "https"}, u.Scheme) {
 		return doc.Errorf(doc.Invalid, "invalid address: use the form imaps://mail.example:993, or https://graph.microsoft.com")
 	}
-	if m.overGraph() && m.TokenURL == "" {
+	if m.usesGraph() && m.TokenURL == "" {
 		return doc.Errorf(doc.Invalid, "Microsoft Graph knows no passwords: enter the settings of OAuth 2")
 	}
 	if t, err := url.Parse(m.TokenURL); m.TokenURL != "" && (err != nil || t.Scheme != "https" || t.Host == "") {
@@ -87,33 +89,33 @@ func (m Mailbox) Check() error {
 	if m.User == "" || m.Password == "" && m.TokenURL == "" {
 		return doc.Errorf(doc.Invalid, "enter a user name, and a password or the settings of OAuth 2")
 	}
-	if m.Move != "" && m.Move == m.folder() {
+	if m.Move != "" && m.Move == m.folderName() {
 		return doc.Errorf(doc.Invalid, "messages cannot be moved to the folder that they are taken from")
 	}
-	return cmp.Or(m.checkFilter(), m.to().Check())
+	return cmp.Or(m.checkFilter(), m.dialTarget().Check())
 }
 
 // Test implements connect.System.
 func (m Mailbox) Test(ctx context.Context) error {
-	if m.overGraph() {
-		g, err := m.graph(&place{})
+	if m.usesGraph() {
+		g, err := m.newGraphClient(&place{})
 		if err != nil {
 			return err
 		}
 		defer g.client.CloseIdleConnections()
-		from, err := g.folder(ctx, m.folder(), false)
+		from, err := g.resolveFolder(ctx, m.folderName(), false)
 		if err == nil {
-			err = g.call(ctx, http.MethodGet, g.user()+"/mailFolders/"+url.PathEscape(from), nil, nil)
+			err = g.doJSON(ctx, http.MethodGet, g.userURL()+"/mailFolders/"+url.PathEscape(from), nil, nil)
 		}
-		return g.explained(err)
+		return g.explainGraphError(err)
 	}
-	c, err := m.open(ctx, &place{})
+	c, err := m.dialIMAP(ctx, &place{})
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	_, err = c.Select(m.folder(), &imap.SelectOptions{ReadOnly: true}).Wait()
-	return explain(err)
+	_, err = c.Select(m.folderName(), &imap.SelectOptions{ReadOnly: true}).Wait()
+	return explainIMAPError(err)
 }
 
 // Run implements connect.System.
@@ -121,9 +123,9 @@ func (m Mailbox) Run(ctx context.Context, t *connect.Task) error {
 	var at place
 	t.Kept(&at)
 	if at.adapt(m, t.Edited()) {
-		t.Keep(ctx, at)
+		t.SaveState(ctx, at)
 	}
-	if m.overGraph() {
+	if m.usesGraph() {
 		return m.followGraph(ctx, t, &at)
 	}
 	return m.followIMAP(ctx, t, &at)

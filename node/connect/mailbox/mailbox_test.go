@@ -170,7 +170,7 @@ func (s *server) setting() Mailbox {
 
 func (s *server) client() *imapclient.Client {
 	s.t.Helper()
-	c, err := s.setting().open(s.t.Context(), &place{})
+	c, err := s.setting().dialIMAP(s.t.Context(), &place{})
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -263,7 +263,7 @@ func runSaved(t *testing.T, d *door, kept state, m Mailbox, saved time.Time) con
 		t.Fatal(err)
 	}
 	c := Kind.Open(connect.Site{
-		State: kept, Deliver: connect.Deliver{Submit: d.submit}, Logger: slog.New(slog.NewTextHandler(t.Output(), nil)),
+		State: kept, Deliver: connect.Intake{Submit: d.submit}, Logger: slog.New(slog.NewTextHandler(t.Output(), nil)),
 		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true },
 	})
 	c.Start()
@@ -339,7 +339,7 @@ func TestMailbox_SignsInWithATokenAndSaysWhatIsWrong(t *testing.T) {
 	m.Password, m.TokenURL, m.Client, m.ClientSecret, m.RefreshToken = "", tokens.URL, "recto", "good", "r1"
 	m.Trust += string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: tokens.Certificate().Raw}))
 	at := place{}
-	c, err := m.open(t.Context(), &at)
+	c, err := m.dialIMAP(t.Context(), &at)
 	if err != nil || at.Refresh != "r2" {
 		t.Fatalf("%v, the next token is %q", err, at.Refresh)
 	}

@@ -18,64 +18,66 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// open connects and signs in. Nothing is said before the line is encrypted.
-func (m Mailbox) open(ctx context.Context, at *place) (*imapclient.Client, error) {
+// dialIMAP connects to the IMAP server and signs in. Credentials are sent only after TLS is established.
+func (m Mailbox) dialIMAP(ctx context.Context, at *place) (*imapclient.Client, error) {
 	u, err := url.Parse(m.Address)
 	if err != nil {
 		return nil, err
 	}
 	var c *imapclient.Client
 	if u.Scheme == "imaps" {
-		line, err := m.to().Dial(ctx, "tcp", u.Host)
+		line, err := m.dialTarget().Dial(ctx, "tcp", u.Host)
 		if err != nil {
 			return nil, err
 		}
 		c = imapclient.New(line, nil)
 	} else {
-		line, encrypted, _, err := m.to().Greet(ctx, u.Host)
+		line, encrypted, _, err := m.dialTarget().DialStartTLS(ctx, u.Host)
 		if err != nil {
 			return nil, err
 		}
 		if c, err = imapclient.NewStartTLS(line, &imapclient.Options{TLSConfig: encrypted}); err != nil {
-			return nil, explain(err)
+			return nil, explainIMAPError(err)
 		}
 	}
 	defer context.AfterFunc(ctx, func() { _ = c.Close() })()
 	if err := m.signIn(ctx, c, at); err != nil {
-		_ = c.Close() // it has failed already
-		return nil, explain(err)
+		_ = c.Close() // the sign-in error takes precedence
+		return nil, explainIMAPError(err)
 	}
 	return c, nil
 }
 
+// signIn authenticates an IMAP connection with the password, or with OAuth 2 if a token URL is configured.
 func (m Mailbox) signIn(ctx context.Context, c *imapclient.Client, at *place) error {
 	if m.TokenURL == "" {
 		return c.Login(m.User, m.Password).Wait()
 	}
-	token, err := m.token(ctx, at)
+	token, err := m.accessToken(ctx, at)
 	if err != nil {
 		return err
 	}
-	return c.Authenticate(&bearer{m.User, token})
+	return c.Authenticate(&xoauth2Client{m.User, token})
 }
 
-// bearer signs in with a token, in the way that Microsoft and Google both know (XOAUTH2).
-type bearer struct{ user, token string }
+// xoauth2Client implements the XOAUTH2 SASL mechanism, which both Microsoft and Google support.
+type xoauth2Client struct{ user, token string }
 
 // Start implements sasl.Client.
-func (b *bearer) Start() (mech string, first []byte, err error) {
+func (b *xoauth2Client) Start() (mech string, first []byte, err error) {
 	return "XOAUTH2", fmt.Appendf(nil, "user=%s\x01auth=Bearer %s\x01\x01", b.user, b.token), nil
 }
 
-// Next implements sasl.Client. The server asks nothing but to say that it refuses the token.
-func (b *bearer) Next([]byte) ([]byte, error) { return nil, errSignIn }
+// Next implements sasl.Client. The server sends a challenge only to reject the token.
+func (b *xoauth2Client) Next([]byte) ([]byte, error) { return nil, errSignIn }
 
 var errSignIn = doc.NewCause("sign_in_refused", "the mail server refuses the sign-in", "check user name and password; some providers want an app password, or OAuth 2")
 
-const mostToken = 64 << 10 // bytes of an answer
+const maxTokenResponseBytes = 64 << 10 // of a token or error response
 
-// token gets one that is good for an hour or so: longer than signing in takes.
-func (m Mailbox) token(ctx context.Context, at *place) (string, error) {
+// accessToken requests an OAuth 2 access token, which is valid for about an hour. If the stored refresh token is
+// refused, it tries the configured one.
+func (m Mailbox) accessToken(ctx context.Context, at *place) (string, error) {
 	token, err := m.requestToken(ctx, at, cmp.Or(at.Refresh, m.RefreshToken))
 	var cause *doc.Cause
 	if errors.As(err, &cause) && cause.Code == codeNoToken && at.Refresh != "" && at.Refresh != m.RefreshToken {
@@ -99,11 +101,11 @@ func (m Mailbox) requestToken(ctx context.Context, at *place, refresh string) (s
 	} else {
 		form.Set("grant_type", "client_credentials")
 		form.Set("scope", "https://outlook.office365.com/.default") // only Microsoft has this for mailboxes
-		if u, err := url.Parse(m.Address); err == nil && m.overGraph() {
+		if u, err := url.Parse(m.Address); err == nil && m.usesGraph() {
 			form.Set("scope", "https://"+u.Host+"/.default")
 		}
 	}
-	client, err := m.to().Client(1)
+	client, err := m.dialTarget().Client(1)
 	if err != nil {
 		return "", err
 	}
@@ -124,7 +126,7 @@ func (m Mailbox) requestToken(ctx context.Context, at *place, refresh string) (s
 		Error        string `json:"error"`
 		Description  string `json:"error_description"`
 	}
-	if err := json.NewDecoder(io.LimitReader(resp.Body, mostToken)).Decode(&answer); err != nil || answer.AccessToken == "" {
+	if err := json.NewDecoder(io.LimitReader(resp.Body, maxTokenResponseBytes)).Decode(&answer); err != nil || answer.AccessToken == "" {
 		why, _, _ := strings.Cut(cmp.Or(answer.Description, answer.Error, resp.Status), "\n")
 		return "", doc.NewCause(codeNoToken, "no token was issued: %[1]s", "check the settings of OAuth 2", why)
 	}
@@ -134,8 +136,8 @@ func (m Mailbox) requestToken(ctx context.Context, at *place, refresh string) (s
 	return answer.AccessToken, nil
 }
 
-// explain says in a sentence what the server does not like.
-func explain(err error) error {
+// explainIMAPError converts an IMAP or network error to a doc.Cause with advice for the administrator.
+func explainIMAPError(err error) error {
 	var said *imap.Error
 	var known *doc.Cause
 	switch {

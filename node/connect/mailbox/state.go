@@ -38,20 +38,20 @@ func digest(parts ...string) string {
 // adapt discards the state that does not apply to the settings m, and reports whether it
 // changed anything. edited reports whether the mailbox was ever edited after it was added.
 func (p *place) adapt(m Mailbox, edited bool) bool {
-	folder := m.folder()
+	folder := m.folderName()
 	if strings.EqualFold(folder, "INBOX") { // the only IMAP folder whose name ignores case
 		folder = "INBOX"
 	}
 	source := digest(strings.ToLower(m.Address), m.User, folder)
 	grant := digest(m.TokenURL, m.Client, m.RefreshToken)
-	if p.Source == source && p.Grant == grant && p.Filter == m.filter() {
+	if p.Source == source && p.Grant == grant && p.Filter == m.filterKey() {
 		return false
 	}
 	switch {
 	case p.Source != "" && p.Source != source:
 		p.rewind()
 		p.Taken = nil
-	case p.Filter != m.filter(): // what the old filter left out may be wanted now
+	case p.Filter != m.filterKey(): // what the old filter left out may be wanted now
 		p.rewind()
 	case p.Source == "" && edited:
 		// The position may belong to an earlier folder. Importing everything again would bring
@@ -61,7 +61,7 @@ func (p *place) adapt(m Mailbox, edited bool) bool {
 	if p.Grant != "" && p.Grant != grant {
 		p.Refresh = ""
 	}
-	p.Source, p.Grant, p.Filter = source, grant, m.filter()
+	p.Source, p.Grant, p.Filter = source, grant, m.filterKey()
 	return true
 }
 

@@ -86,12 +86,12 @@ func (p Provider) usesGroups() bool { return len(p.RoleGroups())+len(p.ScopeGrou
 
 // authorize sets the role and scope that the claims grant. It fails closed: a
 // user whose groups are unknown is refused unless no group could restrict the user.
-func (p Provider) authorize(g *auth.Guest, c claims) error {
+func (p Provider) authorize(g *auth.ExternalUser, c claims) error {
 	if !p.allowsDomain(c) {
-		return refused("wrong_domain", g.Name+" is not in an allowed domain: sign in with the account of your organisation", nil)
+		return signInRefused("wrong_domain", g.Name+" is not in an allowed domain: sign in with the account of your organisation", nil)
 	}
 	if p.usesGroups() && c.overage(p.groupsClaim()) {
-		return refused("group_overage", g.Name+" is in too many groups for the provider to send (group overage): an admin has to send only the groups assigned to Recto, or use app roles", nil)
+		return signInRefused("group_overage", g.Name+" is in too many groups for the provider to send (group overage): an admin has to send only the groups assigned to Recto, or use app roles", nil)
 	}
 	rules, unrestricted := p.Groups, p.checkWildcard()
 	if unrestricted != nil {
@@ -101,13 +101,13 @@ func (p Provider) authorize(g *auth.Guest, c claims) error {
 	role, ok := rules.Role(groups)
 	switch {
 	case !ok && unrestricted != nil:
-		return refused("domain_required", unrestricted.Error(), nil)
+		return signInRefused("domain_required", unrestricted.Error(), nil)
 	case groups == nil && (!ok || role != auth.Admin && len(p.ScopeGroups()) > 0):
-		return refused("groups_missing", "the provider sent no groups for "+g.Name+": an admin has to add you to a group, or have the provider send the claim "+p.groupsClaim(), nil)
+		return signInRefused("groups_missing", "the provider sent no groups for "+g.Name+": an admin has to add you to a group, or have the provider send the claim "+p.groupsClaim(), nil)
 	case !ok:
-		return refused("no_role", g.Name+" has no role here: an admin has to add one of your groups", nil)
+		return signInRefused("no_role", g.Name+" has no role here: an admin has to add one of your groups", nil)
 	}
-	g.Role, g.Sees = role, rules.Sight(groups)
+	g.Role, g.Sees = role, rules.AccessScope(groups)
 	return nil
 }
 
@@ -115,11 +115,11 @@ func (p Provider) authorize(g *auth.Guest, c claims) error {
 // if the token lacks a claim that is needed. The token's own claims take precedence.
 func (c client) addUserInfo(ctx context.Context, t *oauth2.Token, token claims) (claims, error) {
 	complete := token.userName() != "" && c.allowsDomain(token) && (token[c.groupsClaim()] != nil || !c.usesGroups())
-	if complete || token.overage(c.groupsClaim()) || c.found.UserInfoEndpoint() == "" {
+	if complete || token.overage(c.groupsClaim()) || c.discovered.UserInfoEndpoint() == "" {
 		return token, nil
 	}
 	var all claims
-	info, err := c.found.UserInfo(ctx, oauth2.StaticTokenSource(t))
+	info, err := c.discovered.UserInfo(ctx, oauth2.StaticTokenSource(t))
 	if err == nil {
 		err = info.Claims(&all)
 	}
@@ -127,7 +127,7 @@ func (c client) addUserInfo(ctx context.Context, t *oauth2.Token, token claims) 
 		return token, &doc.Error{Code: doc.Unavailable, Detail: "userinfo_failed", Err: err, Message: "the provider's UserInfo endpoint does not answer: try again, or have an admin check the provider"}
 	}
 	if info.Subject != token.text("sub") {
-		return token, refused("wrong_subject", "the provider's answer belongs to another sign-in: try again", nil)
+		return token, signInRefused("wrong_subject", "the provider's answer belongs to another sign-in: try again", nil)
 	}
 	if email := token.text("email"); email != "" && email != all.text("email") {
 		delete(all, "email_verified") // it is about another address

@@ -1,9 +1,8 @@
-// Package oidc lets people sign in on the page that their house has for it: OpenID Connect, as Entra, Keycloak, Google
-// and others speak it.
+// Package oidc implements single sign-on with OpenID Connect providers such as Entra, Keycloak and Google.
 //
-// It guarantees that an answer counts only for the browser that asked, once, and when the provider signed it for this
-// site. Who loses their account there is out here within minutes, or within the hour where the provider gives nothing
-// to ask with.
+// An authorisation response is accepted only once, only in the browser that started the sign-in, and only if the
+// provider signed it for this client. A user whose account is removed at the provider is signed out within
+// minutes, or within an hour if the provider issues no refresh token.
 package oidc
 
 import (
@@ -27,11 +26,11 @@ import (
 //go:embed *.json *.html
 var texts embed.FS
 
-const name = "oidc"
+const kindName = "oidc"
 
-// Kind is providers of sign-ons in the list of connections.
+// Kind is the connection kind for OpenID Connect providers.
 var Kind = connect.Named[Provider]{
-	Name: name, Summary: "let people sign in with the account of their house (OpenID Connect: Entra, Keycloak, Google)", Texts: texts, Apart: true,
+	Name: kindName, Summary: "let people sign in with the account of their house (OpenID Connect: Entra, Keycloak, Google)", Texts: texts, Apart: true,
 	Fields: []connect.Field{
 		{Name: "address", Example: "https://login.example/realms/site", Form: connect.Text},
 		{Name: "client", Example: "recto", Form: connect.Text, About: "client ID"},
@@ -51,9 +50,9 @@ var Kind = connect.Named[Provider]{
 	Besides: routes,
 }.Kind()
 
-// Provider is one.
+// Provider holds the settings of an OpenID Connect connection.
 type Provider struct {
-	Address      string `json:"address"` // the issuer, as the provider's own description has it
+	Address      string `json:"address"` // the issuer URL, as in the discovery document
 	Client       string `json:"client"`
 	ClientSecret string `json:"client_secret,omitempty"`
 	auth.Groups
@@ -67,7 +66,7 @@ type Provider struct {
 // At implements connect.System.
 func (p Provider) At() string { return p.Address }
 
-func (p Provider) plain() bool { return strings.HasPrefix(p.Address, "http:") }
+func (p Provider) usesPlainHTTP() bool { return strings.HasPrefix(p.Address, "http:") }
 
 // Check implements connect.System.
 func (p Provider) Check() error {
@@ -81,7 +80,7 @@ func (p Provider) Check() error {
 	if err := cmp.Or(p.Groups.Check(), p.checkWildcard()); err != nil {
 		return err
 	}
-	return reach.To{Private: p.Private, CA: p.Trust, Plain: p.plain()}.Check()
+	return reach.Target{Private: p.Private, CA: p.Trust, Plain: p.usesPlainHTTP()}.Check()
 }
 
 // Test implements connect.System.
@@ -89,59 +88,61 @@ func (p Provider) Test(ctx context.Context) error {
 	if err := p.checkWildcard(); err != nil {
 		return err
 	}
-	_, _, err := p.learn(ctx, "")
+	_, _, err := p.discover(ctx, "")
 	return err
 }
 
-// learn reads the provider's own description. The context that it gives leads to the provider alone.
-func (p Provider) learn(ctx context.Context, back string) (context.Context, client, error) {
-	way, err := reach.To{Private: p.Private, CA: p.Trust, Plain: p.plain()}.Client(1)
+// discover performs OIDC discovery and returns a client with the redirect URL back. The returned context carries
+// the restricted HTTP client for requests to the provider.
+func (p Provider) discover(ctx context.Context, back string) (context.Context, client, error) {
+	way, err := reach.Target{Private: p.Private, CA: p.Trust, Plain: p.usesPlainHTTP()}.Client(1)
 	if err != nil {
 		return ctx, client{}, err
 	}
 	ctx = oidc.ClientContext(ctx, way)
 	found, err := oidc.NewProvider(ctx, p.Address)
 	if err != nil {
-		return ctx, client{}, explain(err)
+		return ctx, client{}, explainError(err)
 	}
 	scopes := append([]string{oidc.ScopeOpenID}, strings.Fields(cmp.Or(p.Scopes, "email profile"))...)
 	var can struct {
 		Scopes []string `json:"scopes_supported"`
 	}
 	if err := found.Claims(&can); err == nil && p.Scopes == "" && slices.Contains(can.Scopes, oidc.ScopeOfflineAccess) {
-		scopes = append(scopes, oidc.ScopeOfflineAccess) // it can then be asked later whether it still knows somebody
+		scopes = append(scopes, oidc.ScopeOfflineAccess) // a refresh token allows rechecking the user later
 	}
-	return ctx, client{Provider: p, found: found, Config: oauth2.Config{ClientID: p.Client, ClientSecret: p.ClientSecret, Endpoint: found.Endpoint(), RedirectURL: back, Scopes: scopes}}, nil
+	return ctx, client{Provider: p, discovered: found, Config: oauth2.Config{ClientID: p.Client, ClientSecret: p.ClientSecret, Endpoint: found.Endpoint(), RedirectURL: back, Scopes: scopes}}, nil
 }
 
-// client speaks with a provider that was learned.
+// client talks to a provider after OIDC discovery.
 type client struct {
 	Provider
-	found *oidc.Provider
+	discovered *oidc.Provider
 	oauth2.Config
 	rejected error // set once the provider has refused the client ID or secret
 }
 
-// who gives the person that a token names. nonce is empty for a token that came without a browser.
-func (c client) who(ctx context.Context, t *oauth2.Token, nonce, from string) (auth.Guest, error) {
+// userFromToken verifies the ID token in t and returns the user that it identifies, with role and scope. nonce is
+// empty for a token obtained by a refresh.
+func (c client) userFromToken(ctx context.Context, t *oauth2.Token, nonce, from string) (auth.ExternalUser, error) {
 	raw, ok := t.Extra("id_token").(string)
 	if !ok {
-		return auth.Guest{}, refused("no_token", "the provider did not say who signed in", nil)
+		return auth.ExternalUser{}, signInRefused("no_token", "the provider did not say who signed in", nil)
 	}
-	id, err := c.found.Verifier(&oidc.Config{ClientID: c.Provider.Client}).Verify(ctx, raw)
+	id, err := c.discovered.Verifier(&oidc.Config{ClientID: c.Provider.Client}).Verify(ctx, raw)
 	if err != nil {
-		return auth.Guest{}, c.refusal(ctx, raw, err)
+		return auth.ExternalUser{}, c.diagnoseTokenError(ctx, raw, err)
 	}
 	if nonce != "" && id.Nonce != nonce {
-		return auth.Guest{}, refused("wrong_nonce", "the provider's answer belongs to another sign-in: try again", nil)
+		return auth.ExternalUser{}, signInRefused("wrong_nonce", "the provider's answer belongs to another sign-in: try again", nil)
 	}
 	var token claims
 	if err := id.Claims(&token); err != nil || id.Subject == "" {
-		return auth.Guest{}, refused("no_token", "the provider did not say who signed in", err)
+		return auth.ExternalUser{}, signInRefused("no_token", "the provider did not say who signed in", err)
 	}
 	all, infoErr := c.addUserInfo(ctx, t, token)
 	// The configured issuer, because Google spells the claim in two ways.
-	g := auth.Guest{Name: cmp.Or(all.userName(), id.Subject), LegacyName: cmp.Or(token.userName(), id.Subject), From: from, Issuer: c.Address, Subject: id.Subject}
+	g := auth.ExternalUser{Name: cmp.Or(all.userName(), id.Subject), LegacyName: cmp.Or(token.userName(), id.Subject), From: from, Issuer: c.Address, Subject: id.Subject}
 	if err := c.authorize(&g, all); err != nil {
 		return g, cmp.Or(infoErr, err)
 	}
@@ -151,8 +152,8 @@ func (c client) who(ctx context.Context, t *oauth2.Token, nonce, from string) (a
 	return g, nil // if UserInfo is unreachable, the ID token alone was sufficient
 }
 
-// explain says what went wrong, and what to do.
-func explain(err error) error {
+// explainError converts a failed request to the provider to a doc.Cause with advice for the administrator.
+func explainError(err error) error {
 	var known *doc.Cause
 	if said := reach.Explain(err); errors.As(said, &known) {
 		return said

@@ -53,7 +53,7 @@ func TestAuthorize(t *testing.T) {
 		if err := json.Unmarshal([]byte(c.claims), &all); err != nil {
 			t.Fatal(err)
 		}
-		var g auth.Guest
+		var g auth.ExternalUser
 		got := doc.DetailOf(c.provider.authorize(&g, all))
 		if got == "" {
 			got = string(g.Role) + " " + g.Sees.String()
@@ -131,7 +131,7 @@ func newFakeProvider(t *testing.T) *fakeProvider {
 
 func (p *fakeProvider) connect(t *testing.T, secret string) (context.Context, client) {
 	t.Helper()
-	ctx, c, err := Provider{Address: p.URL, Client: "recto", ClientSecret: secret, Groups: auth.Groups{Reviewers: "accounting"}, Private: []string{"127.0.0.1"}}.learn(t.Context(), "")
+	ctx, c, err := Provider{Address: p.URL, Client: "recto", ClientSecret: secret, Groups: auth.Groups{Reviewers: "accounting"}, Private: []string{"127.0.0.1"}}.discover(t.Context(), "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -160,7 +160,7 @@ func TestClaimsFromTokenAndUserInfo(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		g, err := c.who(ctx, token, "", "oidc:sso")
+		g, err := c.userFromToken(ctx, token, "", "oidc:sso")
 		got := g.Name
 		if err != nil {
 			got = doc.DetailOf(err)
@@ -183,13 +183,13 @@ func TestRecheck(t *testing.T) {
 	if err := state.Put(t.Context(), auth.KindUser, "carla", []byte(`{"name":"carla","role":"reviewer","from":"oidc:sso","epoch":1}`), 0); err != nil {
 		t.Fatal(err)
 	}
-	if err := people.KeepView(t.Context(), "carla", auth.View{Name: "open"}); err != nil {
+	if err := people.SaveView(t.Context(), "carla", auth.View{Name: "open"}); err != nil {
 		t.Fatal(err)
 	}
 	recheck := func(secret string, signedIn time.Time) (stays bool, err error) {
 		t.Helper()
 		ctx, c := p.connect(t, secret)
-		if err := remember(ctx, state, "sso", "carla", ticket{Refresh: "r", Since: signedIn}); err != nil {
+		if err := saveRefreshRecord(ctx, state, "sso", "carla", refreshRecord{Refresh: "r", Since: signedIn}); err != nil {
 			t.Fatal(err)
 		}
 		err = c.recheck(ctx, state, people, "sso", auth.User{Name: "carla", Role: auth.Reviewer, From: "oidc:sso"})
@@ -199,8 +199,8 @@ func TestRecheck(t *testing.T) {
 	if stays, err := recheck("secret", time.Now().AddDate(0, 0, -3)); !stays || err != nil {
 		t.Errorf("a renamed user stays: %v, %v", stays, err)
 	}
-	stranger := auth.Guest{Name: "carla", Role: auth.Reviewer, From: "oidc:sso", Issuer: p.URL, Subject: "2"}
-	if _, err := people.Enter(t.Context(), stranger); doc.CodeOf(err) != doc.Conflict {
+	stranger := auth.ExternalUser{Name: "carla", Role: auth.Reviewer, From: "oidc:sso", Issuer: p.URL, Subject: "2"}
+	if _, err := people.LoginExternal(t.Context(), stranger); doc.CodeOf(err) != doc.Conflict {
 		t.Errorf("the account was not tied to the subject of its refresh token: %v", err)
 	}
 	if stays, err := recheck("expired", time.Now()); !stays || err == nil || !strings.Contains(err.Error(), "client ID and secret") {
@@ -211,7 +211,7 @@ func TestRecheck(t *testing.T) {
 		if stays, err := recheck("secret", time.Now()); stays || err != nil {
 			t.Errorf("%s: the user stays: %v, %v", name, stays, err)
 		}
-		s, err := people.Enter(t.Context(), auth.Guest{Name: "carla.meier", Role: auth.Reviewer, From: "oidc:sso", Issuer: p.URL, Subject: "1"})
+		s, err := people.LoginExternal(t.Context(), auth.ExternalUser{Name: "carla.meier", Role: auth.Reviewer, From: "oidc:sso", Issuer: p.URL, Subject: "1"})
 		if err != nil || s.Principal.Name != "carla" || len(people.Views("carla")) != 1 {
 			t.Errorf("%s: back as %q with views %v: %v", name, s.Principal.Name, people.Views("carla"), err)
 		}

@@ -13,51 +13,54 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// refused says to a person why they cannot enter; detail is the word by which an admin finds it in the log.
-func refused(detail, message string, err error) error {
+// signInRefused returns a Forbidden error with a message for the user. detail is the code by which an
+// administrator finds the error in the log.
+func signInRefused(detail, message string, err error) error {
 	return &doc.Error{Code: doc.Forbidden, Detail: detail, Message: message, Err: err}
 }
 
-// refusal says why a token that did not hold does not: it is looked at once more, one check after the other.
-func (c client) refusal(ctx context.Context, raw string, err error) error {
-	id, unsigned := c.found.Verifier(&oidc.Config{SkipClientIDCheck: true, SkipIssuerCheck: true, SkipExpiryCheck: true}).Verify(ctx, raw)
+// diagnoseTokenError returns the reason why an ID token failed verification, by checking signature, issuer,
+// audience and expiry in turn.
+func (c client) diagnoseTokenError(ctx context.Context, raw string, err error) error {
+	id, unsigned := c.discovered.Verifier(&oidc.Config{SkipClientIDCheck: true, SkipIssuerCheck: true, SkipExpiryCheck: true}).Verify(ctx, raw)
 	var old *oidc.TokenExpiredError
 	switch {
 	case unsigned != nil:
-		return refused("wrong_signature", "the provider's answer is not signed with its key: an admin has to check the provider", err)
+		return signInRefused("wrong_signature", "the provider's answer is not signed with its key: an admin has to check the provider", err)
 	case id.Issuer != c.Address:
-		return refused("wrong_issuer", "the answer comes from another provider: an admin has to check the issuer", err)
+		return signInRefused("wrong_issuer", "the answer comes from another provider: an admin has to check the issuer", err)
 	case !slices.Contains(id.Audience, c.Provider.Client):
-		return refused("wrong_audience", "the provider's answer is meant for another program: an admin has to check the client ID", err)
+		return signInRefused("wrong_audience", "the provider's answer is meant for another program: an admin has to check the client ID", err)
 	case errors.As(err, &old):
-		return refused("expired", "the provider's answer has expired: try again. If it happens again, the clocks of Recto and the provider differ", err)
+		return signInRefused("expired", "the provider's answer has expired: try again. If it happens again, the clocks of Recto and the provider differ", err)
 	}
-	return refused("wrong_signature", "the provider's answer is not signed with its key: an admin has to check the provider", err)
+	return signInRefused("wrong_signature", "the provider's answer is not signed with its key: an admin has to check the provider", err)
 }
 
-// answers is the kind of those that let somebody in, in the shared state, by nonce.
-const answers = "oidc-answer"
+// usedNoncesKind is the shared state kind that records the nonces of successful sign-ins.
+const usedNoncesKind = "oidc-answer"
 
-// once refuses an answer that let somebody in before, on whichever member.
-func once(ctx context.Context, s connect.State, nonce string) error {
+// consumeNonce records a nonce as used. To prevent replay, it returns an error if any node has already accepted
+// the nonce.
+func consumeNonce(ctx context.Context, s connect.State, nonce string) error {
 	raw, err := json.Marshal(time.Now().UTC())
 	if err != nil {
 		return err
 	}
-	if err = s.Put(ctx, answers, nonce, raw, 0); doc.CodeOf(err) == doc.Conflict {
-		return refused("used_before", "the provider's answer was used before: sign in again", nil)
+	if err = s.Put(ctx, usedNoncesKind, nonce, raw, 0); doc.CodeOf(err) == doc.Conflict {
+		return signInRefused("used_before", "the provider's answer was used before: sign in again", nil)
 	}
 	return err
 }
 
-// tidy forgets answers that are too old to be accepted again.
-func tidy(ctx context.Context, s connect.State, now time.Time) error {
-	for nonce, raw := range s.List(answers) {
+// pruneNonces deletes used nonces that are too old to be replayed.
+func pruneNonces(ctx context.Context, s connect.State, now time.Time) error {
+	for nonce, raw := range s.List(usedNoncesKind) {
 		var at time.Time
-		if json.Unmarshal(raw, &at) == nil && now.Sub(at) < session {
+		if json.Unmarshal(raw, &at) == nil && now.Sub(at) < sessionLifetime {
 			continue
 		}
-		if err := s.Delete(ctx, answers, nonce); err != nil {
+		if err := s.Delete(ctx, usedNoncesKind, nonce); err != nil {
 			return err
 		}
 	}

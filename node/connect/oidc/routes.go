@@ -24,93 +24,97 @@ import (
 )
 
 const (
-	begin = "/login/with/:name"
-	back  = "/login/back" // registered at the provider, under the address of this site
+	loginPath    = "/login/with/:name"
+	callbackPath = "/login/back" // the redirect URI registered at the provider
 
-	cookie   = "recto_signing_in"
-	flowTime = 10 * time.Minute // for a person to sign in there
+	flowCookie  = "recto_signing_in"
+	flowTimeout = 10 * time.Minute // for signing in at the provider
 )
 
-// flow is a sign-on that has begun, as the browser keeps it.
-type flow struct {
+// authFlow is the state of a sign-in in progress. It is stored in a browser cookie.
+type authFlow struct {
 	Provider string `json:"p"`
-	State    string `json:"s"` // comes back with the answer
-	Nonce    string `json:"n"` // comes back in the signed part of it
-	Verifier string `json:"v"` // proves that whoever asks for the token began this
+	State    string `json:"s"` // returned in the callback
+	Nonce    string `json:"n"` // returned in the ID token
+	Verifier string `json:"v"` // PKCE code verifier
 	Next     string `json:"t"` // page to go to afterwards
-	Later    bool   `json:"l"` // a token was asked for with which the provider can be asked later
+	Later    bool   `json:"l"` // offline_access was requested
 }
 
-// signIn is the way in through providers.
-type signIn struct {
-	site connect.Site
-	get  func() map[string]Provider
+// signInHandler serves the routes of the authorisation code flow.
+type signInHandler struct {
+	site      connect.Site
+	providers func() map[string]Provider
 }
 
-// routes are the pages on which people leave for their provider, and come back.
+// routes registers the providers with package auth and returns the login and callback routes.
 func routes(site connect.Site, get func() map[string]Provider) []api.Route {
-	s := signIn{site, get}
-	site.Deliver.Auth.Ask(auth.Outside{Providers: func() []string { return slices.Sorted(maps.Keys(get())) }})
+	s := signInHandler{site, get}
+	site.Deliver.Auth.Ask(auth.ExternalAuthenticator{Providers: func() []string { return slices.Sorted(maps.Keys(get())) }})
 	return []api.Route{
-		{Method: "GET", Path: begin, Perm: auth.Public, Page: true, Summary: "leave for the page of a provider to sign in there", Handle: s.leave},
-		{Method: "GET", Path: back, Perm: auth.Public, Page: true, Action: "session.open", Summary: "come back from a provider, signed in", Handle: s.enter},
+		{Method: "GET", Path: loginPath, Perm: auth.Public, Page: true, Summary: "leave for the page of a provider to sign in there", Handle: s.handleLogin},
+		{Method: "GET", Path: callbackPath, Perm: auth.Public, Page: true, Action: "session.open", Summary: "come back from a provider, signed in", Handle: s.handleCallback},
 	}
 }
 
-func (s signIn) leave(r *api.Request) error {
+// handleLogin starts a sign-in with the provider named in the path.
+func (s signInHandler) handleLogin(r *api.Request) error {
 	which, err := r.Param("name")
 	if err != nil {
 		return err
 	}
-	return s.send(r, which, r.Query("next"), true)
+	return s.redirectToProvider(r, which, r.Query("next"), true)
 }
 
-// send leads the browser to a provider. Not every account there may have a token for later.
-func (s signIn) send(r *api.Request, which, next string, later bool) error {
-	p, ok := s.get()[which]
+// redirectToProvider starts an authorisation code flow with the provider which. If later is false, it omits the
+// offline_access scope, which not every account may request.
+func (s signInHandler) redirectToProvider(r *api.Request, which, next string, later bool) error {
+	p, ok := s.providers()[which]
 	if !ok {
 		return doc.Errorf(doc.NotFound, "there is no sign-on called %q", which)
 	}
-	_, c, err := p.learn(r.Context(), r.Origin()+back)
+	_, c, err := p.discover(r.Context(), r.Origin()+callbackPath)
 	if err != nil {
 		return doc.Errorf(doc.Unavailable, "%s does not answer, so only users with a password of this site can sign in: %w", which, err)
 	}
 	if !later {
 		c.Config.Scopes = slices.DeleteFunc(c.Config.Scopes, func(scope string) bool { return scope == oidc.ScopeOfflineAccess })
 	}
-	f := flow{Provider: which, State: rand.Text(), Nonce: rand.Text(), Verifier: oauth2.GenerateVerifier(), Next: next, Later: slices.Contains(c.Config.Scopes, oidc.ScopeOfflineAccess)}
+	f := authFlow{Provider: which, State: rand.Text(), Nonce: rand.Text(), Verifier: oauth2.GenerateVerifier(), Next: next, Later: slices.Contains(c.Config.Scopes, oidc.ScopeOfflineAccess)}
 	raw, err := json.Marshal(f)
 	if err != nil {
 		return err
 	}
-	s.keep(r, base64.RawURLEncoding.EncodeToString(raw), int(flowTime.Seconds()))
+	s.setFlowCookie(r, base64.RawURLEncoding.EncodeToString(raw), int(flowTimeout.Seconds()))
 	return r.Redirect(c.AuthCodeURL(f.State, oidc.Nonce(f.Nonce), oauth2.S256ChallengeOption(f.Verifier), oauth2.AccessTypeOffline))
 }
 
-// again asks once more without a token for later: the provider may refuse only that.
-func (s signIn) again(r *api.Request, f flow) error {
+// retryWithoutOfflineAccess restarts a sign-in without the offline_access scope, in case the provider refused only
+// that scope.
+func (s signInHandler) retryWithoutOfflineAccess(r *api.Request, f authFlow) error {
 	r.About(f.Provider + ": asked again without " + oidc.ScopeOfflineAccess)
-	return s.send(r, f.Provider, f.Next, false)
+	return s.redirectToProvider(r, f.Provider, f.Next, false)
 }
 
-// keep gives the browser its flow, or takes it back. It is sent along when the provider leads back here.
-func (s signIn) keep(r *api.Request, value string, seconds int) {
+// setFlowCookie sets the cookie that holds the flow, or deletes it if seconds is negative. The browser sends the
+// cookie with the provider's callback.
+func (s signInHandler) setFlowCookie(r *api.Request, value string, seconds int) {
 	c := http.Cookie{
-		Name: cookie, Value: value, Path: "/login", MaxAge: seconds, HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: strings.HasPrefix(r.Origin(), "https:"),
+		Name: flowCookie, Value: value, Path: "/login", MaxAge: seconds, HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: strings.HasPrefix(r.Origin(), "https:"),
 	}
 	r.SetHeader("Set-Cookie", c.String())
 }
 
 var errFlow = doc.Errorf(doc.Forbidden, "this sign-in took too long, or began in another browser: try again")
 
-// began gives the flow that an answer belongs to.
-func began(r *api.Request) (f flow, err error) {
+// flowFromCookie returns the flow in the request's cookie, if its state matches the callback's state parameter.
+func flowFromCookie(r *api.Request) (f authFlow, err error) {
 	sent, err := http.ParseCookie(r.Header("Cookie"))
 	if err != nil {
 		return f, errFlow
 	}
 	for _, c := range sent {
-		if c.Name != cookie {
+		if c.Name != flowCookie {
 			continue
 		}
 		raw, err := base64.RawURLEncoding.DecodeString(c.Value)
@@ -121,72 +125,75 @@ func began(r *api.Request) (f flow, err error) {
 	return f, errFlow
 }
 
-func (s signIn) enter(r *api.Request) error {
-	f, err := began(r)
+// handleCallback completes a sign-in: it exchanges the authorisation code, verifies the ID token and opens a
+// session.
+func (s signInHandler) handleCallback(r *api.Request) error {
+	f, err := flowFromCookie(r)
 	if err != nil {
 		return err
 	}
-	s.keep(r, "", -1)
-	p, ok := s.get()[f.Provider]
+	s.setFlowCookie(r, "", -1)
+	p, ok := s.providers()[f.Provider]
 	if !ok {
 		return errFlow
 	}
 	if f.Later && r.Query("error") == "invalid_scope" {
-		return s.again(r, f)
+		return s.retryWithoutOfflineAccess(r, f)
 	}
-	if r.Query("code") == "" { // they changed their mind there, or may not enter
+	if r.Query("code") == "" { // the user cancelled or was denied
 		return doc.Errorf(doc.Forbidden, "%s did not let you in", f.Provider)
 	}
-	ctx, c, err := p.learn(r.Context(), r.Origin()+back)
+	ctx, c, err := p.discover(r.Context(), r.Origin()+callbackPath)
 	if err != nil {
 		return doc.Errorf(doc.Unavailable, "%s does not answer, so only users with a password of this site can sign in: %w", f.Provider, err)
 	}
 	token, err := c.Exchange(ctx, r.Query("code"), oauth2.VerifierOption(f.Verifier))
 	var said *oauth2.RetrieveError
-	var g auth.Guest
+	var g auth.ExternalUser
 	var sess auth.Session
 	switch {
 	case err == nil:
-		if g, err = c.who(ctx, token, f.Nonce, name+":"+f.Provider); err == nil {
-			err = once(ctx, s.site.State, f.Nonce)
+		if g, err = c.userFromToken(ctx, token, f.Nonce, kindName+":"+f.Provider); err == nil {
+			err = consumeNonce(ctx, s.site.State, f.Nonce)
 		}
 		if err == nil {
-			sess, err = s.site.Deliver.Auth.Enter(ctx, g)
+			sess, err = s.site.Deliver.Auth.LoginExternal(ctx, g)
 		}
 	case errors.As(err, &said) && clientRejected(err):
-		err = refused("wrong_secret", "the provider does not accept the client ID and secret: an admin has to check them", err)
+		err = signInRefused("wrong_secret", "the provider does not accept the client ID and secret: an admin has to check them", err)
 	case said != nil && f.Later:
-		return s.again(r, f)
+		return s.retryWithoutOfflineAccess(r, f)
 	default:
 		closed := doc.Errorf(doc.Forbidden, "%s did not let you in", f.Provider)
 		closed.Detail, closed.Err = "no_token", err
 		err = closed
 	}
 	if err != nil {
-		r.About(f.Provider + ": " + doc.DetailOf(err)) // the audit log tells an admin what the person may not know
+		r.About(f.Provider + ": " + doc.DetailOf(err)) // the audit log has details that the user must not see
 		s.site.Logger.Warn("a sign-on was refused", "provider", f.Provider, "why", doc.DetailOf(err), "error", err)
 		return err
 	}
-	if err := remember(ctx, s.site.State, f.Provider, sess.Principal.Name, ticket{Refresh: token.RefreshToken, Since: time.Now().UTC()}); err != nil {
+	if err := saveRefreshRecord(ctx, s.site.State, f.Provider, sess.Principal.Name, refreshRecord{Refresh: token.RefreshToken, Since: time.Now().UTC()}); err != nil {
 		return err
 	}
 	if err := r.SignIn(sess, nil); err != nil {
 		return err
 	}
-	// A page of our own goes on: browsers don't send a new session with a way that began on another site.
-	next := local(f.Next)
+	// Continue from a page of our own: browsers do not send the new session cookie in a redirect chain that began
+	// on another site.
+	next := safeRedirectPath(f.Next)
 	r.SetHeader("Refresh", "0; url="+next)
-	return r.Render("entered", entered{Frame: r.Frame(""), Next: next})
+	return r.Render("entered", signedInPage{Frame: r.Frame(""), Next: next})
 }
 
-// entered is the page that somebody sees for a moment.
-type entered struct {
+// signedInPage is the template data of the page shown briefly after sign-in, before the redirect to Next.
+type signedInPage struct {
 	ui.Frame
 	Next string
 }
 
-// local gives the page of this site that next names, or the first one.
-func local(next string) string {
+// safeRedirectPath returns next if it is a local path, and "/" otherwise, to prevent open redirects.
+func safeRedirectPath(next string) string {
 	u, err := url.Parse(next)
 	if err != nil || u.IsAbs() || u.Host != "" || !strings.HasPrefix(next, "/") || strings.HasPrefix(next, "//") || strings.ContainsAny(next, "\\\r\n\t") {
 		return "/"

@@ -18,38 +18,40 @@ import (
 )
 
 const (
-	tickets = "oidc-guest" // kind in the shared state, by provider and name
+	refreshRecordsKind = "oidc-guest" // shared state kind, keyed by provider and user
 
-	period  = 2 * time.Minute // after which providers are asked about those who are signed in
-	longest = time.Hour       // that somebody stays of whom nothing can be asked
-	session = 12 * time.Hour  // after which nobody is signed in any more
+	recheckInterval     = 2 * time.Minute // between rechecks of signed-in users
+	maxUncheckedSession = time.Hour       // session limit without a refresh token
+	sessionLifetime     = 12 * time.Hour  // after which every session has ended
 )
 
-// ticket is what a provider can be asked with whether it still knows somebody.
-type ticket struct {
+// refreshRecord holds the refresh token with which a signed-in user is rechecked at the provider.
+type refreshRecord struct {
 	Refresh string    `json:"refresh,omitempty"`
-	Since   time.Time `json:"since"` // they signed in
+	Since   time.Time `json:"since"` // time of the sign-in
 }
 
-func remember(ctx context.Context, s connect.State, provider, person string, t ticket) error {
+// saveRefreshRecord stores a user's refresh record in the shared state, replacing any earlier one.
+func saveRefreshRecord(ctx context.Context, s connect.State, provider, person string, t refreshRecord) error {
 	raw, err := json.Marshal(t)
 	if err != nil {
 		return err
 	}
 	key := provider + "/" + person
-	_, version, _ := s.Get(tickets, key)
-	return s.Put(ctx, tickets, key, raw, version)
+	_, version, _ := s.Get(refreshRecordsKind, key)
+	return s.Put(ctx, refreshRecordsKind, key, raw, version)
 }
 
-// Run implements connect.System: it asks about those who signed in, and expels who is gone.
+// Run implements connect.System. It periodically rechecks signed-in users at the provider and signs out those who
+// are no longer valid.
 func (p Provider) Run(ctx context.Context, t *connect.Task) error {
-	from := name + ":" + t.Name()
+	from := kindName + ":" + t.Name()
 	for {
-		guests, err := t.People().Guests(from)
+		guests, err := t.People().ExternalUsers(from)
 		if err != nil {
 			return err
 		}
-		way, c, err := p.learn(ctx, "")
+		way, c, err := p.discover(ctx, "")
 		if err != nil {
 			return err
 		}
@@ -57,14 +59,14 @@ func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 		for _, u := range guests { // an error about one user must not keep the others signed in
 			trouble = cmp.Or(trouble, c.recheck(way, t.State(), t.People(), t.Name(), u))
 		}
-		if err := tidy(ctx, t.State(), time.Now()); err != nil {
+		if err := pruneNonces(ctx, t.State(), time.Now()); err != nil {
 			return err
 		}
 		if trouble != nil {
 			return trouble
 		}
-		t.Answered(ctx)
-		if !background.Pause(ctx, period) {
+		t.MarkHealthy(ctx)
+		if !background.Pause(ctx, recheckInterval) {
 			return nil
 		}
 	}
@@ -74,23 +76,23 @@ func (p Provider) Run(ctx context.Context, t *connect.Task) error {
 // An account of an earlier release is tied to the subject of its refresh token.
 func (c *client) recheck(ctx context.Context, state connect.State, people *auth.Auth, provider string, u auth.User) error {
 	key := provider + "/" + u.Name
-	raw, _, ok := state.Get(tickets, key)
-	var held ticket
+	raw, _, ok := state.Get(refreshRecordsKind, key)
+	var held refreshRecord
 	if !ok || json.Unmarshal(raw, &held) != nil {
 		return nil
 	}
-	ended := time.Since(held.Since) > session
+	ended := time.Since(held.Since) > sessionLifetime
 	if _, identified := people.ExternalLogin(u.Name); ended && (identified || held.Refresh == "") {
 		return nil // not signed in
 	}
 	expel := func() error {
-		if err := people.Expel(ctx, auth.Guest{Name: u.Name, From: u.From}); err != nil {
+		if err := people.Deprovision(ctx, auth.ExternalUser{Name: u.Name, From: u.From}); err != nil {
 			return err
 		}
-		return state.Delete(ctx, tickets, key)
+		return state.Delete(ctx, refreshRecordsKind, key)
 	}
 	if held.Refresh == "" {
-		if time.Since(held.Since) > longest {
+		if time.Since(held.Since) > maxUncheckedSession {
 			return expel()
 		}
 		return nil
@@ -107,21 +109,21 @@ func (c *client) recheck(ctx context.Context, state connect.State, people *auth.
 	case errors.As(err, &refusal) && refusal.Response != nil && slices.Contains([]int{http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden}, refusal.Response.StatusCode):
 		return expel()
 	case err != nil:
-		return explain(err)
+		return explainError(err)
 	}
 	if token.RefreshToken != "" && token.RefreshToken != held.Refresh {
 		held.Refresh = token.RefreshToken
-		if err := remember(ctx, state, provider, u.Name, held); err != nil {
+		if err := saveRefreshRecord(ctx, state, provider, u.Name, held); err != nil {
 			return err
 		}
 	}
 	if _, tells := token.Extra("id_token").(string); !tells {
 		if ended {
-			return state.Delete(ctx, tickets, key) // the token will never reveal the subject
+			return state.Delete(ctx, refreshRecordsKind, key) // the token will never reveal the subject
 		}
 		return nil
 	}
-	g, denied := c.who(ctx, token, "", u.From)
+	g, denied := c.userFromToken(ctx, token, "", u.From)
 	if denied != nil && (g.Subject == "" || doc.CodeOf(denied) != doc.Forbidden) {
 		return denied // a fault of the provider, not of the user
 	}

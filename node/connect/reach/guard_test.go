@@ -8,7 +8,7 @@ import (
 // Only judged: nothing is sent to any of them.
 func TestAllowed(t *testing.T) {
 	t.Parallel()
-	named, err := prefixes([]string{"10.1.0.0/16", "::1"})
+	named, err := parsePrefixes([]string{"10.1.0.0/16", "::1"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -18,11 +18,11 @@ func TestAllowed(t *testing.T) {
 		"fe80::1%eth0": false, "fc00::1": false, "64:ff9b::a01:203": false, "2002:a01:203::1": false, "2001:db8::1": false,
 		"9.9.9.9": true, "2620:fe::fe": true,
 	} {
-		if got := allowed(netip.MustParseAddr(addr), named, false) == nil; got != want {
+		if got := checkAddress(netip.MustParseAddr(addr), named, false) == nil; got != want {
 			t.Errorf("%s: %v", addr, got)
 		}
 	}
-	if allowed(netip.MustParseAddr("9.9.9.9"), named, true) == nil || allowed(netip.MustParseAddr("10.1.2.3"), named, true) != nil {
+	if checkAddress(netip.MustParseAddr("9.9.9.9"), named, true) == nil || checkAddress(netip.MustParseAddr("10.1.2.3"), named, true) != nil {
 		t.Error("plain http is for named addresses")
 	}
 }

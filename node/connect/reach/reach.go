@@ -1,6 +1,6 @@
-// Package reach opens connections to systems that an admin named. It guarantees that an address within
-// the site is reached only where the setting names it, that what leaves the site is encrypted, and that
-// no error holds more of an address than the host.
+// Package reach opens outbound connections to systems that an administrator configured, with protection against
+// SSRF. A private address is reached only if the settings list it, connections to public addresses are encrypted,
+// and errors reveal no more of a URL than the host.
 package reach
 
 import (
@@ -22,76 +22,78 @@ import (
 )
 
 const (
-	dialTime = 10 * time.Second
-	idleTime = 90 * time.Second
-	// tcpUserTimeout is how long sent bytes may go unacknowledged: TCP_USER_TIMEOUT of Linux.
+	dialTimeout = 10 * time.Second
+	idleTimeout = 90 * time.Second
+	// tcpUserTimeout is the Linux socket option TCP_USER_TIMEOUT, which limits how long sent data may stay
+	// unacknowledged.
 	tcpUserTimeout = 0x12
-	// AnswerTime is how long a request may take, from its first byte to the answer.
-	AnswerTime = 20 * time.Second
+	// RequestTimeout is the time limit for a request, from its first byte to the response.
+	RequestTimeout = 20 * time.Second
 )
 
-// To is another system.
-type To struct {
-	Private []string // addresses of the site that it may lead to: 10.0.0.5, 10.0.0.0/24
-	CA      string   // PEM of the authority of its certificate; empty: those that the system trusts
-	Plain   bool     // not encrypted: to private addresses only
+// Target is the connection policy for one external system: the allowed private addresses, the trusted CA and
+// whether TLS is used.
+type Target struct {
+	Private []string // allowed private addresses: 10.0.0.5, 10.0.0.0/24
+	CA      string   // PEM of the trusted CA; empty for the system roots
+	Plain   bool     // no TLS; only for addresses in Private
 }
 
-// Check says what can never work with it.
-func (t To) Check() error {
-	_, err := prefixes(t.Private)
+// Check returns an error if Private or CA cannot be parsed.
+func (t Target) Check() error {
+	_, err := parsePrefixes(t.Private)
 	if err == nil {
-		_, err = authorities(t.CA)
+		_, err = parseCertPool(t.CA)
 	}
 	return err
 }
 
-// dialer connects to what may be reached alone, whatever names lead to.
-func (t To) dialer() (*net.Dialer, error) {
-	private, err := prefixes(t.Private)
-	return &net.Dialer{Timeout: dialTime, Control: func(network, address string, c syscall.RawConn) error { // after names were looked up
+// dialer returns a net.Dialer that refuses disallowed addresses, whatever the host name resolves to.
+func (t Target) dialer() (*net.Dialer, error) {
+	private, err := parsePrefixes(t.Private)
+	return &net.Dialer{Timeout: dialTimeout, Control: func(network, address string, c syscall.RawConn) error { // runs after DNS resolution
 		at, err := netip.ParseAddrPort(address)
 		if err != nil {
 			return fmt.Errorf("not an address: %w", err)
 		}
-		if err := allowed(at.Addr(), private, t.Plain); err != nil || !strings.HasPrefix(network, "tcp") {
+		if err := checkAddress(at.Addr(), private, t.Plain); err != nil || !strings.HasPrefix(network, "tcp") {
 			return err
 		}
-		return c.Control(func(fd uintptr) { // without it a connection that broke silently stands for a quarter of an hour
-			_ = syscall.SetsockoptInt(int(fd), syscall.IPPROTO_TCP, tcpUserTimeout, int(AnswerTime.Milliseconds()))
+		return c.Control(func(fd uintptr) { // otherwise a silently broken connection hangs for 15 minutes
+			_ = syscall.SetsockoptInt(int(fd), syscall.IPPROTO_TCP, tcpUserTimeout, int(RequestTimeout.Milliseconds()))
 		})
 	}}, err
 }
 
-func (t To) tls() (*tls.Config, error) {
-	roots, err := authorities(t.CA)
+func (t Target) tlsConfig() (*tls.Config, error) {
+	roots, err := parseCertPool(t.CA)
 	return &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots}, err
 }
 
-// Client sends requests, atOnce of them at the same time. It uses no proxy, as the address that is
-// dialled has to be the system's, and follows no redirect.
-func (t To) Client(atOnce int) (*http.Client, error) {
+// Client returns an HTTP client that enforces the policy and keeps up to atOnce idle connections per host. It
+// follows no redirects and uses no proxy, because the dialled address must be that of the target.
+func (t Target) Client(atOnce int) (*http.Client, error) {
 	dialer, err := t.dialer()
 	if err != nil {
 		return nil, err
 	}
-	encrypted, err := t.tls()
+	encrypted, err := t.tlsConfig()
 	if err != nil {
 		return nil, err
 	}
 	return &http.Client{
-		Timeout: AnswerTime,
+		Timeout: RequestTimeout,
 		Transport: &http.Transport{
-			DialContext: dialer.DialContext, TLSHandshakeTimeout: dialTime, IdleConnTimeout: idleTime, MaxIdleConnsPerHost: atOnce,
+			DialContext: dialer.DialContext, TLSHandshakeTimeout: dialTimeout, IdleConnTimeout: idleTimeout, MaxIdleConnsPerHost: atOnce,
 			TLSClientConfig: encrypted, MaxResponseHeaderBytes: 1 << 16,
 		},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}, nil
 }
 
-// Dial connects to host:port by tcp or udp.
-func (t To) Dial(ctx context.Context, network, address string) (net.Conn, error) {
-	ctx, cancel := context.WithTimeout(ctx, dialTime)
+// Dial connects to host:port over TCP or UDP, with TLS unless Plain is set.
+func (t Target) Dial(ctx context.Context, network, address string) (net.Conn, error) {
+	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
 	defer cancel()
 	dialer, err := t.dialer()
 	if err != nil {
@@ -101,7 +103,7 @@ func (t To) Dial(ctx context.Context, network, address string) (net.Conn, error)
 		c, err := dialer.DialContext(ctx, network, address)
 		return c, Explain(err)
 	}
-	encrypted, err := t.tls()
+	encrypted, err := t.tlsConfig()
 	if err != nil {
 		return nil, err
 	}
@@ -109,16 +111,17 @@ func (t To) Dial(ctx context.Context, network, address string) (net.Conn, error)
 	return c, Explain(err)
 }
 
-// Greet connects to a system that is told nothing before it encrypts, as mail servers are. plain says whether it may also
-// be told something unencrypted, since it stands within the site at an address that the setting names.
-func (t To) Greet(ctx context.Context, address string) (c net.Conn, encrypted *tls.Config, plain bool, err error) {
-	ctx, cancel := context.WithTimeout(ctx, dialTime)
+// DialStartTLS opens an unencrypted TCP connection for a protocol that upgrades with STARTTLS, and returns the TLS
+// configuration for the upgrade. plain reports whether the caller may continue unencrypted, because the peer's
+// address is listed in Private.
+func (t Target) DialStartTLS(ctx context.Context, address string) (c net.Conn, encrypted *tls.Config, plain bool, err error) {
+	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
 	defer cancel()
 	dialer, err := t.dialer()
 	if err != nil {
 		return nil, nil, false, err
 	}
-	if encrypted, err = t.tls(); err != nil {
+	if encrypted, err = t.tlsConfig(); err != nil {
 		return nil, nil, false, err
 	}
 	if encrypted.ServerName, _, err = net.SplitHostPort(address); err != nil {
@@ -127,15 +130,16 @@ func (t To) Greet(ctx context.Context, address string) (c net.Conn, encrypted *t
 	if c, err = dialer.DialContext(ctx, "tcp", address); err != nil {
 		return nil, nil, false, Explain(err)
 	}
-	private, err := prefixes(t.Private)
+	private, err := parsePrefixes(t.Private)
 	if at, wrong := netip.ParseAddrPort(c.RemoteAddr().String()); err == nil && wrong == nil {
-		plain = allowed(at.Addr(), private, true) == nil
+		plain = checkAddress(at.Addr(), private, true) == nil
 	}
 	return c, encrypted, plain, err
 }
 
-// authorities reads those that sign for a system; nil for those that this machine trusts.
-func authorities(pem string) (*x509.CertPool, error) {
+// parseCertPool parses PEM-encoded CA certificates. If pem is empty it returns nil, which selects the system
+// roots.
+func parseCertPool(pem string) (*x509.CertPool, error) {
 	if pem == "" {
 		return nil, nil
 	}
@@ -146,7 +150,8 @@ func authorities(pem string) (*x509.CertPool, error) {
 	return pool, nil
 }
 
-// Explain says in a sentence why there was no answer, without the address, which may hold a token.
+// Explain converts a network or TLS error to a doc.Cause with advice for the administrator. It removes the URL,
+// which may contain a token.
 func Explain(err error) error {
 	var known *doc.Cause
 	var name *net.DNSError
@@ -159,7 +164,7 @@ func Explain(err error) error {
 	switch {
 	case err == nil:
 		return nil
-	case errors.As(err, &known): // by the guard of addresses
+	case errors.As(err, &known): // from checkAddress
 		return known
 	case errors.As(err, &name) && name.IsNotFound:
 		return doc.NewCause("unknown_host", "no host is called %[1]s", "correct the address", name.Name)
@@ -168,7 +173,7 @@ func Explain(err error) error {
 	case errors.Is(err, syscall.EHOSTUNREACH), errors.Is(err, syscall.ENETUNREACH):
 		return doc.NewCause("unreachable", "no route to the server", "check the address and the network")
 	case errors.As(err, &slow) && slow.Timeout():
-		return doc.NewCause("no_answer", "no answer within %[1]s s", "check the server and the network between", strconv.Itoa(int(AnswerTime.Seconds())))
+		return doc.NewCause("no_answer", "no answer within %[1]s s", "check the server and the network between", strconv.Itoa(int(RequestTimeout.Seconds())))
 	case errors.As(err, &invalid) && invalid.Reason == x509.Expired:
 		return doc.NewCause("certificate_expired", "the server's certificate is not valid at this time", "renew it there, and compare the clocks")
 	case errors.As(err, &authority):

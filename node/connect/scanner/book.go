@@ -11,24 +11,24 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// sheet is one side of a sheet of paper, as the scanner sent it.
-type sheet struct {
+// scannedPage is one side of a sheet of paper, spooled as the JPEG that the scanner sent.
+type scannedPage struct {
 	ID            string
 	file          connect.Spool
 	size          int64
 	width, height int
-	colours       string // as PDF calls them
+	colours       string // PDF colour space
 	dpi           int
-	back          bool // it was put behind its front by a second pass
+	back          bool // a back side, from a second pass
 }
 
-var errPicture = doc.NewCause("no_picture", "the page did not arrive in full", "check the scanner for jammed paper or an open cover, and scan this page again")
+var errIncompleteImage = doc.NewCause("no_picture", "the page did not arrive in full", "check the scanner for jammed paper or an open cover, and scan this page again")
 
-// measure reads how large a picture is, without its points.
-func (s *sheet) measure() error {
+// readImageHeader sets the page's size and colour space from the JPEG header, without decoding the pixels.
+func (s *scannedPage) readImageHeader() error {
 	c, err := jpeg.DecodeConfig(io.NewSectionReader(s.file, 0, s.size))
 	if err != nil || c.Width < 1 || c.Height < 1 {
-		return errPicture
+		return errIncompleteImage
 	}
 	s.width, s.height, s.colours = c.Width, c.Height, "/DeviceRGB"
 	switch c.ColorModel {
@@ -40,9 +40,9 @@ func (s *sheet) measure() error {
 	return nil
 }
 
-// book gives the sheets as one PDF with the very pictures that the scanner sent. It is made while it is read, so
-// that no more than a page is ever in memory.
-func book(sheets []*sheet) io.Reader {
+// buildPDF returns a PDF that embeds the pages' JPEG images unchanged. The PDF is streamed, so at most one page is
+// in memory.
+func buildPDF(sheets []*scannedPage) io.Reader {
 	var parts []io.Reader
 	var offsets []int64
 	at := int64(0)

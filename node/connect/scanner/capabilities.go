@@ -9,92 +9,94 @@ import (
 	"strings"
 )
 
-// The places where paper lies.
+// The paper sources.
 const (
-	glass  = "glass"
-	feeder = "feeder"
-	both   = "both" // the feeder, both sides of each sheet
+	sourceGlass  = "glass"
+	sourceFeeder = "feeder"
+	sourceDuplex = "both" // the feeder, both sides of each sheet
 )
 
-// A page of A4 or Letter, in the unit of eSCL: 1/300 inch.
-const usualWidth, usualHeight = 2550, 3508
+// The scan area that covers A4 and Letter, in eSCL units of 1/300 inch.
+const defaultWidth, defaultHeight = 2550, 3508
 
-// capabilities are what a scanner says of itself.
+// capabilities is a scanner's eSCL ScannerCapabilities document.
 type capabilities struct {
-	Model  string `xml:"MakeAndModel"`
-	Maker  string `xml:"Manufacturer"`
-	Glass  *input `xml:"Platen>PlatenInputCaps"`
-	Single *input `xml:"Adf>AdfSimplexInputCaps"`
-	Double *input `xml:"Adf>AdfDuplexInputCaps"`
-	server string // what its server calls itself
+	Model  string     `xml:"MakeAndModel"`
+	Maker  string     `xml:"Manufacturer"`
+	Glass  *inputCaps `xml:"Platen>PlatenInputCaps"`
+	Single *inputCaps `xml:"Adf>AdfSimplexInputCaps"`
+	Double *inputCaps `xml:"Adf>AdfDuplexInputCaps"`
+	server string     // the HTTP Server header
 }
 
-// input is one way for paper into the scanner.
-type input struct {
-	Width    figure   `xml:"MaxWidth"`
-	Height   figure   `xml:"MaxHeight"`
-	Modes    []string `xml:"SettingProfiles>SettingProfile>ColorModes>ColorMode"`
-	Steps    []figure `xml:"SettingProfiles>SettingProfile>SupportedResolutions>DiscreteResolutions>DiscreteResolution>XResolution"`
-	Least    []figure `xml:"SettingProfiles>SettingProfile>SupportedResolutions>ResolutionRange>XResolutionRange>Min"`
-	Most     []figure `xml:"SettingProfiles>SettingProfile>SupportedResolutions>ResolutionRange>XResolutionRange>Max"`
-	Extended []string `xml:"SettingProfiles>SettingProfile>DocumentFormats>DocumentFormatExt"`
+// inputCaps holds the capabilities of one paper source: size, colour modes, resolutions and formats.
+type inputCaps struct {
+	Width    lenientInt   `xml:"MaxWidth"`
+	Height   lenientInt   `xml:"MaxHeight"`
+	Modes    []string     `xml:"SettingProfiles>SettingProfile>ColorModes>ColorMode"`
+	Steps    []lenientInt `xml:"SettingProfiles>SettingProfile>SupportedResolutions>DiscreteResolutions>DiscreteResolution>XResolution"`
+	Least    []lenientInt `xml:"SettingProfiles>SettingProfile>SupportedResolutions>ResolutionRange>XResolutionRange>Min"`
+	Most     []lenientInt `xml:"SettingProfiles>SettingProfile>SupportedResolutions>ResolutionRange>XResolutionRange>Max"`
+	Extended []string     `xml:"SettingProfiles>SettingProfile>DocumentFormats>DocumentFormatExt"`
 }
 
-// figure is a number in any form; 0 when it is none.
-type figure int
+// lenientInt is an integer parsed from any decimal notation. Invalid text yields 0.
+type lenientInt int
 
 // UnmarshalText implements encoding.TextUnmarshaler.
-func (f *figure) UnmarshalText(text []byte) error {
+func (f *lenientInt) UnmarshalText(text []byte) error {
 	n, err := strconv.ParseFloat(strings.TrimSpace(string(text)), 64)
 	if err == nil && math.Abs(n) < 1e6 {
-		*f = figure(math.Round(n))
+		*f = lenientInt(math.Round(n))
 	}
 	return nil
 }
 
-// read decodes what a scanner says, whatever character set it claims to use: all that matters is ASCII.
-func read(r io.Reader, into any) error {
+// decodeXML decodes a scanner's XML response. It ignores the declared character set, because all relevant values
+// are ASCII.
+func decodeXML(r io.Reader, into any) error {
 	d := xml.NewDecoder(io.LimitReader(r, 1<<20))
 	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil }
 	return d.Decode(into)
 }
 
-// input gives the way for paper of that name; nil: the scanner has none.
-func (c *capabilities) input(from string) *input {
-	return map[string]*input{glass: c.Glass, feeder: c.Single, both: c.Double}[from]
+// sourceCaps returns the capabilities of the named paper source, or nil if the scanner lacks that source.
+func (c *capabilities) sourceCaps(from string) *inputCaps {
+	return map[string]*inputCaps{sourceGlass: c.Glass, sourceFeeder: c.Single, sourceDuplex: c.Double}[from]
 }
 
-// inputs are the names of those that it has, the first one being what most people want.
-func (c *capabilities) inputs() (out []string) {
-	for _, name := range []string{feeder, both, glass} {
-		if c.input(name) != nil {
+// sourceNames returns the names of the scanner's paper sources, the most commonly used first.
+func (c *capabilities) sourceNames() (out []string) {
+	for _, name := range []string{sourceFeeder, sourceDuplex, sourceGlass} {
+		if c.sourceCaps(name) != nil {
 			out = append(out, name)
 		}
 	}
 	return out
 }
 
-// any gives the first way for paper that says something: some scanners describe the others by a reference to it.
-func (c *capabilities) any(says func(*input) bool) *input {
-	for _, name := range c.inputs() {
-		if in := c.input(name); says(in) {
+// firstSource returns the first paper source that satisfies says, or empty capabilities. Some scanners describe
+// one source and only refer to it for the others.
+func (c *capabilities) firstSource(says func(*inputCaps) bool) *inputCaps {
+	for _, name := range c.sourceNames() {
+		if in := c.sourceCaps(name); says(in) {
 			return in
 		}
 	}
-	return &input{}
+	return &inputCaps{}
 }
 
-// resolutions are those to choose from, in dots per inch.
+// resolutions returns the selectable resolutions of a paper source, in dots per inch.
 func (c *capabilities) resolutions(from string) (out []int) {
-	offers := func(in *input) bool { return in != nil && len(in.Steps)+len(in.Least) > 0 }
-	in := c.input(from)
+	offers := func(in *inputCaps) bool { return in != nil && len(in.Steps)+len(in.Least) > 0 }
+	in := c.sourceCaps(from)
 	if !offers(in) {
-		in = c.any(offers)
+		in = c.firstSource(offers)
 	}
-	most := c.quirk().most
+	most := c.quirk().maxDPI
 	for _, dpi := range []int{75, 100, 150, 200, 300, 400, 600} {
 		ranged := len(in.Least) > 0 && len(in.Most) > 0 && int(in.Least[0]) <= dpi && dpi <= int(in.Most[0])
-		if (most == 0 || dpi <= most) && (slices.Contains(in.Steps, figure(dpi)) || ranged) {
+		if (most == 0 || dpi <= most) && (slices.Contains(in.Steps, lenientInt(dpi)) || ranged) {
 			out = append(out, dpi)
 		}
 	}
@@ -109,19 +111,20 @@ func (c *capabilities) resolutions(from string) (out []int) {
 	return out
 }
 
-// nearest gives the resolution that comes closest to what is wanted.
-func (c *capabilities) nearest(from string, wanted int) int {
-	return slices.MinFunc(c.resolutions(from), func(a, b int) int { return distance(a, wanted) - distance(b, wanted) })
+// nearestResolution returns the supported resolution that is closest to wanted.
+func (c *capabilities) nearestResolution(from string, wanted int) int {
+	return slices.MinFunc(c.resolutions(from), func(a, b int) int { return absDiff(a, wanted) - absDiff(b, wanted) })
 }
 
-func distance(a, b int) int { return max(a-b, b-a) }
+func absDiff(a, b int) int { return max(a-b, b-a) }
 
-// mode names how a page is scanned: in colour or grey, as far as the scanner can.
-func (c *capabilities) mode(from string, colour bool) string {
-	offers := func(in *input) bool { return in != nil && len(in.Modes) > 0 }
-	in := c.input(from)
+// colourMode returns the eSCL colour mode for a colour or greyscale scan, or the other mode if the requested one
+// is not supported.
+func (c *capabilities) colourMode(from string, colour bool) string {
+	offers := func(in *inputCaps) bool { return in != nil && len(in.Modes) > 0 }
+	in := c.sourceCaps(from)
 	if !offers(in) {
-		in = c.any(offers)
+		in = c.firstSource(offers)
 	}
 	wanted, other := "Grayscale8", "RGB24"
 	if colour {
@@ -133,32 +136,35 @@ func (c *capabilities) mode(from string, colour bool) string {
 	return wanted
 }
 
-// larger says whether a way takes paper that is larger than A4 and Letter.
-func (in *input) larger() bool { return in.Width > usualWidth+30 || in.Height > usualHeight+30 }
-
-// quirk is what scanners of some models need.
-type quirk struct {
-	localhost bool // the host has to be called localhost when a scan begins
-	port      bool // the port has to stand behind the host, also when it is the usual one
-	slow      bool // it says that the feeder is empty when it is asked for the next page too soon
-	away      bool // it says that there is no page when there is none yet
-	keep      bool // a job that is over must not be deleted
-	most      int  // dots per inch; it offers more than it has
+// supportsLargePaper reports whether the source takes paper larger than A4 and Letter.
+func (in *inputCaps) supportsLargePaper() bool {
+	return in.Width > defaultWidth+30 || in.Height > defaultHeight+30
 }
 
-// quirks are by the beginning of the name that a scanner gives itself.
+// quirk lists the workarounds that a scanner model needs.
+type quirk struct {
+	localhost         bool // the Host header must be localhost when creating a job
+	port              bool // the Host header must include even the default port
+	slow              bool // reports an empty feeder if polled too soon
+	notFoundWhileBusy bool // returns 404 or 410 while a page is not ready
+	keepJob           bool // a finished job must not be deleted
+	maxDPI            int  // real limit; the scanner advertises more
+}
+
+// quirks maps a prefix of the model name to its workarounds.
 var quirks = map[string]quirk{
 	"HP LaserJet MFP M630":           {localhost: true},
 	"HP Color LaserJet FlowMFP M578": {localhost: true},
-	"HP_Compact_Server":              {localhost: true}, // what the server calls itself
+	"HP_Compact_Server":              {localhost: true}, // matched against the Server header
 	"EPSON ":                         {port: true},
 	"Brother ":                       {slow: true},
-	"B205":                           {away: true, keep: true},
-	"B215":                           {away: true, keep: true},
-	"WorkCentre 3345":                {away: true},
-	"Canon iR2625/2630":              {most: 300},
+	"B205":                           {notFoundWhileBusy: true, keepJob: true},
+	"B215":                           {notFoundWhileBusy: true, keepJob: true},
+	"WorkCentre 3345":                {notFoundWhileBusy: true},
+	"Canon iR2625/2630":              {maxDPI: 300},
 }
 
+// quirk returns the workarounds for this scanner's model.
 func (c *capabilities) quirk() quirk {
 	name := c.Model
 	if strings.EqualFold(c.Maker, "EPSON") {

@@ -10,7 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-// withFind adds "find" to what the command of all kinds with a name can.
+// withFind adds the find subcommand to the standard connection command.
 func withFind(run func(context.Context, connect.Shell, []string) error) func(context.Context, connect.Shell, []string) error {
 	return func(ctx context.Context, s connect.Shell, args []string) error {
 		if len(args) == 0 || args[0] != "find" {

@@ -18,44 +18,45 @@ import (
 )
 
 const (
-	kept     = 12 * time.Hour // that pages wait for somebody who does not come back
-	mostSeen = time.Minute    // that a scanner is believed to be as it was
-	tidy     = time.Minute
+	trayLifetime    = 12 * time.Hour // how long an idle user's pages are kept
+	capabilitiesTTL = time.Minute    // how long capabilities are cached
+	cleanupInterval = time.Minute
 )
 
-// desk is where people scan: each has a tray of their own on the node that the browser talks to.
-type desk struct {
-	connect.Connection // of the scanners that are set
+// scanService implements scanning from the browser. Each user has a tray of scanned pages on the node that serves
+// the user's requests.
+type scanService struct {
+	connect.Connection // manages the configured scanners
 	site               connect.Site
 	work               *background.Group
 
-	mu    sync.Mutex
-	trays map[string]*tray // by who
-	known map[string]*seen // by name of the scanner
+	mu     sync.Mutex
+	trays  map[string]*tray        // by user
+	probes map[string]*probeResult // by scanner name
 }
 
-// seen is what a scanner said last.
-type seen struct {
-	of      Scanner
-	at      time.Time // zero: it is being asked for the first time
-	asking  bool
-	can     *capabilities
-	trouble error
+// probeResult is the cached outcome of the last capabilities request to a scanner.
+type probeResult struct {
+	scanner  Scanner
+	at       time.Time // zero until the first request completes
+	inFlight bool
+	caps     *capabilities
+	err      error
 }
 
-func newDesk(s connect.Site, set connect.Connection) *desk {
-	return &desk{Connection: set, site: s, work: background.New(), trays: map[string]*tray{}, known: map[string]*seen{}}
+func newScanService(s connect.Site, set connect.Connection) *scanService {
+	return &scanService{Connection: set, site: s, work: background.New(), trays: map[string]*tray{}, probes: map[string]*probeResult{}}
 }
 
 // Start implements connect.Connection.
-func (d *desk) Start() {
+func (d *scanService) Start() {
 	d.Connection.Start()
-	d.work.Every(tidy, func(context.Context) {
+	d.work.Every(cleanupInterval, func(context.Context) {
 		d.mu.Lock()
 		defer d.mu.Unlock()
 		for who, t := range d.trays {
 			t.mu.Lock()
-			left := t.stop == nil && time.Since(t.used) > kept
+			left := t.stop == nil && time.Since(t.used) > trayLifetime
 			t.mu.Unlock()
 			if left {
 				t.clear()
@@ -65,8 +66,8 @@ func (d *desk) Start() {
 	})
 }
 
-// Stop implements connect.Connection. What was not sent is dropped.
-func (d *desk) Stop() {
+// Stop implements connect.Connection. It discards pages that were not submitted.
+func (d *scanService) Stop() {
 	d.work.Stop()
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -77,36 +78,37 @@ func (d *desk) Stop() {
 	d.Connection.Stop()
 }
 
-// tray gives that of a person.
-func (d *desk) tray(who string) *tray {
+// trayFor returns a user's tray, creating it if necessary.
+func (d *scanService) trayFor(who string) *tray {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	t := d.trays[who]
 	if t == nil {
-		t = &tray{used: time.Now(), wanted: order{DPI: 300, Colour: true}}
+		t = &tray{used: time.Now(), lastOptions: scanOptions{DPI: 300, Colour: true}}
 		d.trays[who] = t
 	}
 	return t
 }
 
-// look gives what a scanner can, as far as that is known, and asks it meanwhile.
-func (d *desk) look(name string, s Scanner) seen {
+// cachedProbe returns the cached capabilities of a scanner without blocking, and refreshes them in the background
+// if they are stale.
+func (d *scanService) cachedProbe(name string, s Scanner) probeResult {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	k := d.known[name]
-	if k == nil || k.of != s {
-		k = &seen{of: s}
-		d.known[name] = k
+	k := d.probes[name]
+	if k == nil || k.scanner != s {
+		k = &probeResult{scanner: s}
+		d.probes[name] = k
 	}
-	if old := time.Since(k.at); !k.asking && (old > mostSeen || k.trouble != nil && old > 5*time.Second) {
-		k.asking = true
+	if old := time.Since(k.at); !k.inFlight && (old > capabilitiesTTL || k.err != nil && old > 5*time.Second) {
+		k.inFlight = true
 		d.work.Go(func(ctx context.Context) {
-			device, err := s.open(ctx)
+			device, err := s.openClient(ctx)
 			d.mu.Lock()
 			defer d.mu.Unlock()
-			k.at, k.asking, k.trouble = time.Now(), false, err
+			k.at, k.inFlight, k.err = time.Now(), false, err
 			if err == nil {
-				k.can = &device.capabilities
+				k.caps = &device.capabilities
 				device.close()
 			}
 		})
@@ -114,137 +116,139 @@ func (d *desk) look(name string, s Scanner) seen {
 	return *k
 }
 
-// scan begins a pass. Its pages appear in the tray as they arrive.
-func (d *desk) scan(who, name string, o order, p *pass) error {
-	s, ok := named.Settings(d.site)[name]
+// startScan starts a scan pass in the background. Its pages appear in the user's tray as they arrive.
+func (d *scanService) startScan(who, name string, o scanOptions, p *scanPass) error {
+	s, ok := namedKind.Settings(d.site)[name]
 	if !ok {
 		return doc.Errorf(doc.NotFound, "there is no scanner %s: an admin may have removed it", name)
 	}
-	t := d.tray(who)
+	t := d.trayFor(who)
 	ctx, stop := context.WithCancel(context.Background())
-	if err := t.begin(stop, name, o, p); err != nil {
+	if err := t.beginPass(stop, name, o, p); err != nil {
 		stop()
 		return err
 	}
 	d.work.Go(func(own context.Context) {
 		defer context.AfterFunc(own, stop)()
-		err := d.fetch(ctx, t, s, o, p)
+		err := d.fetchPages(ctx, t, s, o, p)
 		cut := err != nil
-		if ctx.Err() != nil { // somebody stopped it
+		if ctx.Err() != nil { // cancelled
 			err = nil
 		}
 		if err != nil {
 			d.site.Logger.Warn("a scan ended early", "scanner", name, "error", err)
 		}
-		t.end(p, cut, err)
+		t.endPass(p, cut, err)
 	})
 	return nil
 }
 
-// fetch takes all pages of a pass.
-func (d *desk) fetch(ctx context.Context, t *tray, s Scanner, o order, p *pass) error {
-	device, err := s.open(ctx)
+// fetchPages runs a scan job and adds each page to the tray.
+func (d *scanService) fetchPages(ctx context.Context, t *tray, s Scanner, o scanOptions, p *scanPass) error {
+	device, err := s.openClient(ctx)
 	if err != nil {
 		return err
 	}
 	defer device.close()
-	job, err := device.begin(ctx, o)
+	job, err := device.createJob(ctx, o)
 	if err != nil {
 		return err
 	}
 	over := false
-	defer func() { device.end(ctx, job, over) }()
+	defer func() { device.deleteJob(ctx, job, over) }()
 	for had := 0; ; had++ {
 		began := time.Now()
-		page, err := device.next(ctx, job, o, had)
-		if errors.Is(err, errEnd) {
+		page, err := device.nextPage(ctx, job, o, had)
+		if errors.Is(err, errNoMorePages) {
 			over = true
 			return nil
 		}
 		if err != nil {
 			return err
 		}
-		sheet, err := d.receive(page, t)
-		if errors.Is(err, errPicture) { // the scanner may know why
-			return cmp.Or(device.now(ctx).trouble(), err)
+		sheet, err := d.spoolPage(page, t)
+		if errors.Is(err, errIncompleteImage) { // the scanner's status may give the cause
+			return cmp.Or(device.fetchStatus(ctx).feederError(), err)
 		}
 		if err != nil {
 			return err
 		}
-		sheet.dpi = device.nearest(o.From, o.DPI)
-		t.put(sheet, o, p)
-		if device.quirk().slow && o.From != glass && !background.Pause(ctx, min(again, time.Since(began)/2)) {
+		sheet.dpi = device.nearestResolution(o.From, o.DPI)
+		t.insertPage(sheet, o, p)
+		if device.quirk().slow && o.From != sourceGlass && !background.Pause(ctx, min(retryDelay, time.Since(began)/2)) {
 			return ctx.Err()
 		}
 	}
 }
 
-// receive keeps a page when all of it has come.
-func (d *desk) receive(page io.ReadCloser, t *tray) (*sheet, error) {
+// spoolPage writes a page to a spool file and checks that it is complete and within the disk and document size
+// limits.
+func (d *scanService) spoolPage(page io.ReadCloser, t *tray) (*scannedPage, error) {
 	defer page.Close()
 	room, err := d.site.Deliver.Room()
 	if err == nil && room <= 0 {
 		err = syscall.ENOSPC
 	}
 	if err != nil {
-		return nil, full(err)
+		return nil, mapDiskFull(err)
 	}
 	most := min(room, d.site.Deliver.MaxBytes-t.size())
 	file, err := d.site.Deliver.Spool()
 	if err != nil {
-		return nil, full(err)
+		return nil, mapDiskFull(err)
 	}
-	s := &sheet{file: file}
+	s := &scannedPage{file: file}
 	s.size, err = io.Copy(io.NewOffsetWriter(file, 0), io.LimitReader(page, most+1))
 	switch {
-	case errors.Is(full(err), errFull):
-		err = errFull
-	case err != nil: // the line was cut, or the scanner switched off
-		err = errPicture
+	case errors.Is(mapDiskFull(err), errDiskFull):
+		err = errDiskFull
+	case err != nil: // connection lost, or scanner switched off
+		err = errIncompleteImage
 	case s.size > most:
 		err = doc.NewCause("too_large", "there is no room for more pages", "send those that are here, then scan the others")
 	case d.site.Deliver.Unfinished(file, s.size) != "":
-		err = errPicture
+		err = errIncompleteImage
 	default:
-		err = s.measure()
+		err = s.readImageHeader()
 	}
 	if err != nil {
-		s.drop()
+		s.discard()
 		return nil, err
 	}
 	return s, nil
 }
 
-var errFull = doc.NewCause("full", "the disk of Recto is full", "make room, and scan this page again")
+var errDiskFull = doc.NewCause("full", "the disk of Recto is full", "make room, and scan this page again")
 
-func full(err error) error {
+// mapDiskFull returns errDiskFull if err means that disk space or quota is exhausted, and err otherwise.
+func mapDiskFull(err error) error {
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-		return errFull
+		return errDiskFull
 	}
 	return err
 }
 
-// send makes one document of all pages. It answers when that is durable.
-func (d *desk) send(ctx context.Context, who string, delivery doc.Delivery) (doc.Receipt, error) {
-	t := d.tray(who)
-	all, err := t.take()
+// submitTray submits all pages in a user's tray as one PDF. It returns once the document is stored durably.
+func (d *scanService) submitTray(ctx context.Context, who string, delivery doc.Delivery) (doc.Receipt, error) {
+	t := d.trayFor(who)
+	all, err := t.takePages()
 	if err != nil {
 		return doc.Receipt{}, err
 	}
 	delivery.Channel, delivery.Sender = "station", who
-	sent, err := d.site.Deliver.Submit(ctx, book(all), delivery)
-	t.done(all, sent, err)
+	sent, err := d.site.Deliver.Submit(ctx, buildPDF(all), delivery)
+	t.finishSubmit(all, sent, err)
 	return sent, err
 }
 
-// search gives the scanners of the network that are not set yet, each with a name that is free.
-func (d *desk) search(ctx context.Context) ([]Found, error) {
-	all, err := find(ctx)
+// discoverNew returns the scanners on the network that are not yet configured, each with an unused name.
+func (d *scanService) discoverNew(ctx context.Context) ([]Found, error) {
+	all, err := discoverScanners(ctx)
 	taken := map[string]bool{}
 	for name := range d.site.State.List(kindName) {
 		taken[name] = true
 	}
-	set := slices.Collect(maps.Values(named.Settings(d.site)))
+	set := slices.Collect(maps.Values(namedKind.Settings(d.site)))
 	out := []Found{}
 	for _, f := range all {
 		if slices.ContainsFunc(set, func(s Scanner) bool { return s.Address == f.Address }) {

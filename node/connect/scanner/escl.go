@@ -19,41 +19,41 @@ import (
 )
 
 const (
-	pageTime   = 5 * time.Minute // that one page may take, with all its colours
-	again      = time.Second     // before a scanner that is not ready is asked again
-	triesPage  = 30              // for a page: small scanners calculate long
-	triesOther = 10
-	shortBreak = 10 * time.Second // in which a job is given up
+	pageTimeout     = 5 * time.Minute // for one page, even in colour
+	retryDelay      = time.Second     // before retrying a scanner that is not ready
+	maxPageAttempts = 30              // small scanners process pages slowly
+	maxJobAttempts  = 10
+	controlTimeout  = 10 * time.Second // for status requests and deleting a job
 )
 
 var (
-	errAway    = doc.NewCause("no_scanner", "there is no scanner at this address", "switch on AirPrint, AirScan or eSCL in the device, and compare the address")
-	errBusy    = doc.NewCause("busy", "the scanner is busy", "wait until it is idle, and try again")
-	errEmpty   = doc.NewCause("empty", "there is no paper in the feeder", "put it in until the scanner takes hold of it, and try again")
-	errJam     = doc.NewCause("jam", "paper is jammed in the scanner", "remove it; the pages shown here have arrived, scan the others")
-	errOpen    = doc.NewCause("open", "the cover of the scanner is open", "close it, and scan the pages that are missing here")
-	errStopped = doc.NewCause("stopped", "the scanner stopped before the feeder was empty", "scan the pages that are missing here")
+	errNoScanner = doc.NewCause("no_scanner", "there is no scanner at this address", "switch on AirPrint, AirScan or eSCL in the device, and compare the address")
+	errBusy      = doc.NewCause("busy", "the scanner is busy", "wait until it is idle, and try again")
+	errEmpty     = doc.NewCause("empty", "there is no paper in the feeder", "put it in until the scanner takes hold of it, and try again")
+	errJam       = doc.NewCause("jam", "paper is jammed in the scanner", "remove it; the pages shown here have arrived, scan the others")
+	errCoverOpen = doc.NewCause("open", "the cover of the scanner is open", "close it, and scan the pages that are missing here")
+	errStopped   = doc.NewCause("stopped", "the scanner stopped before the feeder was empty", "scan the pages that are missing here")
 )
 
-// device is a scanner that has said what it can.
-type device struct {
+// esclClient is an eSCL client for a scanner whose capabilities have been fetched.
+type esclClient struct {
 	capabilities
 	base   *url.URL
 	client *http.Client
 }
 
-// order is what is scanned, and how.
-type order struct {
-	From   string // glass, feeder, both
-	DPI    int
-	Colour bool
-	Whole  bool // all that the scanner can take, not A4 or Letter
-	look   bool // only a preview
+// scanOptions are the settings of a scan: paper source, resolution, colour and area.
+type scanOptions struct {
+	From    string // glass, feeder, both
+	DPI     int
+	Colour  bool
+	Whole   bool // the full scan area, not A4 or Letter
+	preview bool // only a preview
 }
 
-// open asks a scanner what it can.
-func (s Scanner) open(ctx context.Context) (*device, error) {
-	base, to, err := s.place()
+// openClient fetches the scanner's capabilities and returns a client for it.
+func (s Scanner) openClient(ctx context.Context) (*esclClient, error) {
+	base, to, err := s.endpoint()
 	if err != nil {
 		return nil, err
 	}
@@ -61,25 +61,27 @@ func (s Scanner) open(ctx context.Context) (*device, error) {
 	if err != nil {
 		return nil, err
 	}
-	client.Timeout = pageTime
-	d := &device{base: base, client: client}
-	ctx, cancel := context.WithTimeout(ctx, reach.AnswerTime)
+	client.Timeout = pageTimeout
+	d := &esclClient{base: base, client: client}
+	ctx, cancel := context.WithTimeout(ctx, reach.RequestTimeout)
 	defer cancel()
-	resp, err := d.ask(ctx, http.MethodGet, base.JoinPath("ScannerCapabilities"), "")
+	resp, err := d.doRequest(ctx, http.MethodGet, base.JoinPath("ScannerCapabilities"), "")
 	if err != nil {
 		return nil, err
 	}
 	defer resp.Body.Close()
-	if err := read(resp.Body, &d.capabilities); resp.StatusCode != http.StatusOK || err != nil || len(d.inputs()) == 0 {
-		return nil, errAway
+	if err := decodeXML(resp.Body, &d.capabilities); resp.StatusCode != http.StatusOK || err != nil || len(d.sourceNames()) == 0 {
+		return nil, errNoScanner
 	}
 	d.server = resp.Header.Get("Server")
 	return d, nil
 }
 
-func (d *device) close() { d.client.CloseIdleConnections() }
+func (d *esclClient) close() { d.client.CloseIdleConnections() }
 
-func (d *device) ask(ctx context.Context, method string, at *url.URL, body string) (*http.Response, error) {
+// doRequest sends an eSCL request, adjusting the Host header for the model's quirks. The caller must close the
+// response body.
+func (d *esclClient) doRequest(ctx context.Context, method string, at *url.URL, body string) (*http.Response, error) {
 	q, err := http.NewRequestWithContext(ctx, method, at.String(), strings.NewReader(body))
 	if err != nil {
 		return nil, err
@@ -97,8 +99,8 @@ func (d *device) ask(ctx context.Context, method string, at *url.URL, body strin
 	return resp, reach.Explain(err)
 }
 
-// status is how a scanner is at the moment.
-type status struct {
+// scannerStatus is a scanner's eSCL ScannerStatus document.
+type scannerStatus struct {
 	State  string `xml:"State"`
 	Feeder string `xml:"AdfState"`
 	Jobs   []struct {
@@ -107,36 +109,36 @@ type status struct {
 	} `xml:"Jobs>JobInfo"`
 }
 
-// now asks how it is; a scanner that does not say has no trouble.
-func (d *device) now(ctx context.Context) (s status) {
-	ctx, cancel := context.WithTimeout(ctx, shortBreak)
+// fetchStatus returns the scanner's current status, or a zero status without faults if the request fails.
+func (d *esclClient) fetchStatus(ctx context.Context) (s scannerStatus) {
+	ctx, cancel := context.WithTimeout(ctx, controlTimeout)
 	defer cancel()
-	resp, err := d.ask(ctx, http.MethodGet, d.base.JoinPath("ScannerStatus"), "")
+	resp, err := d.doRequest(ctx, http.MethodGet, d.base.JoinPath("ScannerStatus"), "")
 	if err != nil {
 		return s
 	}
 	defer resp.Body.Close()
-	if read(resp.Body, &s) != nil {
-		return status{}
+	if decodeXML(resp.Body, &s) != nil {
+		return scannerStatus{}
 	}
 	return s
 }
 
-// trouble is what a person has to put right at the scanner.
-func (s status) trouble() error {
+// feederError returns an error if the status shows a paper jam or an open cover.
+func (s scannerStatus) feederError() error {
 	switch {
 	case strings.HasSuffix(s.Feeder, "Jam"), strings.HasSuffix(s.Feeder, "Mispick"), strings.HasSuffix(s.Feeder, "MultipickDetected"):
 		return errJam
 	case strings.HasSuffix(s.Feeder, "Open"):
-		return errOpen
+		return errCoverOpen
 	}
 	return nil
 }
 
-func (s status) empty() bool { return s.Feeder == "ScannerAdfEmpty" }
+func (s scannerStatus) feederEmpty() bool { return s.Feeder == "ScannerAdfEmpty" }
 
-// broken says whether the scanner gave up a job while there was paper.
-func (s status) broken(job *url.URL) bool {
+// jobAborted reports whether the scanner aborted or cancelled the job with paper still in the feeder.
+func (s scannerStatus) jobAborted(job *url.URL) bool {
 	for _, j := range s.Jobs {
 		if strings.HasSuffix(job.Path, pathOf(j.URI)) && (j.State == "Aborted" || j.State == "Canceled") {
 			return s.Feeder == "ScannerAdfLoaded"
@@ -145,7 +147,7 @@ func (s status) broken(job *url.URL) bool {
 	return false
 }
 
-// pathOf gives the path of an address. Scanners put strange things before it, so nothing else of it is used.
+// pathOf returns the path of a job URL. The scheme and host are ignored because scanners report unreliable ones.
 func pathOf(address string) string {
 	if _, rest, far := strings.Cut(address, "://"); far {
 		_, address, _ = strings.Cut(rest, "/")
@@ -153,69 +155,70 @@ func pathOf(address string) string {
 	return "/" + strings.TrimLeft(address, "/")
 }
 
-// begin has the scanner start, and gives the address of the job.
-func (d *device) begin(ctx context.Context, o order) (*url.URL, error) {
-	if d.input(o.From) == nil { // some hang until they are unplugged when they are asked for what they lack
+// createJob starts a scan job and returns its URL.
+func (d *esclClient) createJob(ctx context.Context, o scanOptions) (*url.URL, error) {
+	if d.sourceCaps(o.From) == nil { // some scanners hang until unplugged if asked for a missing source
 		return nil, doc.Errorf(doc.Invalid, "this scanner cannot take paper in this way: choose another one")
 	}
-	if o.From != glass { // some take an empty feeder for a jam
-		s := d.now(ctx)
-		if err := s.trouble(); err != nil {
+	if o.From != sourceGlass { // some scanners report an empty feeder as a jam
+		s := d.fetchStatus(ctx)
+		if err := s.feederError(); err != nil {
 			return nil, err
 		}
-		if s.empty() {
+		if s.feederEmpty() {
 			return nil, errEmpty
 		}
 	}
 	for try := 1; ; try++ {
-		resp, err := d.ask(ctx, http.MethodPost, d.base.JoinPath("ScanJobs"), d.ticket(o))
+		resp, err := d.doRequest(ctx, http.MethodPost, d.base.JoinPath("ScanJobs"), d.scanSettingsXML(o))
 		if err != nil {
 			return nil, err
 		}
-		_ = resp.Body.Close() // the answer is in its header
+		_ = resp.Body.Close() // only the headers matter
 		location := resp.Header.Get("Location")
 		switch code := resp.StatusCode; {
 		case code == http.StatusCreated && location != "":
 			return d.base.Parse(pathOf(location))
-		case code == http.StatusServiceUnavailable && try < triesOther:
-			if !background.Pause(ctx, again) {
+		case code == http.StatusServiceUnavailable && try < maxJobAttempts:
+			if !background.Pause(ctx, retryDelay) {
 				return nil, ctx.Err()
 			}
 		case code == http.StatusServiceUnavailable, code == http.StatusConflict:
-			if err := d.now(ctx).trouble(); err != nil {
+			if err := d.fetchStatus(ctx).feederError(); err != nil {
 				return nil, err
 			}
 			return nil, errBusy
 		default:
-			return nil, refused(code)
+			return nil, httpStatusError(code)
 		}
 	}
 }
 
-func refused(code int) error {
+// httpStatusError returns the error shown for an unexpected HTTP status from the scanner.
+func httpStatusError(code int) error {
 	return doc.NewCause("refused", "the scanner answers: HTTP %[1]s", "choose another resolution, or switch it off and on", strconv.Itoa(code))
 }
 
-// ticket describes what is to be scanned.
-func (d *device) ticket(o order) string {
-	in := d.input(o.From)
+// scanSettingsXML returns the eSCL ScanSettings document for a job.
+func (d *esclClient) scanSettingsXML(o scanOptions) string {
+	in := d.sourceCaps(o.From)
 	width, height := in.Width, in.Height
 	if !o.Whole {
-		width, height = min(cmp.Or(width, usualWidth), usualWidth), min(cmp.Or(height, usualHeight), usualHeight)
+		width, height = min(cmp.Or(width, defaultWidth), defaultWidth), min(cmp.Or(height, defaultHeight), defaultHeight)
 	}
 	source := "Feeder"
-	if o.From == glass {
+	if o.From == sourceGlass {
 		source = "Platen"
 	}
 	var b strings.Builder
 	add := func(name, value string) {
 		b.WriteString("<" + name + ">")
-		_ = xml.EscapeText(&b, []byte(value)) // a Builder takes everything
+		_ = xml.EscapeText(&b, []byte(value)) // writing to a Builder cannot fail
 		b.WriteString("</" + name + ">")
 	}
 	b.WriteString(`<?xml version="1.0" encoding="UTF-8"?><scan:ScanSettings xmlns:pwg="http://www.pwg.org/schemas/2010/12/sm" xmlns:scan="http://schemas.hp.com/imaging/escl/2011/05/03">`)
 	add("pwg:Version", "2.0")
-	if o.look {
+	if o.preview {
 		add("scan:Intent", "Preview")
 	}
 	b.WriteString("<pwg:ScanRegions><pwg:ScanRegion>")
@@ -226,70 +229,70 @@ func (d *device) ticket(o order) string {
 	add("pwg:Height", strconv.Itoa(int(height)))
 	b.WriteString("</pwg:ScanRegion></pwg:ScanRegions>")
 	add("pwg:InputSource", source)
-	add("scan:ColorMode", d.mode(o.From, o.Colour))
+	add("scan:ColorMode", d.colourMode(o.From, o.Colour))
 	add("pwg:DocumentFormat", "image/jpeg")
 	if len(in.Extended) > 0 {
 		add("scan:DocumentFormatExt", "image/jpeg")
 	}
-	dpi := strconv.Itoa(d.nearest(o.From, o.DPI))
+	dpi := strconv.Itoa(d.nearestResolution(o.From, o.DPI))
 	add("scan:XResolution", dpi)
 	add("scan:YResolution", dpi)
-	if o.From != glass {
-		add("scan:Duplex", strconv.FormatBool(o.From == both))
+	if o.From != sourceGlass {
+		add("scan:Duplex", strconv.FormatBool(o.From == sourceDuplex))
 	}
 	b.WriteString("</scan:ScanSettings>")
 	return b.String()
 }
 
-// errEnd says that there are no more pages.
-var errEnd = errors.New("no more pages")
+// errNoMorePages signals that a job has delivered all its pages.
+var errNoMorePages = errors.New("no more pages")
 
-// next asks for the next page of a job, of which had have come already. errEnd: that was all.
-func (d *device) next(ctx context.Context, job *url.URL, o order, had int) (io.ReadCloser, error) {
+// nextPage returns the image of a job's next page, or errNoMorePages. had is the number of pages received so far.
+func (d *esclClient) nextPage(ctx context.Context, job *url.URL, o scanOptions, had int) (io.ReadCloser, error) {
 	for try := 1; ; try++ {
-		resp, err := d.ask(ctx, http.MethodGet, job.JoinPath("NextDocument"), "")
+		resp, err := d.doRequest(ctx, http.MethodGet, job.JoinPath("NextDocument"), "")
 		if err != nil {
 			return nil, err
 		}
 		if resp.StatusCode == http.StatusOK {
 			return resp.Body, nil
 		}
-		_ = resp.Body.Close() // it says nothing more
-		if o.From == glass && had > 0 {
-			return nil, errEnd
+		_ = resp.Body.Close() // only the status matters
+		if o.From == sourceGlass && had > 0 {
+			return nil, errNoMorePages
 		}
-		code, s := resp.StatusCode, d.now(ctx)
+		code, s := resp.StatusCode, d.fetchStatus(ctx)
 		gone := code == http.StatusNotFound || code == http.StatusGone
-		later := code == http.StatusServiceUnavailable || gone && d.quirk().away && !(s.State == "Idle" && s.empty())
+		later := code == http.StatusServiceUnavailable || gone && d.quirk().notFoundWhileBusy && !(s.State == "Idle" && s.feederEmpty())
 		switch {
-		case s.trouble() != nil:
-			return nil, s.trouble()
-		case later && try < triesPage:
-			if !background.Pause(ctx, again) {
+		case s.feederError() != nil:
+			return nil, s.feederError()
+		case later && try < maxPageAttempts:
+			if !background.Pause(ctx, retryDelay) {
 				return nil, ctx.Err()
 			}
-		case s.broken(job):
+		case s.jobAborted(job):
 			return nil, errStopped
-		case (gone || code == http.StatusConflict) && had > 0: // 409 should be something else, and some say so
-			return nil, errEnd
-		case s.empty():
+		case (gone || code == http.StatusConflict) && had > 0: // some scanners signal the end with 409
+			return nil, errNoMorePages
+		case s.feederEmpty():
 			return nil, errEmpty
 		case code == http.StatusServiceUnavailable:
 			return nil, errBusy
 		default:
-			return nil, refused(code)
+			return nil, httpStatusError(code)
 		}
 	}
 }
 
-// end gives up a job, so that the scanner is free for others.
-func (d *device) end(ctx context.Context, job *url.URL, over bool) {
-	if over && d.quirk().keep {
+// deleteJob deletes a job to free the scanner for other users. over indicates that the job ran to completion.
+func (d *esclClient) deleteJob(ctx context.Context, job *url.URL, over bool) {
+	if over && d.quirk().keepJob {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shortBreak)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), controlTimeout)
 	defer cancel()
-	if resp, err := d.ask(ctx, http.MethodDelete, job, ""); err == nil { // it may be gone already
+	if resp, err := d.doRequest(ctx, http.MethodDelete, job, ""); err == nil { // the job may already be gone
 		_ = resp.Body.Close()
 	}
 }

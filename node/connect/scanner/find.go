@@ -18,42 +18,43 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Found is a scanner that answered when all of them were asked.
+// Found is a scanner discovered on the local network by mDNS.
 type Found struct {
-	Name    string `json:"name"`    // as it can be set
-	Model   string `json:"model"`   // as it calls itself
-	Address string `json:"address"` // as it can be set
+	Name    string `json:"name"`    // suggested connection name
+	Model   string `json:"model"`   // as reported by the scanner
+	Address string `json:"address"` // usable as the connection's address
 }
 
-// searchTime is how long scanners may take to answer.
-const searchTime = 3 * time.Second
+// discoveryTimeout is how long to wait for mDNS responses.
+const discoveryTimeout = 3 * time.Second
 
-// services are the names under which scanners can be found; those that need no encryption first.
-var services = []string{"_uscan._tcp.local.", "_uscans._tcp.local."}
+// serviceTypes are the DNS-SD service types of eSCL scanners, the unencrypted one first.
+var serviceTypes = []string{"_uscan._tcp.local.", "_uscans._tcp.local."}
 
-// search asks all devices on the networks of this machine, once and by multicast (DNS-SD, RFC 6762, 5.1).
-type search struct {
+// mdnsSearch is a one-shot multicast DNS-SD query on the node's networks (RFC 6762, section 5.1), with the records
+// received so far.
+type mdnsSearch struct {
 	to net.Addr
 
 	mu    sync.Mutex
-	names map[string]string // service of each device
+	names map[string]string // service type by instance name
 	srv   map[string]*dns.SRV
 	txt   map[string]*dns.TXT
-	from  map[string]netip.Addr // where the answer about a device came from
+	from  map[string]netip.Addr // source address of each instance's response
 	asked map[string]bool
 }
 
-func newSearch(to net.Addr) *search {
-	return &search{to: to, names: map[string]string{}, srv: map[string]*dns.SRV{}, txt: map[string]*dns.TXT{}, from: map[string]netip.Addr{}, asked: map[string]bool{}}
+func newMDNSSearch(to net.Addr) *mdnsSearch {
+	return &mdnsSearch{to: to, names: map[string]string{}, srv: map[string]*dns.SRV{}, txt: map[string]*dns.TXT{}, from: map[string]netip.Addr{}, asked: map[string]bool{}}
 }
 
-// find gives the scanners of the network. Nothing is sent unless somebody asks.
-func find(ctx context.Context) ([]Found, error) {
+// discoverScanners searches all multicast interfaces for eSCL scanners. It runs only at a user's request.
+func discoverScanners(ctx context.Context) ([]Found, error) {
 	networks, err := net.Interfaces()
 	if err != nil {
 		return nil, err
 	}
-	s := newSearch(&net.UDPAddr{IP: net.IPv4(224, 0, 0, 251), Port: 5353})
+	s := newMDNSSearch(&net.UDPAddr{IP: net.IPv4(224, 0, 0, 251), Port: 5353})
 	var all sync.WaitGroup
 	heard := false
 	for _, n := range networks {
@@ -65,23 +66,24 @@ func find(ctx context.Context) ([]Found, error) {
 			continue
 		}
 		p := ipv4.NewPacketConn(line)
-		if p.SetMulticastInterface(&n) != nil || p.SetMulticastTTL(255) != nil || s.ask(line, services...) != nil {
-			_ = line.Close() // this network does not know multicast
+		if p.SetMulticastInterface(&n) != nil || p.SetMulticastTTL(255) != nil || s.sendQueries(line, serviceTypes...) != nil {
+			_ = line.Close() // multicast does not work on this interface
 			continue
 		}
 		heard = true
-		all.Go(func() { s.hear(ctx, line) })
+		all.Go(func() { s.readResponses(ctx, line) })
 	}
 	if all.Wait(); !heard {
 		return nil, doc.Errorf(doc.Unavailable, "this machine cannot search its network: enter the address of the scanner")
 	}
-	return s.found(), nil
+	return s.results(), nil
 }
 
-func (s *search) ask(line net.PacketConn, names ...string) error {
+// sendQueries sends one mDNS query per name: PTR for a service type, ANY for an instance.
+func (s *mdnsSearch) sendQueries(line net.PacketConn, names ...string) error {
 	for _, name := range names {
 		kind := dns.TypePTR
-		if !slices.Contains(services, name) {
+		if !slices.Contains(serviceTypes, name) {
 			kind = dns.TypeANY
 		}
 		q := new(dns.Msg).SetQuestion(name, kind)
@@ -97,12 +99,13 @@ func (s *search) ask(line net.PacketConn, names ...string) error {
 	return nil
 }
 
-// hear takes answers until the time is over.
-func (s *search) hear(ctx context.Context, line net.PacketConn) {
+// readResponses processes mDNS responses until discoveryTimeout passes or ctx is cancelled, and then closes the
+// socket.
+func (s *mdnsSearch) readResponses(ctx context.Context, line net.PacketConn) {
 	defer line.Close()
 	defer context.AfterFunc(ctx, func() { _ = line.Close() })()
-	defer time.AfterFunc(searchTime/3, func() { _ = s.ask(line, services...) }).Stop() // the first question may be lost
-	_ = line.SetReadDeadline(time.Now().Add(searchTime))                               // a closed line ends the reading, too
+	defer time.AfterFunc(discoveryTimeout/3, func() { _ = s.sendQueries(line, serviceTypes...) }).Stop() // the first query may be lost
+	_ = line.SetReadDeadline(time.Now().Add(discoveryTimeout))                                           // a closed socket also ends the loop
 	buf := make([]byte, 9000)
 	for {
 		n, from, err := line.ReadFrom(buf)
@@ -114,21 +117,22 @@ func (s *search) hear(ctx context.Context, line net.PacketConn) {
 		if err != nil || answer.Unpack(buf[:n]) != nil {
 			continue
 		}
-		if more := s.learn(answer, at.Addr().Unmap()); len(more) > 0 {
-			_ = s.ask(line, more...) // without an answer the device is left out
+		if more := s.recordResponse(answer, at.Addr().Unmap()); len(more) > 0 {
+			_ = s.sendQueries(line, more...) // on failure the device is omitted
 		}
 	}
 }
 
-// learn reads an answer. It gives the devices that have to be asked for more.
-func (s *search) learn(answer *dns.Msg, from netip.Addr) (more []string) {
+// recordResponse stores the records of an mDNS response. It returns the instances whose SRV or TXT record must
+// still be queried.
+func (s *mdnsSearch) recordResponse(answer *dns.Msg, from netip.Addr) (more []string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, r := range slices.Concat(answer.Answer, answer.Ns, answer.Extra) {
 		name := strings.ToLower(r.Header().Name)
 		switch r := r.(type) {
 		case *dns.PTR:
-			if device := strings.ToLower(r.Ptr); slices.Contains(services, name) && s.names[device] == "" {
+			if device := strings.ToLower(r.Ptr); slices.Contains(serviceTypes, name) && s.names[device] == "" {
 				s.names[device], s.from[device] = name, from
 			}
 		case *dns.SRV:
@@ -146,10 +150,10 @@ func (s *search) learn(answer *dns.Msg, from netip.Addr) (more []string) {
 	return more
 }
 
-var notInNames = regexp.MustCompile(`[^a-z0-9]+`)
+var invalidNameChars = regexp.MustCompile(`[^a-z0-9]+`)
 
-// found gives the devices that said where their service is, each once.
-func (s *search) found() []Found {
+// results returns the scanners for which both SRV and TXT records arrived, without duplicates.
+func (s *mdnsSearch) results() []Found {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	out, seen := []Found{}, map[string]bool{}
@@ -158,7 +162,7 @@ func (s *search) found() []Found {
 		devices = append(devices, name)
 	}
 	slices.SortFunc(devices, func(a, b string) int {
-		return cmp.Or(slices.Index(services, s.names[a])-slices.Index(services, s.names[b]), strings.Compare(a, b))
+		return cmp.Or(slices.Index(serviceTypes, s.names[a])-slices.Index(serviceTypes, s.names[b]), strings.Compare(a, b))
 	})
 	for _, name := range devices {
 		srv, txt := s.srv[name], s.txt[name]
@@ -169,11 +173,11 @@ func (s *search) found() []Found {
 		seen[own] = true
 		says := map[string]string{}
 		for _, entry := range txt.Txt {
-			key, value, _ := strings.Cut(plain(entry), "=")
+			key, value, _ := strings.Cut(unescapeDNS(entry), "=")
 			says[strings.ToLower(key)] = value
 		}
 		scheme, usual := "http", 80
-		if s.names[name] == services[1] {
+		if s.names[name] == serviceTypes[1] {
 			scheme, usual = "https", 443
 		}
 		host, at := s.from[name].String(), strings.Trim(cmp.Or(says["rs"], "eSCL"), "/")
@@ -185,18 +189,18 @@ func (s *search) found() []Found {
 			}
 			address += "/" + at
 		}
-		model := cmp.Or(says["ty"], plain(own))
-		short := strings.Trim(notInNames.ReplaceAllString(strings.ToLower(model), "-"), "-")
+		model := cmp.Or(says["ty"], unescapeDNS(own))
+		short := strings.Trim(invalidNameChars.ReplaceAllString(strings.ToLower(model), "-"), "-")
 		out = append(out, Found{Name: cmp.Or(short[:min(len(short), 40)], "scanner"), Model: model, Address: address})
 	}
 	return out
 }
 
-var escaped = regexp.MustCompile(`\\(\d{3}|.)`)
+var dnsEscape = regexp.MustCompile(`\\(\d{3}|.)`)
 
-// plain gives a text as the device has it: the library writes it as in a file of a name server.
-func plain(s string) string {
-	return strings.ToValidUTF8(escaped.ReplaceAllStringFunc(s, func(e string) string {
+// unescapeDNS decodes the zone file escapes that the dns library puts in names and TXT values.
+func unescapeDNS(s string) string {
+	return strings.ToValidUTF8(dnsEscape.ReplaceAllStringFunc(s, func(e string) string {
 		if n, err := strconv.Atoi(e[1:]); err == nil && len(e) == 4 {
 			return string([]byte{byte(n)})
 		}

@@ -15,12 +15,12 @@ func TestPage(t *testing.T) {
 		t.Fatal(err)
 	}
 	admin := ui.Frame{User: "anna", May: ui.May{Connect: true, Submit: true}}
-	can := capabilities{Glass: &input{Width: 3600, Height: 5100}, Single: &input{}, Double: &input{}}
+	can := capabilities{Glass: &inputCaps{Width: 3600, Height: 5100}, Single: &inputCaps{}, Double: &inputCaps{}}
 	whole := pageView{
 		Frame: admin, Error: "no", Types: []ui.Option{{Value: "invoice", Text: "Invoice"}}, Scanners: []ui.Option{{Value: "a", Text: "a", Selected: true}, {Value: "b", Text: "b"}}, Scanner: "a",
-		Backs: true, Look: "look", Sheets: []*sheet{{ID: "one"}, {ID: "two"}}, Searched: true, Found: []Found{{Name: "hp", Model: "HP <b>", Address: "10.0.0.20"}},
+		Backs: true, Look: "look", Sheets: []*scannedPage{{ID: "one"}, {ID: "two"}}, Searched: true, Found: []Found{{Name: "hp", Model: "HP <b>", Address: "10.0.0.20"}},
 	}
-	whole.offer(seen{can: &can}, order{DPI: 300, Colour: true})
+	whole.setOptions(probeResult{caps: &can}, scanOptions{DPI: 300, Colour: true})
 	if len(whole.From) != 3 || whole.Larger != 43 {
 		t.Errorf("to choose from: %+v, up to %d cm", whole.From, whole.Larger)
 	}
@@ -31,11 +31,11 @@ func TestPage(t *testing.T) {
 		"/destinations/scanner": {Frame: admin, Searched: true},
 		"/login":                {},
 		`data-poll="1"`:         {Frame: admin, Scanners: whole.Scanners, Asking: true},
-		`data-poll="10"`:        {Frame: admin, Scanners: whole.Scanners, Trouble: errAway.Error(), Sent: "x"},
+		`data-poll="10"`:        {Frame: admin, Scanners: whole.Scanners, Trouble: errNoScanner.Error(), Sent: "x"},
 	} {
 		for _, language := range ui.Languages {
 			var out strings.Builder
-			if err := all.In(language).Render(&out, page, v); err != nil || want != "/login" && !strings.Contains(out.String(), want) {
+			if err := all.In(language).Render(&out, templateName, v); err != nil || want != "/login" && !strings.Contains(out.String(), want) {
 				t.Errorf("%s, %s: %v", language, want, err)
 			}
 			if language == "de" && v.Ended != "" && !strings.Contains(out.String(), "Papierstau") {

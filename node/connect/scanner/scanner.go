@@ -1,6 +1,6 @@
-// Package scanner fetches pages from scanners and copiers on the network, by eSCL (AirScan, AirPrint scan), when a
-// person asks for them in the browser. It guarantees that a page is shown only when all of it arrived, that what is
-// not sent yet leaves nothing on the disk once it is dropped, and that no scanner is asked for what it cannot do.
+// Package scanner lets users scan from the browser with network scanners and copiers, over eSCL (AirScan, AirPrint
+// scan). A page is shown only after it has arrived completely, discarded pages leave nothing on disk, and a
+// scanner is never sent settings that it does not support.
 package scanner
 
 import (
@@ -20,7 +20,7 @@ const kindName = "scanner"
 //go:embed *.json *.html
 var texts embed.FS
 
-var named = connect.Named[Scanner]{
+var namedKind = connect.Named[Scanner]{
 	Name: kindName, Summary: "scan in the browser with scanners on the network (eSCL)", Texts: texts, Apart: true,
 	Fields: []connect.Field{
 		{Name: "address", Example: "10.0.0.20", Form: connect.Text},
@@ -28,22 +28,23 @@ var named = connect.Named[Scanner]{
 	},
 }
 
-// Kind is scanners in the list of connections.
-var Kind = kind()
+// Kind is the connection kind for scanners.
+var Kind = newKind()
 
-func kind() connect.Kind {
-	k := named.Kind()
+// newKind extends the standard connection kind with the scan page and the find subcommand.
+func newKind() connect.Kind {
+	k := namedKind.Kind()
 	open := k.Open
-	k.Adds = atPages
+	k.Adds = scanPath
 	k.Command.Args = "[find | " + strings.TrimPrefix(k.Command.Args, "[")
 	k.Command.Run = withFind(k.Command.Run)
-	k.Open = func(s connect.Site) connect.Connection { return newDesk(s, open(s)) }
+	k.Open = func(s connect.Site) connect.Connection { return newScanService(s, open(s)) }
 	return k
 }
 
-// Scanner is one device.
+// Scanner holds the settings of a connection to one network scanner.
 type Scanner struct {
-	Address string `json:"address"` // 10.0.0.20, or the whole address of its eSCL service
+	Address string `json:"address"` // 10.0.0.20, or the URL of the eSCL service
 	Trust   string `json:"trust,omitempty"`
 }
 
@@ -52,15 +53,16 @@ func (s Scanner) At() string { return s.Address }
 
 // Check implements connect.System.
 func (s Scanner) Check() error {
-	_, to, err := s.place()
+	_, to, err := s.endpoint()
 	if err != nil {
 		return err
 	}
 	return to.Check()
 }
 
-// place gives where its service is, and how it is reached: at the very address that was typed.
-func (s Scanner) place() (*url.URL, reach.To, error) {
+// endpoint returns the URL of the scanner's eSCL service and a connection policy that allows the configured IP
+// address.
+func (s Scanner) endpoint() (*url.URL, reach.Target, error) {
 	wrong := doc.Errorf(doc.Invalid, "enter the IP address of the scanner: 10.0.0.20")
 	typed := strings.TrimSpace(s.Address)
 	if ip, err := netip.ParseAddr(typed); err == nil && ip.Is6() {
@@ -71,26 +73,26 @@ func (s Scanner) place() (*url.URL, reach.To, error) {
 	}
 	u, err := url.Parse(typed)
 	if err != nil || u.User != nil || u.RawQuery != "" || u.Scheme != "http" && u.Scheme != "https" {
-		return nil, reach.To{}, wrong
+		return nil, reach.Target{}, wrong
 	}
 	ip, err := netip.ParseAddr(u.Hostname())
 	if err != nil {
-		return nil, reach.To{}, wrong
+		return nil, reach.Target{}, wrong
 	}
 	if strings.Trim(u.Path, "/") == "" {
 		u.Path = "/eSCL"
 	}
-	return u, reach.To{Private: []string{ip.WithZone("").String()}, CA: s.Trust, Plain: u.Scheme == "http"}, nil
+	return u, reach.Target{Private: []string{ip.WithZone("").String()}, CA: s.Trust, Plain: u.Scheme == "http"}, nil
 }
 
 // Test implements connect.System.
 func (s Scanner) Test(ctx context.Context) error {
-	_, err := s.open(ctx)
+	_, err := s.openClient(ctx)
 	return err
 }
 
-// Run implements connect.System. A scanner is asked for something only when a person wants it, and one that is
-// switched off is no trouble.
+// Run implements connect.System. It only waits for ctx: a scanner is contacted on demand, and being switched off
+// is not an error.
 func (s Scanner) Run(ctx context.Context, _ *connect.Task) error {
 	<-ctx.Done()
 	return ctx.Err()

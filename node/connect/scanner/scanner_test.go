@@ -28,7 +28,7 @@ import (
 
 // rig is a desk with one scanner, before a real store of files.
 type rig struct {
-	*desk
+	*scanService
 	t     *testing.T
 	files string
 	sent  []byte
@@ -52,7 +52,7 @@ func newRig(t *testing.T, address string) *rig {
 	if err := s.Put(t.Context(), kindName, "copier", fmt.Appendf(nil, `{"setting":{"address":%q}}`, address), 0); err != nil {
 		t.Fatal(err)
 	}
-	r.desk = newDesk(connect.Site{State: s, Logger: slog.New(slog.DiscardHandler), Deliver: connect.Deliver{
+	r.scanService = newScanService(connect.Site{State: s, Logger: slog.New(slog.DiscardHandler), Deliver: connect.Intake{
 		MaxBytes: 40 << 20, Unfinished: intake.Unfinished, Room: func() (int64, error) { return 1 << 30, nil },
 		Spool: func() (connect.Spool, error) { return blob.NewSpoolFile(r.files) },
 		Submit: func(_ context.Context, in io.Reader, _ doc.Delivery) (out doc.Receipt, err error) {
@@ -69,16 +69,16 @@ func newRig(t *testing.T, address string) *rig {
 }
 
 // pass scans, and waits until that is over.
-func (r *rig) pass(o order, p pass) error {
+func (r *rig) pass(o scanOptions, p scanPass) error {
 	r.t.Helper()
-	if err := r.scan("anna", "copier", o, &p); err != nil {
+	if err := r.startScan("anna", "copier", o, &p); err != nil {
 		return err
 	}
 	tick, late := time.NewTicker(5*time.Millisecond), time.After(time.Minute)
 	defer tick.Stop()
-	for t := r.tray("anna"); ; {
+	for t := r.trayFor("anna"); ; {
 		t.mu.Lock()
-		over, err := t.stop == nil, t.trouble
+		over, err := t.stop == nil, t.lastErr
 		t.mu.Unlock()
 		if over {
 			return err
@@ -93,11 +93,11 @@ func (r *rig) pass(o order, p pass) error {
 
 // pages gives those in the tray as pass and number: 1.3 is the third page of the first pass.
 func (r *rig) pages() string {
-	t := r.tray("anna")
+	t := r.trayFor("anna")
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	var out []string
-	for _, s := range t.sheets {
+	for _, s := range t.pages {
 		name := fmt.Sprint(s.width - 2550/10)
 		if s.back {
 			name += "b"
@@ -107,20 +107,20 @@ func (r *rig) pages() string {
 	return strings.Join(out, " ")
 }
 
-var oneSide = order{From: feeder, DPI: 300, Colour: true}
+var oneSide = scanOptions{From: sourceFeeder, DPI: 300, Colour: true}
 
 // Scanners of many makers have faults of their own. All pages arrive, in their order, and each end says why.
 func TestScan_QuirksOfRealScanners(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		copier *copier
-		order  order
+		order  scanOptions
 		pages  string
 		err    error
 	}{
 		"one that does all right":               {&copier{paper: 3}, oneSide, "1 2 3", nil},
-		"both sides":                            {&copier{paper: 4}, order{From: both, DPI: 300}, "1 2 3 4", nil},
-		"the glass":                             {&copier{paper: 3}, order{From: glass, DPI: 300}, "1", nil},
+		"both sides":                            {&copier{paper: 4}, scanOptions{From: sourceDuplex, DPI: 300}, "1 2 3 4", nil},
+		"the glass":                             {&copier{paper: 3}, scanOptions{From: sourceGlass, DPI: 300}, "1", nil},
 		"pages that are not ready":              {&copier{paper: 2, notReady: 2, code: 503}, oneSide, "1 2", nil},
 		"Xerox: not ready is called not there":  {&copier{paper: 2, notReady: 1, code: 404, model: "B215", keeps: true, location: "http://[fe80"}, oneSide, "1 2", nil},
 		"a jam in the middle of a page":         {&copier{paper: 3, cut: 2, jam: 3}, oneSide, "1", errJam},
@@ -130,13 +130,13 @@ func TestScan_QuirksOfRealScanners(t *testing.T) {
 		"an empty feeder":                       {&copier{}, oneSide, "", errEmpty},
 		"no glass":                              {&copier{paper: 1, noGlass: true}, oneSide, "1", nil},
 		"a jam":                                 {&copier{paper: 5, jam: 3}, oneSide, "1 2", errJam},
-		"a page that breaks off":                {&copier{paper: 3, cut: 2}, oneSide, "1", errPicture},
+		"a page that breaks off":                {&copier{paper: 3, cut: 2}, oneSide, "1", errIncompleteImage},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			device := newCopier(t, c.copier)
 			r := newRig(t, device.URL)
-			if err := r.pass(c.order, pass{}); !errors.Is(err, c.err) {
+			if err := r.pass(c.order, scanPass{}); !errors.Is(err, c.err) {
 				t.Errorf("%v, want %v", err, c.err)
 			}
 			if got := r.pages(); got != c.pages {
@@ -156,8 +156,8 @@ func TestScan_AsksForNothingThatIsNotThere(t *testing.T) {
 	t.Parallel()
 	device := newCopier(t, &copier{paper: 2, noDouble: true, noGlass: true})
 	r := newRig(t, device.URL)
-	for _, from := range []string{both, glass, ""} {
-		if err := r.pass(order{From: from, DPI: 300}, pass{}); doc.CodeOf(err) != doc.Invalid {
+	for _, from := range []string{sourceDuplex, sourceGlass, ""} {
+		if err := r.pass(scanOptions{From: from, DPI: 300}, scanPass{}); doc.CodeOf(err) != doc.Invalid {
 			t.Errorf("%s: %v", from, err)
 		}
 	}
@@ -172,17 +172,17 @@ func TestScan_TwoPassesAreSorted(t *testing.T) {
 	for n := 1; n <= 6; n++ {
 		device := newCopier(t, &copier{paper: n})
 		r := newRig(t, device.URL)
-		if err := r.pass(oneSide, pass{}); err != nil {
+		if err := r.pass(oneSide, scanPass{}); err != nil {
 			t.Fatal(err)
 		}
 		if n > 2 {
 			device.paper = 1
-			if err := r.pass(oneSide, pass{replace: r.tray("anna").sheets[1].ID}); err != nil {
+			if err := r.pass(oneSide, scanPass{replace: r.trayFor("anna").pages[1].ID}); err != nil {
 				t.Fatal(err)
 			}
 		}
 		device.paper = n
-		if err := r.pass(oneSide, pass{back: true}); err != nil {
+		if err := r.pass(oneSide, scanPass{back: true}); err != nil {
 			t.Fatal(err)
 		}
 		var want []string
@@ -193,7 +193,7 @@ func TestScan_TwoPassesAreSorted(t *testing.T) {
 			}
 			want = append(want, fmt.Sprint(front), fmt.Sprint(n-sheet+1)+"b")
 		}
-		if got := r.pages(); got != strings.Join(want, " ") || r.tray("anna").uneven != [2]int{} {
+		if got := r.pages(); got != strings.Join(want, " ") || r.trayFor("anna").uneven != [2]int{} {
 			t.Errorf("%s, want %v", got, want)
 		}
 	}
@@ -212,14 +212,14 @@ func TestScan_TwoPassesAfterAJam(t *testing.T) {
 		device.mu.Lock()
 		device.jam, device.paper = step.jam, step.paper
 		device.mu.Unlock()
-		if err := r.pass(oneSide, pass{back: step.back}); !errors.Is(err, step.err) {
+		if err := r.pass(oneSide, scanPass{back: step.back}); !errors.Is(err, step.err) {
 			t.Errorf("%+v: %v", step, err)
 		}
 	}
 	if got, want := r.pages(), "1 2 2b 1 1b 2 1b"; got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
-	if mine := r.tray("anna"); mine.uneven != [2]int{4, 3} {
+	if mine := r.trayFor("anna"); mine.uneven != [2]int{4, 3} {
 		t.Errorf("fronts and backs: %v", mine.uneven)
 	}
 }
@@ -229,31 +229,31 @@ func TestScan_PagesAreSentAsTheyLie(t *testing.T) {
 	t.Parallel()
 	device := newCopier(t, &copier{paper: 3})
 	r := newRig(t, device.URL)
-	mine := r.tray("anna")
+	mine := r.trayFor("anna")
 	do := func(err error) {
 		t.Helper()
 		if err != nil {
 			t.Fatal(err)
 		}
 	}
-	do(r.pass(oneSide, pass{}))
+	do(r.pass(oneSide, scanPass{}))
 	device.paper = 2
-	do(r.pass(order{From: feeder, DPI: 75}, pass{after: mine.sheets[0].ID}))
-	do(mine.change(mine.sheets[4].ID, "earlier"))
-	do(mine.change(mine.sheets[0].ID, "remove"))
-	do(r.pass(order{From: glass, DPI: 75, look: true}, pass{}))
-	if len(mine.sheets) != 4 || mine.look == nil {
-		t.Fatalf("%d pages, preview %v", len(mine.sheets), mine.look)
+	do(r.pass(scanOptions{From: sourceFeeder, DPI: 75}, scanPass{after: mine.pages[0].ID}))
+	do(mine.editPage(mine.pages[4].ID, "earlier"))
+	do(mine.editPage(mine.pages[0].ID, "remove"))
+	do(r.pass(scanOptions{From: sourceGlass, DPI: 75, preview: true}, scanPass{}))
+	if len(mine.pages) != 4 || mine.preview == nil {
+		t.Fatalf("%d pages, preview %v", len(mine.pages), mine.preview)
 	}
 	r.fails = doc.Errorf(doc.Unavailable, "starting")
-	if _, err := r.send(t.Context(), "anna", doc.Delivery{}); err == nil || len(mine.sheets) != 4 {
-		t.Errorf("%v, and %d pages are left", err, len(mine.sheets))
+	if _, err := r.submitTray(t.Context(), "anna", doc.Delivery{}); err == nil || len(mine.pages) != 4 {
+		t.Errorf("%v, and %d pages are left", err, len(mine.pages))
 	}
 	r.fails = nil
-	if _, err := r.send(t.Context(), "anna", doc.Delivery{Name: "a.pdf"}); err != nil || len(mine.sheets) != 0 {
-		t.Fatalf("%v, and %d pages are left", err, len(mine.sheets))
+	if _, err := r.submitTray(t.Context(), "anna", doc.Delivery{Name: "a.pdf"}); err != nil || len(mine.pages) != 0 {
+		t.Fatalf("%v, and %d pages are left", err, len(mine.pages))
 	}
-	if _, err := r.send(t.Context(), "anna", doc.Delivery{}); doc.CodeOf(err) != doc.Invalid {
+	if _, err := r.submitTray(t.Context(), "anna", doc.Delivery{}); doc.CodeOf(err) != doc.Invalid {
 		t.Errorf("nothing was sent: %v", err)
 	}
 	file := filepath.Join(t.TempDir(), "a.pdf")
@@ -346,12 +346,12 @@ func TestFind_ReadsAnswers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := newSearch(line.LocalAddr())
-	if err := s.ask(own, services...); err != nil {
+	s := newMDNSSearch(line.LocalAddr())
+	if err := s.sendQueries(own, serviceTypes...); err != nil {
 		t.Fatal(err)
 	}
-	s.hear(t.Context(), own)
-	if got, want := s.found(), []Found{{Name: "hp-laserjet-b-ro", Model: "HP LaserJet Büro", Address: "http://127.0.0.1:8080/eSCL"}}; !slices.Equal(got, want) {
+	s.readResponses(t.Context(), own)
+	if got, want := s.results(), []Found{{Name: "hp-laserjet-b-ro", Model: "HP LaserJet Büro", Address: "http://127.0.0.1:8080/eSCL"}}; !slices.Equal(got, want) {
 		t.Errorf("%+v, want %+v", got, want)
 	}
 }
@@ -363,14 +363,14 @@ func TestScanner_Addresses(t *testing.T) {
 		"fe80::1%eth0": "http://[fe80::1%25eth0]/eSCL", "https://10.0.0.20:443": "https://10.0.0.20:443/eSCL",
 		"": "", "copier.example": "", "ftp://10.0.0.20": "", "http://a:b@10.0.0.20": "", "http://10.0.0.20?x": "",
 	} {
-		u, _, err := Scanner{Address: typed}.place()
+		u, _, err := Scanner{Address: typed}.endpoint()
 		if got := fmt.Sprint(u); err == nil && got != want || err != nil && want != "" {
 			t.Errorf("%q: %s %v, want %s", typed, got, err, want)
 		}
 	}
 	nobody := newCopier(t, &copier{})
 	nobody.Config.Handler = http.NotFoundHandler()
-	if err := (Scanner{Address: nobody.URL}).Test(t.Context()); !errors.Is(err, errAway) {
+	if err := (Scanner{Address: nobody.URL}).Test(t.Context()); !errors.Is(err, errNoScanner) {
 		t.Errorf("a web server is no scanner: %v", err)
 	}
 }

@@ -11,35 +11,36 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// tray is what one person has scanned and not sent yet.
+// tray holds the pages that one user has scanned but not yet submitted.
 type tray struct {
-	mu     sync.Mutex
-	used   time.Time
-	sheets []*sheet
-	look   *sheet // the last preview
-	wanted order  // what was asked for last
-	device string // and of which scanner
+	mu          sync.Mutex
+	used        time.Time
+	pages       []*scannedPage
+	preview     *scannedPage // the last preview
+	lastOptions scanOptions  // options of the last scan
+	device      string       // scanner of the last scan
 
-	// fronts are the sheets of the last stack in the feeder whose backs may come next, in their order.
+	// fronts are the IDs, in order, of the last pages from the feeder, whose back sides may be scanned next.
 	fronts []string
-	backs  int    // that have come
-	uneven [2]int // fronts and backs, when they were not as many
+	backs  int    // back sides received
+	uneven [2]int // counts of fronts and backs, if they differed
 
-	stop    context.CancelFunc // of the pass under way; nil: there is none
-	cut     bool               // the last pass ended early: the next one brings the rest of the same stack
-	trouble error              // why
-	sent    doc.Receipt        // what was sent last
+	stop        context.CancelFunc // cancels the running pass; nil if idle
+	interrupted bool               // the last pass ended early; the next one continues the stack
+	lastErr     error              // why the last pass ended early
+	sent        doc.Receipt        // receipt of the last submission
 }
 
-// pass is one run of a scanner: where its pages go.
-type pass struct {
-	replace string // the first page takes the place of this one
-	after   string // they go behind this one; empty: to the end
-	back    bool   // they are the backs of the last pass, and come in the opposite order
+// scanPass specifies where the pages of one scanner run are inserted in the tray.
+type scanPass struct {
+	replace string // ID of the page that the first new page replaces
+	after   string // ID of the page to insert after; empty to append
+	back    bool   // the back sides of the last pass, in reverse order
 }
 
-// begin takes the tray for a pass.
-func (t *tray) begin(stop context.CancelFunc, device string, o order, p *pass) error {
+// beginPass reserves the tray for a pass. It fails if a pass is running or p refers to pages that are not in the
+// tray.
+func (t *tray) beginPass(stop context.CancelFunc, device string, o scanOptions, p *scanPass) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.stop != nil {
@@ -49,28 +50,28 @@ func (t *tray) begin(stop context.CancelFunc, device string, o order, p *pass) e
 		return doc.Errorf(doc.Conflict, "scan the front sides first")
 	}
 	for _, id := range []string{p.replace, p.after} {
-		if id != "" && t.find(id) < 0 {
-			return errNoSheet
+		if id != "" && t.indexOf(id) < 0 {
+			return errPageNotFound
 		}
 	}
-	if o.From == feeder && *p == (pass{}) && (!t.cut || t.backs > 0) {
+	if o.From == sourceFeeder && *p == (scanPass{}) && (!t.interrupted || t.backs > 0) {
 		t.fronts, t.backs = nil, 0
 	}
-	t.stop, t.trouble, t.uneven, t.sent, t.device = stop, nil, [2]int{}, doc.Receipt{}, device
-	if !o.look {
-		t.wanted = o
+	t.stop, t.lastErr, t.uneven, t.sent, t.device = stop, nil, [2]int{}, doc.Receipt{}, device
+	if !o.preview {
+		t.lastOptions = o
 	}
 	return nil
 }
 
-var errNoSheet = doc.Errorf(doc.NotFound, "this page is no longer there")
+var errPageNotFound = doc.Errorf(doc.NotFound, "this page is no longer there")
 
-// end says that a pass is over, or was cut short.
-func (t *tray) end(p *pass, cut bool, err error) {
+// endPass releases the tray and records the outcome of a pass. cut indicates that the pass ended early.
+func (t *tray) endPass(p *scanPass, cut bool, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.stop()
-	t.stop, t.cut, t.trouble, t.used = nil, cut, err, time.Now()
+	t.stop, t.interrupted, t.lastErr, t.used = nil, cut, err, time.Now()
 	if p.back && !cut {
 		if t.backs != len(t.fronts) {
 			t.uneven = [2]int{len(t.fronts), t.backs}
@@ -79,122 +80,123 @@ func (t *tray) end(p *pass, cut bool, err error) {
 	}
 }
 
-// put takes a page that has arrived, to its place.
-func (t *tray) put(s *sheet, o order, p *pass) {
+// insertPage adds a received page at the position that p specifies, or stores it as the preview.
+func (t *tray) insertPage(s *scannedPage, o scanOptions, p *scanPass) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.used = time.Now()
 	s.ID, s.back = strings.ToLower(rand.Text()), p.back
-	if o.look {
-		t.look.drop()
-		t.look = s
+	if o.preview {
+		t.preview.discard()
+		t.preview = s
 		return
 	}
-	t.look.drop() // it would stand above the pages
-	t.look = nil
-	at := len(t.sheets)
+	t.preview.discard() // a stale preview would be shown above the pages
+	t.preview = nil
+	at := len(t.pages)
 	switch {
 	case p.replace != "":
-		if old := t.find(p.replace); old >= 0 {
-			t.sheets[old].drop()
-			t.sheets[old] = s
+		if old := t.indexOf(p.replace); old >= 0 {
+			t.pages[old].discard()
+			t.pages[old] = s
 			if front := slices.Index(t.fronts, p.replace); front >= 0 {
 				t.fronts[front] = s.ID
 			}
 			p.replace, p.after = "", s.ID
 			return
 		}
-	case p.back && len(t.fronts) > 0: // the last sheet lies on top now
+	case p.back && len(t.fronts) > 0: // the stack was flipped, so the last sheet comes first
 		t.backs++
-		at = t.find(t.fronts[max(0, len(t.fronts)-t.backs)]) + 1
+		at = t.indexOf(t.fronts[max(0, len(t.fronts)-t.backs)]) + 1
 	case p.after != "":
-		at = t.find(p.after) + 1
+		at = t.indexOf(p.after) + 1
 		p.after = s.ID
-	case o.From == feeder:
+	case o.From == sourceFeeder:
 		t.fronts = append(t.fronts, s.ID)
 	}
-	t.sheets = slices.Insert(t.sheets, at, s)
+	t.pages = slices.Insert(t.pages, at, s)
 }
 
-// find gives the place of a sheet; -1 when it is not there. The caller holds the lock.
-func (t *tray) find(id string) int {
-	return slices.IndexFunc(t.sheets, func(s *sheet) bool { return s.ID == id })
+// indexOf returns the index of the page with the given ID, or -1. The caller must hold t.mu.
+func (t *tray) indexOf(id string) int {
+	return slices.IndexFunc(t.pages, func(s *scannedPage) bool { return s.ID == id })
 }
 
-// size is that of all sheets.
+// size returns the total size of the tray's pages in bytes.
 func (t *tray) size() (all int64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for _, s := range t.sheets {
+	for _, s := range t.pages {
 		all += s.size
 	}
 	return all
 }
 
-// sheet gives one that is to be shown.
-func (t *tray) sheet(id string) (*sheet, error) {
+// pageByID returns the page or preview with the given ID.
+func (t *tray) pageByID(id string) (*scannedPage, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.look != nil && t.look.ID == id {
-		return t.look, nil
+	if t.preview != nil && t.preview.ID == id {
+		return t.preview, nil
 	}
-	if n := t.find(id); n >= 0 {
-		return t.sheets[n], nil
+	if n := t.indexOf(id); n >= 0 {
+		return t.pages[n], nil
 	}
-	return nil, errNoSheet
+	return nil, errPageNotFound
 }
 
-// change does something with a sheet: remove it, or put it before the one in front of it.
-func (t *tray) change(id, what string) error {
+// editPage removes a page if what is "remove", and otherwise swaps the page with the preceding one.
+func (t *tray) editPage(id, what string) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.used = time.Now()
-	n := t.find(id)
+	n := t.indexOf(id)
 	switch {
 	case n < 0:
-		return errNoSheet
+		return errPageNotFound
 	case what == "remove":
-		t.sheets[n].drop()
-		t.sheets = slices.Delete(t.sheets, n, n+1)
+		t.pages[n].discard()
+		t.pages = slices.Delete(t.pages, n, n+1)
 		t.fronts = slices.DeleteFunc(t.fronts, func(f string) bool { return f == id })
 	case n > 0:
-		t.sheets[n-1], t.sheets[n] = t.sheets[n], t.sheets[n-1]
+		t.pages[n-1], t.pages[n] = t.pages[n], t.pages[n-1]
 	}
 	return nil
 }
 
-// take empties the tray, to send what is in it.
-func (t *tray) take() ([]*sheet, error) {
+// takePages removes and returns all pages for submission. It fails if a scan is running or the tray is empty.
+func (t *tray) takePages() ([]*scannedPage, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	switch {
 	case t.stop != nil:
 		return nil, doc.Errorf(doc.Conflict, "a scan is still running: wait until it is over")
-	case len(t.sheets) == 0:
+	case len(t.pages) == 0:
 		return nil, doc.Errorf(doc.Invalid, "there are no pages to send")
 	}
-	all := t.sheets
-	t.sheets, t.used = nil, time.Now()
+	all := t.pages
+	t.pages, t.used = nil, time.Now()
 	return all, nil
 }
 
-// done says what became of the sheets that were taken: they come back when they could not be sent.
-func (t *tray) done(all []*sheet, sent doc.Receipt, err error) {
+// finishSubmit discards the pages from takePages after a successful submission, or puts them back in the tray if
+// err is not nil.
+func (t *tray) finishSubmit(all []*scannedPage, sent doc.Receipt, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if err != nil {
-		t.sheets = append(all, t.sheets...)
+		t.pages = append(all, t.pages...)
 		return
 	}
 	for _, s := range all {
-		s.drop()
+		s.discard()
 	}
-	t.look.drop()
-	t.look, t.fronts, t.backs, t.sent = nil, nil, 0, sent
+	t.preview.discard()
+	t.preview, t.fronts, t.backs, t.sent = nil, nil, 0, sent
 }
 
-// halt stops a scan that is running. Pages that arrived stay.
-func (t *tray) halt() {
+// cancelScan cancels a running scan. Pages already received are kept.
+func (t *tray) cancelScan() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.stop != nil {
@@ -202,21 +204,21 @@ func (t *tray) halt() {
 	}
 }
 
-// clear drops everything, and stops a scan that is running.
+// clear cancels a running scan and discards all pages and the preview.
 func (t *tray) clear() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.stop != nil {
 		t.stop()
 	}
-	for _, s := range append(t.sheets, t.look) {
-		s.drop()
+	for _, s := range append(t.pages, t.preview) {
+		s.discard()
 	}
-	t.sheets, t.look, t.fronts, t.backs, t.trouble = nil, nil, nil, 0, nil
+	t.pages, t.preview, t.fronts, t.backs, t.lastErr = nil, nil, nil, 0, nil
 }
 
-// drop forgets a sheet. Its file has no name: nothing is left of it.
-func (s *sheet) drop() {
+// discard closes the page's unlinked spool file, which deletes it. s may be nil.
+func (s *scannedPage) discard() {
 	if s != nil {
 		_ = s.file.Close()
 	}

@@ -15,13 +15,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-var errOld = &doc.Error{Code: doc.Forbidden, Message: "the device knows no encryption that Recto offers: update its firmware, or set old_ciphers = true in Recto"}
+var errNoCommonCipher = &doc.Error{Code: doc.Forbidden, Message: "the device knows no encryption that Recto offers: update its firmware, or set old_ciphers = true in Recto"}
 
-// certificate is how a server encrypts, for old devices also as they can. Of a device that shares no encryption with it, it
-// leaves a note: such a device cannot be told anything.
-func (s *Stations) certificate(ctx context.Context, w *way) (*tls.Config, error) {
-	s.opening.Lock()
-	defer s.opening.Unlock()
+// serverTLSConfig returns the TLS configuration for a listener, with legacy versions and ciphers if OldCiphers is
+// set. A handshake without a common cipher is recorded as a refused delivery, because no error message can reach
+// such a device.
+func (s *Stations) serverTLSConfig(ctx context.Context, w *protocolServer) (*tls.Config, error) {
+	s.certMu.Lock()
+	defer s.certMu.Unlock()
 	c, err := s.site.Deliver.TLS()
 	if err != nil {
 		return nil, err
@@ -34,25 +35,26 @@ func (s *Stations) certificate(ctx context.Context, w *way) (*tls.Config, error)
 		}
 	}
 	c.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-		if fits(c, hello) {
+		if clientSupports(c, hello) {
 			return c, nil
 		}
 		if old {
 			other, err := s.withRSA(ctx, c)
-			if err != nil || fits(other, hello) {
+			if err != nil || clientSupports(other, hello) {
 				return other, err
 			}
 		}
-		_ = s.turnedAway(w, hello.Conn.RemoteAddr(), errOld) // the library sends the alert
+		_ = s.recordRefusalFrom(w, hello.Conn.RemoteAddr(), errNoCommonCipher) // the library sends the alert
 		return c, nil
 	}
 	return c, nil
 }
 
-// fits says whether a device can use the certificate, with a version and a cipher that both know.
-func fits(c *tls.Config, hello *tls.ClientHelloInfo) bool {
+// clientSupports reports whether the client supports the certificate of c with a common TLS version and cipher
+// suite.
+func clientSupports(c *tls.Config, hello *tls.ClientHelloInfo) bool {
 	nameless := *hello
-	nameless.ServerName = "" // whether the name is right is for the device to say
+	nameless.ServerName = "" // verifying the name is up to the client
 	if c.GetCertificate == nil {
 		return len(c.Certificates) > 0 && nameless.SupportsCertificate(&c.Certificates[0]) == nil
 	}
@@ -60,24 +62,25 @@ func fits(c *tls.Config, hello *tls.ClientHelloInfo) bool {
 	return err != nil || own == nil || nameless.SupportsCertificate(own) == nil
 }
 
-// withRSA gives the same for devices that know no elliptic keys: with a certificate that all members share.
+// withRSA returns a copy of c with a self-signed RSA certificate that all nodes share, for devices without
+// elliptic curve support.
 func (s *Stations) withRSA(ctx context.Context, c *tls.Config) (*tls.Config, error) {
-	s.opening.Lock()
-	defer s.opening.Unlock()
-	raw, err := s.shared(ctx, "tls-rsa", func() ([]byte, error) {
-		key, err := rsa.GenerateKey(rand.Reader, 2048) // they know no longer one
+	s.certMu.Lock()
+	defer s.certMu.Unlock()
+	raw, err := s.sharedHostKey(ctx, "tls-rsa", func() ([]byte, error) {
+		key, err := rsa.GenerateKey(rand.Reader, 2048) // old devices support no longer keys
 		if err != nil {
 			return nil, err
 		}
 		says := &x509.Certificate{
-			Subject: pkix.Name{CommonName: "Recto"}, NotBefore: time.Unix(0, 0), NotAfter: time.Now().AddDate(10, 0, 0), // their clocks are seldom set
+			Subject: pkix.Name{CommonName: "Recto"}, NotBefore: time.Unix(0, 0), NotAfter: time.Now().AddDate(10, 0, 0), // device clocks are often unset
 			KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageKeyEncipherment, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 		}
 		der, err := x509.CreateCertificate(rand.Reader, says, says, key.Public(), key)
 		if err != nil {
 			return nil, err
 		}
-		private, err := keyText(key)
+		private, err := encodePrivateKeyPEM(key)
 		return slices.Concat(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), private), err
 	})
 	if err != nil {
@@ -92,11 +95,12 @@ func (s *Stations) withRSA(ctx context.Context, c *tls.Config) (*tls.Config, err
 	return other, nil
 }
 
-const hostKeys = "station_host_key"
+const hostKeysKind = "station_host_key"
 
-// shared gives a key that all members have, so that an address can move. The first to need it makes it.
-func (s *Stations) shared(ctx context.Context, name string, generate func() ([]byte, error)) ([]byte, error) {
-	raw, version, ok := s.site.State.Get(hostKeys, name)
+// sharedHostKey returns the named key from the shared state, generating it on first use. All nodes use the same
+// key so that an address can move between them.
+func (s *Stations) sharedHostKey(ctx context.Context, name string, generate func() ([]byte, error)) ([]byte, error) {
+	raw, version, ok := s.site.State.Get(hostKeysKind, name)
 	if ok {
 		return raw, nil
 	}
@@ -104,16 +108,16 @@ func (s *Stations) shared(ctx context.Context, name string, generate func() ([]b
 	if err != nil {
 		return nil, fmt.Errorf("make host key: %w", err)
 	}
-	err = s.site.State.Put(ctx, hostKeys, name, raw, version)
-	if doc.CodeOf(err) == doc.Conflict { // another member was first
-		raw, _, _ = s.site.State.Get(hostKeys, name)
+	err = s.site.State.Put(ctx, hostKeysKind, name, raw, version)
+	if doc.CodeOf(err) == doc.Conflict { // another node stored one first
+		raw, _, _ = s.site.State.Get(hostKeysKind, name)
 	} else if err != nil {
 		return nil, fmt.Errorf("keep host key: %w", err)
 	}
 	return raw, nil
 }
 
-func keyText(key any) ([]byte, error) {
+func encodePrivateKeyPEM(key any) ([]byte, error) {
 	der, err := x509.MarshalPKCS8PrivateKey(key)
 	return pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der}), err
 }

@@ -14,9 +14,10 @@ import (
 	"github.com/recto-edge/recto/node/terminal"
 )
 
-var command = connect.Command{Args: "[ls | password NAME]", Summary: "list scanners and copiers that deliver by themselves, or give one a new password", Run: run}
+var command = connect.Command{Args: "[ls | password NAME]", Summary: "list scanners and copiers that deliver by themselves, or give one a new password", Run: runCommand}
 
-func run(ctx context.Context, s connect.Shell, args []string) error {
+// runCommand implements "recto station", which lists stations or resets a station's password.
+func runCommand(ctx context.Context, s connect.Shell, args []string) error {
 	asJSON := false
 	c, rest, err := s.Talk(args, 0, 2, func(fs *flag.FlagSet) { fs.BoolVar(&asJSON, "json", false, "print JSON") })
 	if err != nil {
@@ -29,7 +30,7 @@ func run(ctx context.Context, s connect.Shell, args []string) error {
 	}
 	switch {
 	case len(rest) == 2 && rest[0] == "password":
-		return renew(ctx, s, c, v, rest[1], asJSON)
+		return resetPassword(ctx, s, c, v, rest[1], asJSON)
 	case len(rest) > 1 || len(rest) == 1 && rest[0] != "ls":
 		fmt.Fprintln(s.Err, "recto station: use ls or password NAME; make one with: recto keys create NAME --role station")
 		return connect.ErrUsage
@@ -54,7 +55,8 @@ func run(ctx context.Context, s connect.Shell, args []string) error {
 	return w.Flush()
 }
 
-func renew(ctx context.Context, s connect.Shell, c *client.Client, v StationsView, name string, asJSON bool) error {
+// resetPassword generates and prints a new password for the station with the given name, login or key ID.
+func resetPassword(ctx context.Context, s connect.Shell, c *client.Client, v StationsView, name string, asJSON bool) error {
 	for _, x := range v.Stations {
 		if x.Name != name && x.Login != name && x.Key != name {
 			continue

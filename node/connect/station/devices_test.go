@@ -18,7 +18,7 @@ import (
 func (r *rig) told(way, want string) {
 	r.t.Helper()
 	r.until("Test says "+want, func() bool {
-		a, err := r.first(r.t.Context(), r.key, way)
+		a, err := r.latestArrival(r.t.Context(), r.key, way)
 		return err == nil && a != nil && strings.Contains(a.Refused, want)
 	})
 }
@@ -88,7 +88,7 @@ func (r *rig) asIn2012() error {
 
 func TestOldCiphers_NeedNoOtherCertificate(t *testing.T) {
 	t.Parallel()
-	r := newRig(t, func(d *connect.Deliver, _ *intake.Config) { d.Listen.OldCiphers = true })
+	r := newRig(t, func(d *connect.Intake, _ *intake.Config) { d.Listen.OldCiphers = true })
 	if err := r.asIn2012(); err != nil {
 		t.Error(err)
 	}

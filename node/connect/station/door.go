@@ -16,19 +16,20 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-var errGone = &doc.Error{Code: doc.Unauthorized, Message: "this station was removed: set it up again"}
+var errStationRemoved = &doc.Error{Code: doc.Unauthorized, Message: "this station was removed: set it up again"}
 
-var errEncrypt = &doc.Error{Code: doc.Forbidden, Message: "encryption (TLS) is required here: switch it on in the device, or allow plain text in Recto"}
+var errTLSRequired = &doc.Error{Code: doc.Forbidden, Message: "encryption (TLS) is required here: switch it on in the device, or allow plain text in Recto"}
 
-// take brings a file through the door and notes what became of it.
-func (s *Stations) take(ctx context.Context, w *way, who auth.Principal, r io.Reader, d doc.Delivery) (doc.Receipt, error) {
-	if !s.site.Deliver.Auth.Still(who) {
-		return doc.Receipt{}, s.refused(w, who, d.Name, errGone)
+// submitFile submits a file from a device and records the outcome in the counters, the log and the recent
+// arrivals. It fails if the station has been removed.
+func (s *Stations) submitFile(ctx context.Context, w *protocolServer, who auth.Principal, r io.Reader, d doc.Delivery) (doc.Receipt, error) {
+	if !s.site.Deliver.Auth.KeyStillValid(who) {
+		return doc.Receipt{}, s.recordRefusal(w, who, d.Name, errStationRemoved)
 	}
 	d.Sender = who.String()
 	receipt, err := s.site.Deliver.Submit(ctx, r, d)
 	if err != nil {
-		return receipt, s.refused(w, who, d.Name, err)
+		return receipt, s.recordRefusal(w, who, d.Name, err)
 	}
 	w.mu.Lock()
 	w.received++
@@ -38,35 +39,37 @@ func (s *Stations) take(ctx context.Context, w *way, who auth.Principal, r io.Re
 	return receipt, nil
 }
 
-// refused notes what a device was told, for those who look why nothing arrives.
-func (s *Stations) refused(w *way, who auth.Principal, name string, err error) error {
+// recordRefusal counts and logs a refused delivery, adds it to the recent arrivals for troubleshooting, and
+// returns err.
+func (s *Stations) recordRefusal(w *protocolServer, who auth.Principal, name string, err error) error {
 	w.mu.Lock()
 	w.refused++
 	w.mu.Unlock()
 	s.site.Logger.Warn("a delivery was refused", "way", w.name, "station", who.Name, "error", err)
-	s.latest.add(Arrival{At: time.Now().UTC(), Way: w.name, Station: who.Name, Key: who.ID, Name: name, Refused: panel(err)})
+	s.latest.add(Arrival{At: time.Now().UTC(), Way: w.name, Station: who.Name, Key: who.ID, Name: name, Refused: panelMessage(err)})
 	return err
 }
 
-// turnedAway is the same for a device of which only the address is known.
-func (s *Stations) turnedAway(w *way, from net.Addr, err error) error {
-	return s.refused(w, auth.Principal{Name: host(from)}, "", err)
+// recordRefusalFrom is like recordRefusal for an unauthenticated device, identified by its address.
+func (s *Stations) recordRefusalFrom(w *protocolServer, from net.Addr, err error) error {
+	return s.recordRefusal(w, auth.Principal{Name: peerHost(from)}, "", err)
 }
 
-// signIn lets a device in by the user name and password of its station.
-func (s *Stations) signIn(ctx context.Context, w *way, name, password string, from net.Addr) (auth.Principal, error) {
-	who, err := s.site.Deliver.Auth.CheckStation(ctx, name, password, host(from))
+// signIn authenticates a device with its station's user name and password, and checks that it may submit
+// documents.
+func (s *Stations) signIn(ctx context.Context, w *protocolServer, name, password string, from net.Addr) (auth.Principal, error) {
+	who, err := s.site.Deliver.Auth.CheckStation(ctx, name, password, peerHost(from))
 	if err == nil && !who.May(auth.Submit) {
 		err = doc.Errorf(doc.Forbidden, "this sign-in may not deliver documents")
 	}
 	if err != nil {
-		return auth.Principal{}, s.turnedAway(w, from, err)
+		return auth.Principal{}, s.recordRefusalFrom(w, from, err)
 	}
 	return who, nil
 }
 
-// panel says why a delivery was refused, for the panel of a device: in one line, without what only logs need.
-func panel(err error) string {
+// panelMessage formats err as one line of ASCII for a device's display. It hides the details of internal errors.
+func panelMessage(err error) string {
 	var known *doc.Error
 	if !errors.As(err, &known) || known.Code == doc.Internal {
 		return "Recto cannot take files at the moment: try again later"
@@ -79,14 +82,14 @@ func panel(err error) string {
 	}, strings.ReplaceAll(known.Message, "…", "..."))
 }
 
-// again says whether repeating a delivery may help.
-func again(err error) bool {
+// isRetryable reports whether a delivery that failed with err may succeed if repeated.
+func isRetryable(err error) bool {
 	return !slices.Contains([]doc.Code{doc.Invalid, doc.TooLarge, doc.Conflict, doc.Forbidden, doc.Unauthorized}, doc.CodeOf(err))
 }
 
-// mayRead says whether what a device sends without encryption may be taken: from this machine always, from
-// others of the site where that is allowed.
-func (s *Stations) mayRead(from net.Addr) bool {
+// allowsPlaintext reports whether an unencrypted connection from this address is accepted: always from loopback,
+// and from private networks if Listen.Plain is set.
+func (s *Stations) allowsPlaintext(from net.Addr) bool {
 	at, err := netip.ParseAddrPort(from.String())
 	if err != nil {
 		return false
@@ -95,8 +98,8 @@ func (s *Stations) mayRead(from net.Addr) bool {
 	return ip.IsLoopback() || s.site.Deliver.Listen.Plain && (ip.IsPrivate() || ip.IsLinkLocalUnicast())
 }
 
-// host gives the IP address of a peer.
-func host(a net.Addr) string {
+// peerHost returns a peer's IP address without the port.
+func peerHost(a net.Addr) string {
 	h, _, err := net.SplitHostPort(a.String())
 	if err != nil {
 		return a.String()
@@ -104,25 +107,27 @@ func host(a net.Addr) string {
 	return h
 }
 
-// place is what a name asks for that people type into a device: a folder, or what stands before the @.
-type place struct {
-	kind     string // document type; empty: recognise
+// deliveryTarget is the document type and priority selected by a folder name or by the local part of an e-mail
+// address.
+type deliveryTarget struct {
+	kind     string // document type; empty to detect it
 	priority doc.Priority
 }
 
-// anyKind are names for files of all kinds.
-var anyKind = []string{"", "scan", "scans", "recto", "documents", "inbox", "postmaster"}
+// genericTargetNames are the folder and mailbox names that select no document type.
+var genericTargetNames = []string{"", "scan", "scans", "recto", "documents", "inbox", "postmaster"}
 
 var priorities = map[string]doc.Priority{"": "", "first": doc.High, "last": doc.Batch}
 
-// placeOf reads one: invoice or invoices is the type, and +first or +last behind it when it is processed.
-func (s *Stations) placeOf(ctx context.Context, name string) (p place, err error) {
+// parseTarget parses a folder or mailbox name such as "invoice" or "invoices", with an optional priority suffix
+// "+first" or "+last".
+func (s *Stations) parseTarget(ctx context.Context, name string) (p deliveryTarget, err error) {
 	name, when, _ := strings.Cut(strings.ToLower(strings.TrimSpace(name)), "+")
 	p.priority = priorities[when]
 	if _, ok := priorities[when]; !ok {
 		return p, doc.Errorf(doc.Invalid, "+%s is not known: use +first or +last", when)
 	}
-	if slices.Contains(anyKind, name) {
+	if slices.Contains(genericTargetNames, name) {
 		return p, nil
 	}
 	types, err := s.site.Types(ctx)
@@ -139,17 +144,18 @@ func (s *Stations) placeOf(ctx context.Context, name string) (p place, err error
 	return p, doc.Errorf(doc.Invalid, "there is no document type %q: use scan, or a type such as invoice", name)
 }
 
-// ours says whether mail to a domain is for this machine. Others would not get it: Recto forwards nothing.
-func (s *Stations) ours(domain string) bool {
+// isLocalDomain reports whether mail to domain is addressed to this node. Recto does not relay mail for other
+// domains.
+func (s *Stations) isLocalDomain(domain string) bool {
 	domain = strings.ToLower(strings.Trim(domain, "[]"))
 	first, _, _ := strings.Cut(domain, ".")
-	self, _ := os.Hostname() // empty: no name
+	self, _ := os.Hostname() // empty on error
 	_, noIP := netip.ParseAddr(strings.TrimPrefix(domain, "ipv6:"))
 	return noIP == nil || slices.Contains([]string{"", "recto", "localhost"}, first) || self != "" && strings.EqualFold(domain, self) ||
 		s.site.Deliver.Listen.Host != "" && strings.EqualFold(domain, s.site.Deliver.Listen.Host)
 }
 
-// Arrival is a file that a device delivered, or tried to.
+// Arrival records a device's attempt to deliver a file, whether accepted or refused.
 type Arrival struct {
 	At       time.Time `json:"at"`
 	Way      string    `json:"way"` // smtp, sftp, ftp
@@ -157,25 +163,25 @@ type Arrival struct {
 	Key      string    `json:"key"`
 	Name     string    `json:"name"`
 	Document doc.ID    `json:"document,omitempty"`
-	Refused  string    `json:"refused,omitempty"` // what the device was told
+	Refused  string    `json:"refused,omitempty"` // error message sent to the device
 }
 
-// latest are the last deliveries on this member, newest first.
-type latest struct {
+// recentArrivals holds the latest delivery attempts on this node, newest first.
+type recentArrivals struct {
 	mu   sync.Mutex
 	list []Arrival
 }
 
-const mostLatest = 100
+const maxRecentArrivals = 100
 
-func (l *latest) add(a Arrival) {
+func (l *recentArrivals) add(a Arrival) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.list = append([]Arrival{a}, l.list[:min(len(l.list), mostLatest-1)]...)
+	l.list = append([]Arrival{a}, l.list[:min(len(l.list), maxRecentArrivals-1)]...)
 }
 
-// find gives the newest one that matches; nil: there is none.
-func (l *latest) find(matches func(Arrival) bool) *Arrival {
+// find returns the newest matching arrival, or nil.
+func (l *recentArrivals) find(matches func(Arrival) bool) *Arrival {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if i := slices.IndexFunc(l.list, matches); i >= 0 {
@@ -184,7 +190,7 @@ func (l *latest) find(matches func(Arrival) bool) *Arrival {
 	return nil
 }
 
-func (l *latest) all() []Arrival {
+func (l *recentArrivals) all() []Arrival {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return slices.Clone(l.list)

@@ -178,7 +178,10 @@ func TestFiles_NothingStaysOfWhatBrokeOff(t *testing.T) {
 	}
 	control.Close() // the device is switched off: both connections end
 	r.until("the server knows", func() bool {
-		return r.way("ftp").lines.count() == 0 || func() bool { l := r.way("ftp").lines.of(control.LocalAddr()); return l == nil || l.over() }()
+		return r.serverFor("ftp").listener.count() == 0 || func() bool {
+			l := r.serverFor("ftp").listener.connByPeer(control.LocalAddr())
+			return l == nil || l.isDisconnected()
+		}()
 	})
 	data.Close()
 	r.until("it is given up", func() bool { return r.count("ftp") == 1 })
@@ -187,7 +190,7 @@ func TestFiles_NothingStaysOfWhatBrokeOff(t *testing.T) {
 
 // count gives how many deliveries were refused.
 func (r *rig) count(way string) int {
-	w := r.way(way)
+	w := r.serverFor(way)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.refused
@@ -197,10 +200,10 @@ func TestFiles_RefusesWithAReason(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		what, says string
-		change     func(*connect.Deliver, *intake.Config)
+		change     func(*connect.Intake, *intake.Config)
 	}{
-		{"too large", "larger than 1 MB", func(d *connect.Deliver, in *intake.Config) { d.MaxBytes, in.MaxBytes = 2_000_000, 2_000_000 }},
-		{"a full disk", "disk of Recto is full", func(_ *connect.Deliver, in *intake.Config) { in.MinFree = 1 << 60 }},
+		{"too large", "larger than 1 MB", func(d *connect.Intake, in *intake.Config) { d.MaxBytes, in.MaxBytes = 2_000_000, 2_000_000 }},
+		{"a full disk", "disk of Recto is full", func(_ *connect.Intake, in *intake.Config) { in.MinFree = 1 << 60 }},
 	} {
 		r := newRig(t, c.change)
 		file := write(t, "scan.pdf", pdf(1, 4_000_000))
@@ -307,8 +310,8 @@ func TestLine_WaitsAsLongAsItIsGranted(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	all := newLines(listener)
-	t.Cleanup(func() { all.end(0) })
+	all := newConnListener(listener)
+	t.Cleanup(func() { all.shutdown(0) })
 	device, err := net.Dial("tcp", listener.Addr().String())
 	if err != nil {
 		t.Fatal(err)
@@ -319,16 +322,16 @@ func TestLine_WaitsAsLongAsItIsGranted(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	l, waits, heard := lineOf(c), make(chan struct{}), make(chan error, 1)
+	l, waits, heard := unwrapConn(c), make(chan struct{}), make(chan error, 1)
 	granted := make(chan struct{})
 	l.Conn = begun{l.Conn, waits, granted}
-	l.grant(200 * time.Millisecond)
+	l.setIdleTimeout(200 * time.Millisecond)
 	go func() {
 		_, err := l.Read(make([]byte, 1))
 		heard <- err
 	}()
 	<-waits
-	l.grant(time.Minute)
+	l.setIdleTimeout(time.Minute)
 	close(granted)
 	<-time.After(300 * time.Millisecond)
 	if _, err := device.Write([]byte("x")); err != nil {

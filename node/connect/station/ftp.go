@@ -19,13 +19,13 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// serveOldFiles takes files by FTP: encrypted, and plain where that is allowed.
-func (s *Stations) serveOldFiles(ctx context.Context, l *lines) error {
-	encrypted, err := s.certificate(ctx, s.way("ftp"))
+// serveFTP serves FTPS on l until l is closed. Plain FTP is accepted only from peers that may send plaintext.
+func (s *Stations) serveFTP(ctx context.Context, l *connListener) error {
+	encrypted, err := s.serverTLSConfig(ctx, s.serverFor("ftp"))
 	if err != nil {
 		return err
 	}
-	d := &ftpDriver{s: s, w: s.way("ftp"), ctx: ctx, l: l, tls: encrypted}
+	d := &ftpDriver{s: s, w: s.serverFor("ftp"), ctx: ctx, l: l, tls: encrypted}
 	server := ftp.NewFtpServer(d)
 	if err := server.Listen(); err != nil {
 		return err
@@ -38,25 +38,25 @@ func (s *Stations) serveOldFiles(ctx context.Context, l *lines) error {
 	return err
 }
 
-// ftpDriver is the server as the library wants it.
+// ftpDriver implements ftp.MainDriver for the FTP server.
 type ftpDriver struct {
 	s    *Stations
-	w    *way
+	w    *protocolServer
 	ctx  context.Context
-	l    *lines
+	l    *connListener
 	tls  *tls.Config
 	open sync.WaitGroup // connections
 
-	mu    sync.Mutex
-	trays map[uint32]*tray
+	mu          sync.Mutex
+	filesystems map[uint32]*uploadFS
 }
 
 // GetSettings implements ftp.MainDriver.
 func (d *ftpDriver) GetSettings() (*ftp.Settings, error) {
 	listen := d.s.site.Deliver.Listen
 	out := &ftp.Settings{
-		Listener: d.l, Banner: "Recto takes documents", DefaultTransferType: ftp.TransferTypeBinary, IdleTimeout: int(silence.Seconds()),
-		DisableActiveMode: true, // it opens no connections
+		Listener: d.l, Banner: "Recto takes documents", DefaultTransferType: ftp.TransferTypeBinary, IdleTimeout: int(idleTimeout.Seconds()),
+		DisableActiveMode: true, // the server never dials out
 	}
 	if ip := net.ParseIP(listen.Host); ip != nil && ip.To4() != nil {
 		out.PublicHost = listen.Host
@@ -73,7 +73,7 @@ func (d *ftpDriver) GetTLSConfig() (*tls.Config, error) { return d.tls, nil }
 // ClientConnected implements ftp.MainDriver.
 func (d *ftpDriver) ClientConnected(c ftp.ClientContext) (string, error) {
 	d.open.Add(1)
-	if !d.s.mayRead(c.RemoteAddr()) {
+	if !d.s.allowsPlaintext(c.RemoteAddr()) {
 		return "Recto takes documents", c.SetTLSRequirement(ftp.MandatoryEncryption)
 	}
 	return "Recto takes documents", nil
@@ -82,133 +82,135 @@ func (d *ftpDriver) ClientConnected(c ftp.ClientContext) (string, error) {
 // ClientDisconnected implements ftp.MainDriver.
 func (d *ftpDriver) ClientDisconnected(c ftp.ClientContext) {
 	d.mu.Lock()
-	t := d.trays[c.ID()]
-	delete(d.trays, c.ID())
+	t := d.filesystems[c.ID()]
+	delete(d.filesystems, c.ID())
 	d.mu.Unlock()
 	if t != nil {
-		if last := c.GetLastCommand(); last == "PORT" || last == "EPRT" { // the library refused it
-			_ = d.s.refused(d.w, t.who, "", errActive)
+		if last := c.GetLastCommand(); last == "PORT" || last == "EPRT" { // the library refused active mode
+			_ = d.s.recordRefusal(d.w, t.who, "", errActiveFTP)
 		}
-		t.end()
+		t.closeSession()
 	}
 	d.open.Done()
 }
 
-var errActive = &doc.Error{Code: doc.Invalid, Message: "active FTP is not possible: switch on passive mode (PASV) in the device"}
+var errActiveFTP = &doc.Error{Code: doc.Invalid, Message: "active FTP is not possible: switch on passive mode (PASV) in the device"}
 
 // PreAuthUser implements ftp.MainDriverExtensionUserVerifier.
 func (d *ftpDriver) PreAuthUser(c ftp.ClientContext, _ string) error {
-	if c.HasTLSForControl() || d.s.mayRead(c.RemoteAddr()) {
+	if c.HasTLSForControl() || d.s.allowsPlaintext(c.RemoteAddr()) {
 		return nil
 	}
-	return said(d.s.turnedAway(d.w, c.RemoteAddr(), errEncrypt))
+	return toDeviceError(d.s.recordRefusalFrom(d.w, c.RemoteAddr(), errTLSRequired))
 }
 
 // AuthUser implements ftp.MainDriver.
 func (d *ftpDriver) AuthUser(c ftp.ClientContext, name, password string) (ftp.ClientDriver, error) {
 	who, err := d.s.signIn(d.ctx, d.w, name, password, c.RemoteAddr())
 	if err != nil {
-		return nil, said(err)
+		return nil, toDeviceError(err)
 	}
-	l := d.l.of(c.RemoteAddr())
+	l := d.l.connByPeer(c.RemoteAddr())
 	if l == nil {
 		return nil, net.ErrClosed
 	}
-	l.known()
-	t := d.s.newTray(d.ctx, d.w, who, l)
+	l.markAuthenticated()
+	t := d.s.newUploadFS(d.ctx, d.w, who, l)
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.trays == nil {
-		d.trays = map[uint32]*tray{}
+	if d.filesystems == nil {
+		d.filesystems = map[uint32]*uploadFS{}
 	}
-	d.trays[c.ID()] = t
-	return ftpTray{t}, nil
+	d.filesystems[c.ID()] = t
+	return ftpFS{t}, nil
 }
 
-// WrapPassiveListener implements ftp.MainDriverExtensionPassiveWrapper: a device that falls silent holds nothing
-// for ever, and a stop ends all.
+// WrapPassiveListener implements ftp.MainDriverExtensionPassiveWrapper. Data connections time out when idle and
+// are closed when the server stops.
 func (d *ftpDriver) WrapPassiveListener(l net.Listener) (net.Listener, error) {
-	return passive{l, d.ctx}, nil
+	return passiveListener{l, d.ctx}, nil
 }
 
-type passive struct {
+// passiveListener is a passive-mode FTP listener whose connections are closed when ctx is cancelled.
+type passiveListener struct {
 	net.Listener
 	ctx context.Context
 }
 
 // Accept implements net.Listener.
-func (p passive) Accept() (net.Conn, error) {
+func (p passiveListener) Accept() (net.Conn, error) {
 	c, err := p.Listener.Accept()
 	if err != nil {
 		return nil, err
 	}
-	return &dataLine{Conn: c, stop: context.AfterFunc(p.ctx, func() { _ = c.Close() })}, nil
+	return &dataConn{Conn: c, stop: context.AfterFunc(p.ctx, func() { _ = c.Close() })}, nil
 }
 
-// dataLine is the connection that a file comes over.
-type dataLine struct {
+// dataConn is an FTP data connection with an idle timeout on reads.
+type dataConn struct {
 	net.Conn
 	stop func() bool
 }
 
 // Read implements net.Conn.
-func (c *dataLine) Read(p []byte) (int, error) {
-	if err := c.SetReadDeadline(time.Now().Add(silence)); err != nil {
+func (c *dataConn) Read(p []byte) (int, error) {
+	if err := c.SetReadDeadline(time.Now().Add(idleTimeout)); err != nil {
 		return 0, err
 	}
 	return c.Conn.Read(p)
 }
 
 // Close implements net.Conn.
-func (c *dataLine) Close() error {
+func (c *dataConn) Close() error {
 	c.stop()
 	return c.Conn.Close()
 }
 
-// ftpTray is a tray as the library wants it: a file system, of which it uses what is below.
-type ftpTray struct{ *tray }
+// ftpFS adapts an uploadFS to the FTP library's file system interface.
+type ftpFS struct{ *uploadFS }
 
-// ftpFile is a file that is being written.
-type ftpFile struct{ *incoming }
+// ftpFile adapts an upload to the FTP library's file interface.
+type ftpFile struct{ *upload }
 
-// refusedFTP gives an error with the code that the protocol has for it.
-func refusedFTP(err error) error {
+// toFTPError converts err for the FTP library: reply 552 for a full disk or an oversized file, otherwise a message
+// for the device's display.
+func toFTPError(err error) error {
 	if code := doc.CodeOf(err); code == doc.Full || code == doc.TooLarge {
-		return codedFTP{panel(err)}
+		return storageExceededError{panelMessage(err)}
 	}
-	return said(err)
+	return toDeviceError(err)
 }
 
-// codedFTP is 552 for the library.
-type codedFTP struct{ text string }
+// storageExceededError makes the FTP library send reply 552 with a custom text.
+type storageExceededError struct{ text string }
 
-func (e codedFTP) Error() string        { return e.text }
-func (e codedFTP) Is(target error) bool { return target == ftp.ErrStorageExceeded }
+func (e storageExceededError) Error() string        { return e.text }
+func (e storageExceededError) Is(target error) bool { return target == ftp.ErrStorageExceeded }
 
 // GetHandle implements ftp.ClientDriverExtentionFileTransfer.
-func (t ftpTray) GetHandle(name string, flags int, offset int64) (ftp.FileTransfer, error) {
+func (t ftpFS) GetHandle(name string, flags int, offset int64) (ftp.FileTransfer, error) {
 	if flags&os.O_WRONLY == 0 {
 		return nil, errors.New("files can be delivered here, not fetched")
 	}
 	f, err := t.create(name, flags&os.O_APPEND != 0 || offset > 0)
 	if err != nil {
-		return nil, refusedFTP(err)
+		return nil, toFTPError(err)
 	}
 	return ftpFile{f}, nil
 }
 
-// Write implements io.Writer. What comes after a failure is read and dropped: a device whose connection is cut never
-// hears why.
+// Write implements io.Writer. After a failure it discards further data, up to the size limit, because a device
+// whose connection is cut would never receive the error message.
 func (f ftpFile) Write(b []byte) (int, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	n, err := f.write(b, f.at)
-	f.at += int64(n)
+	n, err := f.write(b, f.offset)
+	f.offset += int64(n)
 	if err != nil && f.dropped < f.tray.s.site.Deliver.MaxBytes {
 		f.dropped += int64(len(b))
 		return len(b), nil
 	}
-	return n, refusedFTP(err)
+	return n, toFTPError(err)
 }
 
 // Read implements io.Reader.
@@ -221,47 +223,48 @@ func (f ftpFile) Seek(to int64, _ int) (int64, error) {
 	if to > f.size {
 		return 0, errors.New("nothing was kept of this file: send it from its beginning")
 	}
-	f.at = to
+	f.offset = to
 	return to, nil
 }
 
-// tellsItsEnd are endings of files whose format says whether they are whole.
-var tellsItsEnd = []string{".pdf", ".tif", ".tiff", ".jpg", ".jpeg", ".png"}
+// selfDelimitingExts are the extensions of file formats in which truncation can be detected.
+var selfDelimitingExts = []string{".pdf", ".tif", ".tiff", ".jpg", ".jpeg", ".png"}
 
-// Close implements io.Closer. The end of the data is the end of a connection: when the device has ended the other
-// one as well, it gave up, or it waits for no answer.
+// Close implements io.Closer. FTP marks the end of a file only by closing the data connection. If the control
+// connection is closed too, the device may have aborted, so the file is accepted only if its format would reveal
+// truncation.
 func (f ftpFile) Close() error {
-	if f.tray.line.over() && !slices.Contains(tellsItsEnd, strings.ToLower(path.Ext(f.name))) {
+	if f.tray.line.isDisconnected() && !slices.Contains(selfDelimitingExts, strings.ToLower(path.Ext(f.name))) {
 		f.TransferError(io.ErrUnexpectedEOF)
 	}
-	return refusedFTP(f.incoming.Close())
+	return toFTPError(f.upload.Close())
 }
 
 // ReadDir implements ftp.ClientDriverExtensionFileList.
-func (t ftpTray) ReadDir(name string) ([]os.FileInfo, error) { return t.list(name), nil }
+func (t ftpFS) ReadDir(name string) ([]os.FileInfo, error) { return t.list(name), nil }
 
 // AllocateSpace implements ftp.ClientDriverExtensionAllocate.
-func (t ftpTray) AllocateSpace(size int) error {
+func (t ftpFS) AllocateSpace(size int) error {
 	if room, err := t.s.site.Deliver.Room(); err == nil && room < int64(size) {
-		return codedFTP{"the disk of Recto is full"}
+		return storageExceededError{"the disk of Recto is full"}
 	}
 	return nil
 }
 
-func (t ftpTray) Stat(name string) (os.FileInfo, error)               { return t.stat(name) }
-func (t ftpTray) Rename(from, to string) error                        { return refusedFTP(t.rename(from, to)) }
-func (t ftpTray) Remove(name string) error                            { return said(t.remove(name)) }
-func (ftpTray) RemoveAll(string) error                                { return nil }
-func (ftpTray) RemoveDir(string) error                                { return nil }
-func (t ftpTray) Mkdir(name string, _ os.FileMode) error              { t.mkdir(name); return nil }
-func (t ftpTray) MkdirAll(name string, _ os.FileMode) error           { t.mkdir(name); return nil }
-func (ftpTray) Chmod(string, os.FileMode) error                       { return nil }
-func (ftpTray) Chown(string, int, int) error                          { return nil }
-func (ftpTray) Chtimes(string, time.Time, time.Time) error            { return nil }
-func (ftpTray) Name() string                                          { return "tray" }
-func (ftpTray) Create(string) (afero.File, error)                     { return nil, errUnused }
-func (ftpTray) Open(string) (afero.File, error)                       { return nil, errUnused }
-func (ftpTray) OpenFile(string, int, os.FileMode) (afero.File, error) { return nil, errUnused }
+func (t ftpFS) Stat(name string) (os.FileInfo, error)               { return t.stat(name) }
+func (t ftpFS) Rename(from, to string) error                        { return toFTPError(t.rename(from, to)) }
+func (t ftpFS) Remove(name string) error                            { return toDeviceError(t.remove(name)) }
+func (ftpFS) RemoveAll(string) error                                { return nil }
+func (ftpFS) RemoveDir(string) error                                { return nil }
+func (t ftpFS) Mkdir(name string, _ os.FileMode) error              { t.mkdir(name); return nil }
+func (t ftpFS) MkdirAll(name string, _ os.FileMode) error           { t.mkdir(name); return nil }
+func (ftpFS) Chmod(string, os.FileMode) error                       { return nil }
+func (ftpFS) Chown(string, int, int) error                          { return nil }
+func (ftpFS) Chtimes(string, time.Time, time.Time) error            { return nil }
+func (ftpFS) Name() string                                          { return "tray" }
+func (ftpFS) Create(string) (afero.File, error)                     { return nil, errUnused }
+func (ftpFS) Open(string) (afero.File, error)                       { return nil, errUnused }
+func (ftpFS) OpenFile(string, int, os.FileMode) (afero.File, error) { return nil, errUnused }
 
-// errUnused is for calls that the library does not make, as GetHandle and ReadDir are there.
+// errUnused is returned by methods that the library never calls because GetHandle and ReadDir are implemented.
 var errUnused = errors.New("not possible here")

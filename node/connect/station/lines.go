@@ -9,33 +9,33 @@ import (
 )
 
 const (
-	mostLines = 200              // connections at once; who comes then waits until one ends
-	stranger  = 30 * time.Second // how long a device may be silent that has not signed in
-	silence   = 5 * time.Minute  // and one that has: it may wait for paper in the middle of a file
+	maxConns       = 200              // further clients wait for a free slot
+	preAuthTimeout = 30 * time.Second // idle limit before sign-in
+	idleTimeout    = 5 * time.Minute  // after sign-in; a device may wait for paper mid-file
 
-	shortOfFiles = 100 * time.Millisecond // before the system is asked for a connection again
+	acceptRetryDelay = 100 * time.Millisecond // after Accept fails, such as for lack of file descriptors
 )
 
-// lines is a listener that bounds how many connections there are and how long each may be silent, and that lets
-// files under way end before it cuts them.
-type lines struct {
+// connListener is a net.Listener that limits the number of connections and their idle time, and lets transfers
+// finish on shutdown.
+type connListener struct {
 	net.Listener
 	slots chan struct{}
 
 	mu    sync.Mutex
-	open  map[*line]bool
-	idle  sync.Cond // told when a line that was busy is not
+	open  map[*deviceConn]bool
+	idle  sync.Cond // signalled when a transfer ends or a connection closes
 	ended bool
 }
 
-func newLines(l net.Listener) *lines {
-	out := &lines{Listener: l, slots: make(chan struct{}, mostLines), open: map[*line]bool{}}
+func newConnListener(l net.Listener) *connListener {
+	out := &connListener{Listener: l, slots: make(chan struct{}, maxConns), open: map[*deviceConn]bool{}}
 	out.idle.L = &out.mu
 	return out
 }
 
 // Accept implements net.Listener. It fails only when the listener is closed.
-func (l *lines) Accept() (net.Conn, error) {
+func (l *connListener) Accept() (net.Conn, error) {
 	l.slots <- struct{}{}
 	c, err := l.Listener.Accept()
 	for ; err != nil; c, err = l.Listener.Accept() {
@@ -43,9 +43,9 @@ func (l *lines) Accept() (net.Conn, error) {
 			<-l.slots
 			return nil, err
 		}
-		<-time.After(shortOfFiles)
+		<-time.After(acceptRetryDelay)
 	}
-	out := &line{Conn: c, of: l, patience: stranger}
+	out := &deviceConn{Conn: c, listener: l, timeout: preAuthTimeout}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.ended {
@@ -56,14 +56,15 @@ func (l *lines) Accept() (net.Conn, error) {
 	return out, nil
 }
 
-func (l *lines) count() int {
+// count returns the number of open connections.
+func (l *connListener) count() int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return len(l.open)
 }
 
-// end closes the listener and all connections: those on which a file is arriving after it has ended, or after grace.
-func (l *lines) end(grace time.Duration) {
+// shutdown closes the listener and all connections. It waits up to grace for transfers in progress.
+func (l *connListener) shutdown(grace time.Duration) {
 	_ = l.Listener.Close() // it may be closed already
 	over := time.Now().Add(grace)
 	defer time.AfterFunc(grace, l.idle.Broadcast).Stop()
@@ -77,7 +78,7 @@ func (l *lines) end(grace time.Duration) {
 				busy++
 				continue
 			}
-			_ = c.Conn.Close() // its owner notices, and closes c itself
+			_ = c.Conn.Close() // the owner sees the error and closes c
 		}
 		if busy == 0 {
 			return
@@ -86,77 +87,78 @@ func (l *lines) end(grace time.Duration) {
 	}
 }
 
-// line is a connection of a device.
-type line struct {
+// deviceConn is a connection from a device, with an idle timeout and a count of transfers in progress.
+type deviceConn struct {
 	net.Conn
-	of   *lines
-	once sync.Once
+	listener *connListener
+	once     sync.Once
 
 	// Guarded by of.mu.
-	patience time.Duration
-	busy     int  // files that are arriving
-	gone     bool // the device ended the connection while more was expected
+	timeout      time.Duration
+	busy         int  // transfers in progress
+	disconnected bool // a read failed: the device has disconnected
 }
 
-// known gives a device that has signed in more time.
-func (c *line) known() { c.grant(silence) }
+// markAuthenticated switches the connection to the longer idle timeout for signed-in devices.
+func (c *deviceConn) markAuthenticated() { c.setIdleTimeout(idleTimeout) }
 
-// grant says how long the device may be silent from now on, also where something already waits for its next word.
-func (c *line) grant(patience time.Duration) {
-	c.of.mu.Lock()
-	defer c.of.mu.Unlock()
-	c.patience = patience
-	_ = c.SetReadDeadline(time.Now().Add(patience)) // one that is closed needs none
+// setIdleTimeout changes the idle timeout, including for a read that is already blocked.
+func (c *deviceConn) setIdleTimeout(patience time.Duration) {
+	c.listener.mu.Lock()
+	defer c.listener.mu.Unlock()
+	c.timeout = patience
+	_ = c.SetReadDeadline(time.Now().Add(patience)) // fails only on a closed connection
 }
 
-// begin says that a file is arriving; done, that its answer was sent.
-func (c *line) begin() (done func()) {
-	c.of.mu.Lock()
-	defer c.of.mu.Unlock()
+// beginTransfer marks a transfer as in progress, which delays shutdown. The caller calls done once the response
+// has been sent.
+func (c *deviceConn) beginTransfer() (done func()) {
+	c.listener.mu.Lock()
+	defer c.listener.mu.Unlock()
 	c.busy++
 	return sync.OnceFunc(func() {
-		c.of.mu.Lock()
-		defer c.of.mu.Unlock()
+		c.listener.mu.Lock()
+		defer c.listener.mu.Unlock()
 		c.busy--
-		c.of.idle.Broadcast()
+		c.listener.idle.Broadcast()
 	})
 }
 
-// renew lets the time begin anew that the device may be silent.
-func (c *line) renew(set func(time.Time) error) error {
-	c.of.mu.Lock()
-	defer c.of.mu.Unlock()
-	return set(time.Now().Add(c.patience))
+// extendDeadline calls set with a deadline one idle timeout from now.
+func (c *deviceConn) extendDeadline(set func(time.Time) error) error {
+	c.listener.mu.Lock()
+	defer c.listener.mu.Unlock()
+	return set(time.Now().Add(c.timeout))
 }
 
 // Read implements net.Conn.
-func (c *line) Read(p []byte) (int, error) {
-	if err := c.renew(c.SetReadDeadline); err != nil {
+func (c *deviceConn) Read(p []byte) (int, error) {
+	if err := c.extendDeadline(c.SetReadDeadline); err != nil {
 		return 0, err
 	}
 	n, err := c.Conn.Read(p)
 	if err != nil {
-		c.of.mu.Lock()
-		c.gone = true
-		c.of.mu.Unlock()
+		c.listener.mu.Lock()
+		c.disconnected = true
+		c.listener.mu.Unlock()
 	}
 	return n, err
 }
 
-// whole reads a file that comes over the line. Its end is one only while the line stands: libraries take a
-// connection that was cut for the end of what they were reading.
-type whole struct {
+// truncationReader reads a file from a connection and turns io.EOF into io.ErrUnexpectedEOF if the device has
+// disconnected. Protocol libraries report a dropped connection as a normal end of data.
+type truncationReader struct {
 	io.Reader
-	line *line
+	line *deviceConn
 }
 
 // Read implements io.Reader.
-func (w whole) Read(p []byte) (int, error) {
+func (w truncationReader) Read(p []byte) (int, error) {
 	n, err := w.Reader.Read(p)
 	if errors.Is(err, io.EOF) {
-		w.line.of.mu.Lock()
-		defer w.line.of.mu.Unlock()
-		if w.line.gone {
+		w.line.listener.mu.Lock()
+		defer w.line.listener.mu.Unlock()
+		if w.line.disconnected {
 			err = io.ErrUnexpectedEOF
 		}
 	}
@@ -164,29 +166,29 @@ func (w whole) Read(p []byte) (int, error) {
 }
 
 // Write implements net.Conn.
-func (c *line) Write(p []byte) (int, error) {
-	if err := c.renew(c.SetWriteDeadline); err != nil {
+func (c *deviceConn) Write(p []byte) (int, error) {
+	if err := c.extendDeadline(c.SetWriteDeadline); err != nil {
 		return 0, err
 	}
 	return c.Conn.Write(p)
 }
 
 // Close implements net.Conn.
-func (c *line) Close() error {
+func (c *deviceConn) Close() error {
 	err := net.ErrClosed
 	c.once.Do(func() {
 		err = c.Conn.Close()
-		c.of.mu.Lock()
-		delete(c.of.open, c)
-		c.of.idle.Broadcast()
-		c.of.mu.Unlock()
-		<-c.of.slots
+		c.listener.mu.Lock()
+		delete(c.listener.open, c)
+		c.listener.idle.Broadcast()
+		c.listener.mu.Unlock()
+		<-c.listener.slots
 	})
 	return err
 }
 
-// of finds the connection of a peer; nil when it is over.
-func (l *lines) of(peer net.Addr) *line {
+// connByPeer returns the open connection with the given remote address, or nil.
+func (l *connListener) connByPeer(peer net.Addr) *deviceConn {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for c := range l.open {
@@ -197,9 +199,9 @@ func (l *lines) of(peer net.Addr) *line {
 	return nil
 }
 
-// over says whether the device has ended the connection.
-func (c *line) over() bool {
-	c.of.mu.Lock()
-	defer c.of.mu.Unlock()
-	return c.gone
+// isDisconnected reports whether the device has closed the connection.
+func (c *deviceConn) isDisconnected() bool {
+	c.listener.mu.Lock()
+	defer c.listener.mu.Unlock()
+	return c.disconnected
 }

@@ -25,24 +25,24 @@ func TestPage(t *testing.T) {
 		List:    []auth.StationView{{Key: "k", Name: "copier", Login: "copier", From: []string{"10.0.0.7"}, UsedAt: &now}, {Key: "old", Name: "old"}},
 		Latest:  []Arrival{arrival, refused},
 	}
-	var values []value
+	var values []setupField
 	for _, label := range []string{"server", "port", "security", "user", "password", "recipient", "sender", "folder", "mode", "address"} {
-		values = append(values, value{label, "text of " + label})
+		values = append(values, setupField{label, "text of " + label})
 	}
 	views := []pageView{whole, {Off: true}}
 	for _, first := range []*Arrival{nil, &arrival, &refused} {
 		v := whole
-		v.New = &setUp{Name: "copier", Way: "smtp", Values: values, Tested: true, First: first}
+		v.New = &deviceSetup{Name: "copier", Way: "smtp", Values: values, Tested: true, First: first}
 		views = append(views, v)
 	}
 	board := todayView{Frame: ui.Frame{User: "copier"}, Error: "no", Key: "k", Device: "Copier <b>", Devices: []ui.Option{{Value: "k", Text: "Copier", Selected: true}, {Value: "l", Text: "Other"}}}
-	for _, state := range []string{paperArrived, paperRead, paperAgain, paperPassword, paperFailed, paperRefused} {
-		board.Papers = append(board.Papers, Paper{ID: "x", Name: "scan <" + state + ">.pdf", At: now, Pages: 2, State: state, Why: []string{"It is too dark."}})
+	for _, state := range []string{scanArrived, scanRead, scanRescan, scanNeedsPassword, scanFailed, scanRefused} {
+		board.Papers = append(board.Papers, ScanStatus{ID: "x", Name: "scan <" + state + ">.pdf", At: now, Pages: 2, State: state, Why: []string{"It is too dark."}})
 	}
 	for _, language := range ui.Languages {
 		for _, v := range []todayView{board, {Frame: ui.Frame{User: "anna"}}} {
 			var out strings.Builder
-			if err := all.In(language).Render(&out, pageToday, v); err != nil || v.Papers != nil && (!strings.Contains(out.String(), "scan &lt;again&gt;.pdf") || !strings.Contains(out.String(), "It is too dark.")) {
+			if err := all.In(language).Render(&out, todayTemplate, v); err != nil || v.Papers != nil && (!strings.Contains(out.String(), "scan &lt;again&gt;.pdf") || !strings.Contains(out.String(), "It is too dark.")) {
 				t.Errorf("%s: %v\n%s", language, err, out.String())
 			}
 		}
@@ -50,7 +50,7 @@ func TestPage(t *testing.T) {
 	for _, v := range views {
 		for _, language := range ui.Languages {
 			var out strings.Builder
-			if err := all.In(language).Render(&out, page, v); err != nil || !strings.Contains(out.String(), `href="`+atPages+`" aria-current="page"`) {
+			if err := all.In(language).Render(&out, setupTemplate, v); err != nil || !strings.Contains(out.String(), `href="`+setupPath+`" aria-current="page"`) {
 				t.Errorf("%s: %v", language, err)
 			}
 			if v.User != "" && !strings.Contains(out.String(), `<nav class="nav"`) {

@@ -32,7 +32,7 @@ type rig struct {
 	*Stations
 	t       *testing.T
 	files   string // of the store
-	deliver *connect.Deliver
+	deliver *connect.Intake
 	user    string
 	pass    string
 	key     string
@@ -73,7 +73,7 @@ func (r *rig) all() (out []doc.Record) {
 
 const mostBytes = 40 << 20
 
-func newRig(t *testing.T, change func(*connect.Deliver, *intake.Config)) *rig {
+func newRig(t *testing.T, change func(*connect.Intake, *intake.Config)) *rig {
 	t.Helper()
 	r := &rig{t: t, docs: map[doc.ID]doc.Record{}, files: t.TempDir()}
 	files, err := blob.OpenFiles(r.files)
@@ -82,7 +82,7 @@ func newRig(t *testing.T, change func(*connect.Deliver, *intake.Config)) *rig {
 	}
 	a := auth.New(auth.Config{Cost: auth.Cost{MemoryKiB: 64, Passes: 1, Threads: 1}}, authtest.New())
 	in := intake.Config{Store: blob.Plain{Store: files}, Log: r, MaxBytes: mostBytes}
-	d := connect.Deliver{
+	d := connect.Intake{
 		Listen: doc.Listen{SMTP: "127.0.0.1:0", SFTP: "127.0.0.1:0", FTPS: "127.0.0.1:0"}, Member: "box1", Auth: a, MaxBytes: mostBytes,
 		Unfinished: intake.Unfinished, Foreign: decode.Foreign, Temporary: intake.Temporary, TLS: certificate(t),
 		Spool: func() (connect.Spool, error) { return blob.NewSpoolFile(r.files) },
@@ -105,7 +105,7 @@ func newRig(t *testing.T, change func(*connect.Deliver, *intake.Config)) *rig {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r.user, r.pass, err = a.OpenStation(t.Context(), key.ID, nil); err != nil {
+	if r.user, r.pass, err = a.IssueStationLogin(t.Context(), key.ID, nil); err != nil {
 		t.Fatal(err)
 	}
 	r.key, r.deliver = key.ID, &d
@@ -120,7 +120,7 @@ func newRig(t *testing.T, change func(*connect.Deliver, *intake.Config)) *rig {
 			t.Log(log.String())
 		}
 	})
-	for _, w := range r.ways {
+	for _, w := range r.servers {
 		r.until(w.name+" listens", func() bool { return w.port() != 0 })
 	}
 	return r
@@ -139,7 +139,7 @@ func (r *rig) until(what string, ok func() bool) {
 	}
 }
 
-func (r *rig) port(way string) string { return strconv.Itoa(r.way(way).port()) }
+func (r *rig) port(way string) string { return strconv.Itoa(r.serverFor(way).port()) }
 
 // nothing says that there is no document, and no byte of one on the disk.
 func (r *rig) nothing() {

@@ -5,20 +5,20 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 )
 
-// StationsView says how devices deliver, who may, and what came last.
+// StationsView lists the enabled protocols, the stations and the most recent deliveries.
 type StationsView struct {
 	Ways     []Way              `json:"ways"`
 	Stations []auth.StationView `json:"stations"`
-	Latest   []Arrival          `json:"latest"` // on the member that answers, newest first
+	Latest   []Arrival          `json:"latest"` // on the responding node, newest first
 }
 
-// Way is a protocol by which devices deliver.
+// Way is an enabled delivery protocol and its port.
 type Way struct {
 	Name string `json:"name"` // smtp, sftp or ftp
-	Port int    `json:"port"` // 0: it does not work at the moment
+	Port int    `json:"port"` // 0 if the server is not listening
 }
 
-// NewPassword is what is typed into a device. The password is shown this once.
+// NewPassword holds a station's new credentials. The password is shown only once.
 type NewPassword struct {
 	Login    string `json:"login"`
 	Password string `json:"password"`
@@ -27,7 +27,7 @@ type NewPassword struct {
 // Routes implements connect.Connection.
 func (s *Stations) Routes() []api.Route {
 	const base = "/api/v1/stations"
-	return append(s.pages(), []api.Route{
+	return append(s.pageRoutes(), []api.Route{
 		{Method: "GET", Path: base, Perm: auth.Maintain, Summary: "how devices deliver, who may, and what came last", Answer: StationsView{}, Handle: func(r *api.Request) error {
 			v, err := s.view()
 			if err != nil {
@@ -40,7 +40,7 @@ func (s *Stations) Routes() []api.Route {
 			if err != nil {
 				return err
 			}
-			login, password, err := s.site.Deliver.Auth.OpenStation(r.Context(), key, nil)
+			login, password, err := s.site.Deliver.Auth.IssueStationLogin(r.Context(), key, nil)
 			if err != nil {
 				return err
 			}
@@ -49,9 +49,10 @@ func (s *Stations) Routes() []api.Route {
 	}...)
 }
 
+// view returns the enabled protocols, the stations and the most recent deliveries.
 func (s *Stations) view() (v StationsView, err error) {
 	v.Ways = []Way{}
-	for _, w := range s.ways {
+	for _, w := range s.servers {
 		v.Ways = append(v.Ways, Way{w.name, w.port()})
 	}
 	v.Latest = s.latest.all()

@@ -19,8 +19,8 @@ import (
 	"github.com/recto-edge/recto/node/auth"
 )
 
-// serveFiles takes files by SFTP.
-func (s *Stations) serveFiles(ctx context.Context, l *lines) error {
+// serveSFTP serves SFTP on l until l is closed.
+func (s *Stations) serveSFTP(ctx context.Context, l *connListener) error {
 	config, err := s.sshConfig(ctx)
 	if err != nil {
 		return err
@@ -30,23 +30,24 @@ func (s *Stations) serveFiles(ctx context.Context, l *lines) error {
 	for {
 		c, err := l.Accept()
 		if err != nil {
-			return err // once those that are there have ended
+			return err // after the open sessions have ended
 		}
 		open.Go(func() {
 			defer c.Close()
-			if err := s.session(ctx, *config, lineOf(c)); err != nil && !errors.Is(err, io.EOF) {
-				s.site.Logger.Debug("a device ended its connection", "way", "sftp", "from", host(c.RemoteAddr()), "error", err)
+			if err := s.serveSSHConn(ctx, *config, unwrapConn(c)); err != nil && !errors.Is(err, io.EOF) {
+				s.site.Logger.Debug("a device ended its connection", "way", "sftp", "from", peerHost(c.RemoteAddr()), "error", err)
 			}
 		})
 	}
 }
 
-// sshConfig has the keys by which devices know this site: all members have the same, so that an address can move.
+// sshConfig returns the SSH server configuration. All nodes use the same host keys so that an address can move
+// between them.
 func (s *Stations) sshConfig(ctx context.Context) (*ssh.ServerConfig, error) {
 	c := &ssh.ServerConfig{ServerVersion: "SSH-2.0-Recto"}
 	for name, generate := range map[string]func() (any, error){
 		"ecdsa": func() (any, error) { return ecdsa.GenerateKey(elliptic.P256(), rand.Reader) },
-		"rsa":   func() (any, error) { return rsa.GenerateKey(rand.Reader, 3072) }, // some devices know no other
+		"rsa":   func() (any, error) { return rsa.GenerateKey(rand.Reader, 3072) }, // some devices support only RSA
 	} {
 		signer, err := s.hostKey(ctx, name, generate)
 		if err != nil {
@@ -61,13 +62,14 @@ func (s *Stations) sshConfig(ctx context.Context) (*ssh.ServerConfig, error) {
 	return c, nil
 }
 
+// hostKey returns the cluster's SSH host key of the given name, generating it on first use.
 func (s *Stations) hostKey(ctx context.Context, name string, generate func() (any, error)) (ssh.Signer, error) {
-	raw, err := s.shared(ctx, name, func() ([]byte, error) {
+	raw, err := s.sharedHostKey(ctx, name, func() ([]byte, error) {
 		key, err := generate()
 		if err != nil {
 			return nil, err
 		}
-		return keyText(key)
+		return encodePrivateKeyPEM(key)
 	})
 	if err != nil {
 		return nil, err
@@ -75,15 +77,16 @@ func (s *Stations) hostKey(ctx context.Context, name string, generate func() (an
 	return ssh.ParsePrivateKey(raw)
 }
 
-// session serves one connection.
-func (s *Stations) session(ctx context.Context, config ssh.ServerConfig, l *line) error {
-	w := s.way("sftp")
+// serveSSHConn authenticates one SSH connection and serves its SFTP subsystem requests. It rejects all other
+// requests.
+func (s *Stations) serveSSHConn(ctx context.Context, config ssh.ServerConfig, l *deviceConn) error {
+	w := s.serverFor("sftp")
 	var who auth.Principal
 	check := func(c ssh.ConnMetadata, password string) (*ssh.Permissions, error) {
-		l.grant(silence) // the device waits for us, and for all whose passwords are checked before its own
+		l.setIdleTimeout(idleTimeout) // password checks are queued, so the device may have to wait
 		p, err := s.signIn(ctx, w, c.User(), password, c.RemoteAddr())
 		if err != nil {
-			l.grant(stranger)
+			l.setIdleTimeout(preAuthTimeout)
 			return nil, err
 		}
 		who = p
@@ -99,13 +102,13 @@ func (s *Stations) session(ctx context.Context, config ssh.ServerConfig, l *line
 	}
 	c, channels, requests, err := ssh.NewServerConn(l, &config)
 	if errors.As(err, new(*ssh.AlgorithmNegotiationError)) {
-		return s.turnedAway(w, l.RemoteAddr(), errOld)
+		return s.recordRefusalFrom(w, l.RemoteAddr(), errNoCommonCipher)
 	}
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	l.known()
+	l.markAuthenticated()
 	var open sync.WaitGroup
 	defer open.Wait()
 	open.Go(func() { ssh.DiscardRequests(requests) })
@@ -127,7 +130,7 @@ func (s *Stations) session(ctx context.Context, config ssh.ServerConfig, l *line
 				}
 				if files {
 					open.Go(func() { ssh.DiscardRequests(asked) })
-					s.files(ctx, w, who, l, channel)
+					s.serveSFTPChannel(ctx, w, who, l, channel)
 					return
 				}
 			}
@@ -136,63 +139,64 @@ func (s *Stations) session(ctx context.Context, config ssh.ServerConfig, l *line
 	return nil
 }
 
-// files serves the files of a connection.
-func (s *Stations) files(ctx context.Context, w *way, who auth.Principal, l *line, channel ssh.Channel) {
-	t := s.newTray(ctx, w, who, l)
-	defer t.end()
-	h := sftpTray{t}
+// serveSFTPChannel runs the SFTP protocol on an SSH channel until the client ends it.
+func (s *Stations) serveSFTPChannel(ctx context.Context, w *protocolServer, who auth.Principal, l *deviceConn, channel ssh.Channel) {
+	t := s.newUploadFS(ctx, w, who, l)
+	defer t.closeSession()
+	h := sftpFS{t}
 	err := sftp.NewRequestServer(channel, sftp.Handlers{FileGet: h, FilePut: h, FileCmd: h, FileList: h}).Serve()
 	status := struct{ Code uint32 }{}
 	if err != nil && !errors.Is(err, io.EOF) {
 		status.Code = 1
 	}
-	_, _ = channel.SendRequest("exit-status", false, ssh.Marshal(status)) // for those that still listen
+	_, _ = channel.SendRequest("exit-status", false, ssh.Marshal(status)) // the client may already be gone
 }
 
-// sftpTray is a tray as the library wants it.
-type sftpTray struct{ *tray }
+// sftpFS adapts an uploadFS to the SFTP library's handler interfaces.
+type sftpFS struct{ *uploadFS }
 
-// said gives an error as the device shows it.
-func said(err error) error {
+// toDeviceError replaces err with an error whose message suits a device's display. It returns nil and
+// fs.ErrNotExist unchanged.
+func toDeviceError(err error) error {
 	if err == nil || errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	return errors.New(panel(err))
+	return errors.New(panelMessage(err))
 }
 
-// sftpFile says errors in the words of a panel.
-type sftpFile struct{ *incoming }
+// sftpFile wraps an upload and converts its errors with toDeviceError.
+type sftpFile struct{ *upload }
 
 // WriteAt implements io.WriterAt.
 func (f sftpFile) WriteAt(b []byte, at int64) (int, error) {
-	n, err := f.incoming.WriteAt(b, at)
-	return n, said(err)
+	n, err := f.upload.WriteAt(b, at)
+	return n, toDeviceError(err)
 }
 
 // Close implements io.Closer.
-func (f sftpFile) Close() error { return said(f.incoming.Close()) }
+func (f sftpFile) Close() error { return toDeviceError(f.upload.Close()) }
 
 // Filewrite implements sftp.FileWriter.
-func (t sftpTray) Filewrite(r *sftp.Request) (io.WriterAt, error) {
+func (t sftpFS) Filewrite(r *sftp.Request) (io.WriterAt, error) {
 	f, err := t.create(r.Filepath, !r.Pflags().Trunc)
 	if err != nil {
-		return nil, said(err)
+		return nil, toDeviceError(err)
 	}
 	return sftpFile{f}, nil
 }
 
 // Fileread implements sftp.FileReader.
-func (sftpTray) Fileread(*sftp.Request) (io.ReaderAt, error) {
+func (sftpFS) Fileread(*sftp.Request) (io.ReaderAt, error) {
 	return nil, sftp.ErrSSHFxPermissionDenied
 }
 
 // Filecmd implements sftp.FileCmder.
-func (t sftpTray) Filecmd(r *sftp.Request) error {
+func (t sftpFS) Filecmd(r *sftp.Request) error {
 	switch r.Method {
 	case "Rename", "PosixRename":
-		return said(t.rename(r.Filepath, r.Target))
+		return toDeviceError(t.rename(r.Filepath, r.Target))
 	case "Remove":
-		return said(t.remove(r.Filepath))
+		return toDeviceError(t.remove(r.Filepath))
 	case "Mkdir":
 		t.mkdir(r.Filepath)
 		return nil
@@ -203,22 +207,22 @@ func (t sftpTray) Filecmd(r *sftp.Request) error {
 }
 
 // Filelist implements sftp.FileLister.
-func (t sftpTray) Filelist(r *sftp.Request) (sftp.ListerAt, error) {
+func (t sftpFS) Filelist(r *sftp.Request) (sftp.ListerAt, error) {
 	if r.Method == "List" {
-		return entries(t.list(r.Filepath)), nil
+		return fileList(t.list(r.Filepath)), nil
 	}
 	one, err := t.stat(r.Filepath)
 	if err != nil {
 		return nil, err
 	}
-	return entries{one}, nil
+	return fileList{one}, nil
 }
 
-// entries implements sftp.ListerAt.
-type entries []os.FileInfo
+// fileList implements sftp.ListerAt.
+type fileList []os.FileInfo
 
 // ListAt implements sftp.ListerAt.
-func (e entries) ListAt(to []os.FileInfo, from int64) (int, error) {
+func (e fileList) ListAt(to []os.FileInfo, from int64) (int, error) {
 	if from >= int64(len(e)) {
 		return 0, io.EOF
 	}

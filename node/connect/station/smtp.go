@@ -22,125 +22,127 @@ import (
 )
 
 const (
-	mostLineLength = 64 << 10 // some devices write whole pages in one line
-	mostRecipients = 20
-	lastAnswers    = 2 * time.Second
+	maxLineLength = 64 << 10 // some devices send a whole page on one line
+	maxRecipients = 20
+	responseGrace = 2 * time.Second
 )
 
 var (
 	errSignIn  = &doc.Error{Code: doc.Forbidden, Message: "sign in with the user name and password of this station"}
-	errForward = &doc.Error{Code: doc.Invalid, Message: "Recto forwards no mail: send documents to scan@recto"}
+	errNoRelay = &doc.Error{Code: doc.Invalid, Message: "Recto forwards no mail: send documents to scan@recto"}
 )
 
-// serveMail takes messages. Each is a document as it came; what is attached becomes documents of its own, as with
-// every other message.
-func (s *Stations) serveMail(ctx context.Context, l *lines) error {
-	w := s.way("smtp")
+// serveSMTP serves SMTP on l until l is closed. Each message is submitted unchanged as a document; as with any
+// e-mail, its attachments become separate documents.
+func (s *Stations) serveSMTP(ctx context.Context, l *connListener) error {
+	w := s.serverFor("smtp")
 	server := smtp.NewServer(smtp.BackendFunc(func(c *smtp.Conn) (smtp.Session, error) {
-		return &letters{s: s, w: w, ctx: ctx, conn: c, line: lineOf(c.Conn())}, nil
+		return &smtpSession{s: s, w: w, ctx: ctx, conn: c, line: unwrapConn(c.Conn())}, nil
 	}))
-	encrypted, err := s.certificate(ctx, w)
+	encrypted, err := s.serverTLSConfig(ctx, w)
 	if err != nil {
 		return err
 	}
 	server.TLSConfig = encrypted
-	server.Domain, _ = os.Hostname() // it greets with it: nothing hangs on it
-	server.MaxMessageBytes, server.MaxLineLength, server.MaxRecipients = s.site.Deliver.MaxBytes, mostLineLength, mostRecipients
-	server.AllowInsecureAuth = true // letters decides by itself
-	server.ErrorLog = complaints{s.site.Logger}
+	server.Domain, _ = os.Hostname() // used only in the greeting
+	server.MaxMessageBytes, server.MaxLineLength, server.MaxRecipients = s.site.Deliver.MaxBytes, maxLineLength, maxRecipients
+	server.AllowInsecureAuth = true // smtpSession enforces TLS itself
+	server.ErrorLog = smtpLogger{s.site.Logger}
 	err = server.Serve(l)
-	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastFiles+lastAnswers)
+	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), shutdownGrace+responseGrace)
 	defer cancel()
-	_ = server.Shutdown(last) // waits for those that are there
+	_ = server.Shutdown(last) // waits for open sessions
 	return err
 }
 
-// way gives one of the servers by its name.
-func (s *Stations) way(name string) *way {
-	for _, w := range s.ways {
+// serverFor returns the server for a protocol, or an inactive placeholder if the protocol is not enabled.
+func (s *Stations) serverFor(name string) *protocolServer {
+	for _, w := range s.servers {
 		if w.name == name {
 			return w
 		}
 	}
-	return &way{name: name}
+	return &protocolServer{name: name}
 }
 
-// lineOf finds our connection under what encrypts it.
-func lineOf(c any) *line {
+// unwrapConn returns the deviceConn that c is or that c wraps in TLS, or nil.
+func unwrapConn(c any) *deviceConn {
 	if t, ok := c.(*tls.Conn); ok {
 		c = t.NetConn()
 	}
-	out, _ := c.(*line)
+	out, _ := c.(*deviceConn)
 	return out
 }
 
-// letters is a connection over which messages come.
-type letters struct {
+// smtpSession is the state of one SMTP connection. It implements smtp.AuthSession.
+type smtpSession struct {
 	s    *Stations
-	w    *way
+	w    *protocolServer
 	ctx  context.Context
 	conn *smtp.Conn
-	line *line
+	line *deviceConn
 	who  auth.Principal
 
-	mu   sync.Mutex // a connection may end while a message is arriving
-	from string     // return path
-	to   place
-	some bool   // a recipient was named
-	done func() // of the message that was taken last, once its answer was sent
+	mu           sync.Mutex // a connection may end while a message is arriving
+	from         string     // return path
+	to           deliveryTarget
+	hasRecipient bool
+	done         func() // ends the last transfer once its reply is sent
 }
 
-func refusal(code int, class, subject, detail int, text string) *smtp.SMTPError {
+// smtpReply returns an SMTP reply with a basic and an enhanced status code.
+func smtpReply(code int, class, subject, detail int, text string) *smtp.SMTPError {
 	return &smtp.SMTPError{Code: code, EnhancedCode: smtp.EnhancedCode{class, subject, detail}, Message: text}
 }
 
-// spoken gives an error as the protocol says it.
-func spoken(err error) error {
+// toSMTPError converts err to an SMTP reply with the matching status codes.
+func toSMTPError(err error) error {
 	var said *smtp.SMTPError
-	text := panel(err)
+	text := panelMessage(err)
 	switch code := doc.CodeOf(err); {
 	case errors.As(err, &said):
 		return said
 	case code == doc.Full:
-		return refusal(452, 4, 3, 1, text)
+		return smtpReply(452, 4, 3, 1, text)
 	case code == doc.TooLarge:
-		return refusal(552, 5, 3, 4, text)
+		return smtpReply(552, 5, 3, 4, text)
 	case code == doc.Unauthorized:
-		return refusal(535, 5, 7, 8, text)
+		return smtpReply(535, 5, 7, 8, text)
 	case code == doc.Forbidden:
-		return refusal(530, 5, 7, 0, text)
-	case again(err):
-		return refusal(451, 4, 3, 0, text)
+		return smtpReply(530, 5, 7, 0, text)
+	case isRetryable(err):
+		return smtpReply(451, 4, 3, 0, text)
 	}
-	return refusal(554, 5, 6, 0, text)
+	return smtpReply(554, 5, 6, 0, text)
 }
 
-// safe says whether passwords and documents may come as they do.
-func (l *letters) safe() bool {
+// isSecure reports whether the connection may carry passwords and documents: it uses TLS, or the peer may send
+// plaintext.
+func (l *smtpSession) isSecure() bool {
 	_, encrypted := l.conn.TLSConnectionState()
-	return encrypted || l.s.mayRead(l.line.RemoteAddr())
+	return encrypted || l.s.allowsPlaintext(l.line.RemoteAddr())
 }
 
 // AuthMechanisms implements smtp.AuthSession.
-func (l *letters) AuthMechanisms() []string {
-	if !l.safe() {
+func (l *smtpSession) AuthMechanisms() []string {
+	if !l.isSecure() {
 		return nil
 	}
 	return []string{sasl.Plain, sasl.Login}
 }
 
 // Auth implements smtp.AuthSession.
-func (l *letters) Auth(mech string) (sasl.Server, error) {
-	if !l.safe() {
-		return nil, spoken(l.s.turnedAway(l.w, l.line.RemoteAddr(), errEncrypt))
+func (l *smtpSession) Auth(mech string) (sasl.Server, error) {
+	if !l.isSecure() {
+		return nil, toSMTPError(l.s.recordRefusalFrom(l.w, l.line.RemoteAddr(), errTLSRequired))
 	}
 	check := func(name, password string) error {
 		who, err := l.s.signIn(l.ctx, l.w, name, password, l.line.RemoteAddr())
 		if err != nil {
-			return spoken(err)
+			return toSMTPError(err)
 		}
 		l.who = who
-		l.line.known()
+		l.line.markAuthenticated()
 		return nil
 	}
 	switch mech {
@@ -152,7 +154,8 @@ func (l *letters) Auth(mech string) (sasl.Server, error) {
 	return nil, smtp.ErrAuthUnknownMechanism
 }
 
-// loginServer asks for name and password one after the other, as most copiers want it.
+// loginServer implements the SASL LOGIN mechanism, which most copiers use. It prompts for the user name and then
+// the password.
 type loginServer struct {
 	check func(name, password string) error
 	asked int
@@ -173,20 +176,20 @@ func (l *loginServer) Next(response []byte) (challenge []byte, done bool, err er
 }
 
 // Mail implements smtp.Session.
-func (l *letters) Mail(from string, o *smtp.MailOptions) error {
-	if !l.safe() {
-		return spoken(l.s.turnedAway(l.w, l.line.RemoteAddr(), errEncrypt))
+func (l *smtpSession) Mail(from string, o *smtp.MailOptions) error {
+	if !l.isSecure() {
+		return toSMTPError(l.s.recordRefusalFrom(l.w, l.line.RemoteAddr(), errTLSRequired))
 	}
 	if l.who.Kind == auth.Anonymous {
-		who, known := l.s.site.Deliver.Auth.StationAt(host(l.line.RemoteAddr()))
+		who, known := l.s.site.Deliver.Auth.StationAt(peerHost(l.line.RemoteAddr()))
 		if !known {
-			return spoken(l.s.turnedAway(l.w, l.line.RemoteAddr(), errSignIn))
+			return toSMTPError(l.s.recordRefusalFrom(l.w, l.line.RemoteAddr(), errSignIn))
 		}
 		l.who = who
-		l.line.known()
+		l.line.markAuthenticated()
 	}
 	if room, err := l.s.site.Deliver.Room(); err == nil && room < max(1, o.Size) {
-		return spoken(l.s.refused(l.w, l.who, "", full(syscall.ENOSPC)))
+		return toSMTPError(l.s.recordRefusal(l.w, l.who, "", mapDiskFull(syscall.ENOSPC)))
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -195,54 +198,55 @@ func (l *letters) Mail(from string, o *smtp.MailOptions) error {
 }
 
 // Rcpt implements smtp.Session.
-func (l *letters) Rcpt(to string, _ *smtp.RcptOptions) error {
+func (l *smtpSession) Rcpt(to string, _ *smtp.RcptOptions) error {
 	name, domain := to, ""
 	if i := strings.LastIndexByte(to, '@'); i >= 0 {
 		name, domain = to[:i], to[i+1:]
 	}
-	if !l.s.ours(domain) {
-		return refusal(550, 5, 7, 1, panel(l.s.refused(l.w, l.who, to, errForward)))
+	if !l.s.isLocalDomain(domain) {
+		return smtpReply(550, 5, 7, 1, panelMessage(l.s.recordRefusal(l.w, l.who, to, errNoRelay)))
 	}
-	p, err := l.s.placeOf(l.ctx, name)
+	p, err := l.s.parseTarget(l.ctx, name)
 	if doc.CodeOf(err) == doc.Invalid {
-		return refusal(550, 5, 1, 1, panel(l.s.refused(l.w, l.who, to, err)))
+		return smtpReply(550, 5, 1, 1, panelMessage(l.s.recordRefusal(l.w, l.who, to, err)))
 	}
 	if err != nil {
-		return spoken(err)
+		return toSMTPError(err)
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.some && p != l.to {
-		return refusal(452, 4, 5, 3, "one address a message: send it once more to this one")
+	if l.hasRecipient && p != l.to {
+		return smtpReply(452, 4, 5, 3, "one address a message: send it once more to this one")
 	}
-	l.to, l.some = p, true
+	l.to, l.hasRecipient = p, true
 	return nil
 }
 
-// Data implements smtp.Session. An error with a code of success is how the library lets a server say more than OK.
-func (l *letters) Data(r io.Reader) error {
+// Data implements smtp.Session. On success it returns an SMTPError with code 250, the library's only way to
+// customise the reply text.
+func (l *smtpSession) Data(r io.Reader) error {
 	l.mu.Lock()
 	to, from := l.to, l.from
-	l.done = l.line.begin()
+	l.done = l.line.beginTransfer()
 	l.mu.Unlock()
-	name, all, err := connect.Message(whole{r, l.line})
+	name, all, err := connect.PeekMessage(truncationReader{r, l.line})
 	if err != nil {
-		return spoken(l.s.refused(l.w, l.who, "", err))
+		return toSMTPError(l.s.recordRefusal(l.w, l.who, "", err))
 	}
-	receipt, err := l.s.take(l.ctx, l.w, l.who, all, doc.Delivery{
+	receipt, err := l.s.submitFile(l.ctx, l.w, l.who, all, doc.Delivery{
 		Name: name, Channel: "email", Type: to.kind, Priority: to.priority, ReturnPath: from,
 	})
 	if err != nil {
-		return spoken(err)
+		return toSMTPError(err)
 	}
-	return refusal(250, 2, 0, 0, fmt.Sprintf("received as document %s", receipt.ID))
+	return smtpReply(250, 2, 0, 0, fmt.Sprintf("received as document %s", receipt.ID))
 }
 
-// Reset implements smtp.Session: the answer to a message was sent.
-func (l *letters) Reset() {
+// Reset implements smtp.Session. The library calls it after replying to a message.
+func (l *smtpSession) Reset() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.to, l.some = place{}, false
+	l.to, l.hasRecipient = deliveryTarget{}, false
 	if l.done != nil {
 		l.done()
 		l.done = nil
@@ -250,16 +254,17 @@ func (l *letters) Reset() {
 }
 
 // Logout implements smtp.Session.
-func (l *letters) Logout() error {
+func (l *smtpSession) Logout() error {
 	l.Reset()
 	return nil
 }
 
-// complaints is where the library writes what it cannot tell anybody else: devices that hang up, mostly.
-type complaints struct{ log *slog.Logger }
+// smtpLogger forwards the SMTP library's log, mostly dropped connections, to slog: panics as errors, everything
+// else at debug level.
+type smtpLogger struct{ log *slog.Logger }
 
 // Printf implements smtp.Logger.
-func (c complaints) Printf(format string, v ...any) {
+func (c smtpLogger) Printf(format string, v ...any) {
 	level := slog.LevelDebug
 	if strings.HasPrefix(format, "panic") {
 		level = slog.LevelError
@@ -268,4 +273,4 @@ func (c complaints) Printf(format string, v ...any) {
 }
 
 // Println implements smtp.Logger.
-func (c complaints) Println(v ...any) { c.Printf("%s", fmt.Sprint(v...)) }
+func (c smtpLogger) Println(v ...any) { c.Printf("%s", fmt.Sprint(v...)) }

@@ -129,7 +129,7 @@ func TestMail_NothingStaysOfWhatBrokeOff(t *testing.T) {
 		}
 		c.Close()
 	}
-	r.until("both are given up", func() bool { w := r.way("smtp"); w.mu.Lock(); defer w.mu.Unlock(); return w.refused == 2 })
+	r.until("both are given up", func() bool { w := r.serverFor("smtp"); w.mu.Lock(); defer w.mu.Unlock(); return w.refused == 2 })
 	r.nothing()
 }
 
@@ -138,15 +138,15 @@ func TestMail_RefusesWithAReason(t *testing.T) {
 	for _, c := range []struct {
 		what, says string
 		size       int
-		change     func(*connect.Deliver, *intake.Config)
+		change     func(*connect.Intake, *intake.Config)
 	}{
-		{"too large", "552 5.3.4", 4_000_000, func(d *connect.Deliver, in *intake.Config) { d.MaxBytes, in.MaxBytes = 2_000_000, 2_000_000 }},
-		{"a full disk", "452 4.3.1", 1000, func(_ *connect.Deliver, in *intake.Config) { in.MinFree = 1 << 60 }},
-		{"a disk that fills up meanwhile", "452 4.3.1", 1000, func(d *connect.Deliver, in *intake.Config) {
+		{"too large", "552 5.3.4", 4_000_000, func(d *connect.Intake, in *intake.Config) { d.MaxBytes, in.MaxBytes = 2_000_000, 2_000_000 }},
+		{"a full disk", "452 4.3.1", 1000, func(_ *connect.Intake, in *intake.Config) { in.MinFree = 1 << 60 }},
+		{"a disk that fills up meanwhile", "452 4.3.1", 1000, func(d *connect.Intake, in *intake.Config) {
 			in.MinFree = 1 << 60
 			d.Room = func() (int64, error) { return 1 << 40, nil }
 		}},
-		{"no type of that name any more", "554 5.6.0", 1000, func(_ *connect.Deliver, in *intake.Config) { in.KnownType = func(string) bool { return false } }},
+		{"no type of that name any more", "554 5.6.0", 1000, func(_ *connect.Intake, in *intake.Config) { in.KnownType = func(string) bool { return false } }},
 	} {
 		r := newRig(t, c.change)
 		letter := write(t, "scan.eml", scan(1, c.size))
@@ -168,7 +168,7 @@ func TestMail_RefusesWithAReason(t *testing.T) {
 func TestMail_ByAddress(t *testing.T) {
 	t.Parallel()
 	r := newRig(t, nil)
-	if _, _, err := r.deliver.Auth.OpenStation(t.Context(), r.key, []string{"127.0.0.0/8"}); err != nil {
+	if _, _, err := r.deliver.Auth.IssueStationLogin(t.Context(), r.key, []string{"127.0.0.0/8"}); err != nil {
 		t.Fatal(err)
 	}
 	send := func(n int) (string, bool) {
@@ -184,11 +184,11 @@ func TestMail_ByAddress(t *testing.T) {
 		t.Errorf("a station that was removed: %s", said)
 	}
 	lan, far := &net.TCPAddr{IP: net.IPv4(10, 0, 0, 7), Port: 1}, &net.TCPAddr{IP: net.IPv4(192, 0, 2, 1), Port: 1}
-	if r.mayRead(lan) || r.mayRead(far) {
+	if r.allowsPlaintext(lan) || r.allowsPlaintext(far) {
 		t.Error("plain text is allowed though nobody allowed it")
 	}
 	r.site.Deliver.Listen.Plain = true
-	if !r.mayRead(lan) || r.mayRead(far) {
+	if !r.allowsPlaintext(lan) || r.allowsPlaintext(far) {
 		t.Error("where it is allowed, plain text is for addresses of the site alone")
 	}
 }

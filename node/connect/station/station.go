@@ -1,7 +1,7 @@
-// Package station takes what scanners, copiers and mail programs deliver by themselves: each way is a server of a
-// known protocol. It guarantees that a device is told "done" only when its document is durable, that nothing stays
-// of a transfer that broke off, and that a refusal says why, in words that fit on the panel of a copier. It sends
-// nothing to anybody: mail for others is refused.
+// Package station runs SMTP, SFTP and FTPS servers that receive documents from scanners, copiers and mail
+// programs. A delivery is acknowledged only after the document is stored durably, an aborted transfer leaves
+// nothing behind, and a refusal states its reason in a message that fits a copier's display. The package sends
+// nothing itself and does not relay mail.
 package station
 
 import (
@@ -21,9 +21,9 @@ import (
 
 const kindName = "station"
 
-// Kind is deliveries by devices in the list of connections.
+// Kind is the connection kind for devices that deliver documents.
 var Kind = connect.Kind{
-	Name: kindName, Path: atPages, Files: texts, Command: command, Early: true,
+	Name: kindName, Path: setupPath, Files: texts, Command: command, Early: true,
 	Figures: map[string]string{
 		"open": "Connections of devices that are open.", "received": "Files that devices delivered since the start.",
 		"refused": "Files that were refused since the start; the devices were told why.",
@@ -34,36 +34,36 @@ var Kind = connect.Kind{
 //go:embed *.json *.html
 var texts embed.FS
 
-// Stations are the servers that devices deliver to.
+// Stations manages the SMTP, SFTP and FTP servers that devices deliver documents to.
 type Stations struct {
 	site    connect.Site
-	ways    []*way
+	servers []*protocolServer
 	readers *background.Group
-	latest  latest
-	today   today
-	opening sync.Mutex // held while a certificate is read, which may have to be made first
+	latest  recentArrivals
+	today   todayIndex
+	certMu  sync.Mutex // held while a certificate is loaded or generated
 }
 
-// way is one of the servers.
-type way struct {
-	name, at string
-	serve    func(ctx context.Context, l *lines) error // until the listener is closed
+// protocolServer is the server for one protocol, with its listen address, state and counters.
+type protocolServer struct {
+	name, addr string
+	serve      func(ctx context.Context, l *connListener) error // runs until the listener is closed
 
 	mu                sync.Mutex
-	lines             *lines // nil while it does not listen
-	trouble           *doc.Cause
+	listener          *connListener // nil while not listening
+	listenErr         *doc.Cause
 	received, refused int
 }
 
-// New makes servers that are off before Start.
+// New returns the servers for the configured listen addresses. They do not listen until Start is called.
 func New(site connect.Site) *Stations {
 	s := &Stations{site: site, readers: background.New()}
 	listen := site.Deliver.Listen
-	for _, w := range []*way{
-		{name: "smtp", at: listen.SMTP, serve: s.serveMail}, {name: "sftp", at: listen.SFTP, serve: s.serveFiles}, {name: "ftp", at: listen.FTPS, serve: s.serveOldFiles},
+	for _, w := range []*protocolServer{
+		{name: "smtp", addr: listen.SMTP, serve: s.serveSMTP}, {name: "sftp", addr: listen.SFTP, serve: s.serveSFTP}, {name: "ftp", addr: listen.FTPS, serve: s.serveFTP},
 	} {
-		if w.at != "" {
-			s.ways = append(s.ways, w)
+		if w.addr != "" {
+			s.servers = append(s.servers, w)
 		}
 	}
 	return s
@@ -71,63 +71,66 @@ func New(site connect.Site) *Stations {
 
 // Start implements connect.Connection.
 func (s *Stations) Start() {
-	for _, w := range s.ways {
+	for _, w := range s.servers {
 		said := ""
-		s.readers.Retry(func(ctx context.Context) error { return s.open(ctx, w) }, func(err error) {
+		s.readers.Retry(func(ctx context.Context) error { return s.listenAndServe(ctx, w) }, func(err error) {
 			if err.Error() != said {
 				said = err.Error()
-				s.site.Logger.Warn("devices cannot deliver this way; tried again each second", "way", w.name, "address", w.at, "error", err)
+				s.site.Logger.Warn("devices cannot deliver this way; tried again each second", "way", w.name, "address", w.addr, "error", err)
 			}
 		})
 	}
 }
 
-// Stop implements connect.Connection: deliveries under way may end first, for some seconds. It may be called again.
+// Stop implements connect.Connection. It waits up to shutdownGrace for deliveries in progress and may be called
+// more than once.
 func (s *Stations) Stop() {
 	var ends sync.WaitGroup
-	for _, w := range s.ways {
+	for _, w := range s.servers {
 		w.mu.Lock()
-		l := w.lines
+		l := w.listener
 		w.mu.Unlock()
 		if l != nil {
-			ends.Go(func() { l.end(lastFiles) })
+			ends.Go(func() { l.shutdown(shutdownGrace) })
 		}
 	}
 	ends.Wait()
 	s.readers.Stop()
 }
 
-// lastFiles is how long a stop waits for files that are arriving.
-const lastFiles = 10 * time.Second
+// shutdownGrace is how long Stop waits for transfers in progress.
+const shutdownGrace = 10 * time.Second
 
-// open listens and serves until ctx ends.
-func (s *Stations) open(ctx context.Context, w *way) error {
-	l, err := net.Listen("tcp", w.at)
+// listenAndServe runs the server w until ctx is cancelled or the server fails.
+func (s *Stations) listenAndServe(ctx context.Context, w *protocolServer) error {
+	l, err := net.Listen("tcp", w.addr)
 	if err != nil {
-		w.set(nil, whyNot(err, w.at))
+		w.setState(nil, explainListenError(err, w.addr))
 		return err
 	}
-	on := newLines(l)
-	defer on.end(0)
-	defer context.AfterFunc(ctx, func() { on.end(0) })()
-	w.set(on, nil)
+	on := newConnListener(l)
+	defer on.shutdown(0)
+	defer context.AfterFunc(ctx, func() { on.shutdown(0) })()
+	w.setState(on, nil)
 	s.site.Logger.Info("devices can deliver", "way", w.name, "address", l.Addr().String())
 	err = w.serve(ctx, on)
 	if ctx.Err() != nil || errors.Is(err, net.ErrClosed) {
 		return nil
 	}
-	w.set(nil, whyNot(err, w.at))
+	w.setState(nil, explainListenError(err, w.addr))
 	return err
 }
 
-func (w *way) set(l *lines, trouble *doc.Cause) {
+// setState records the server's listener, or the reason why it is not listening.
+func (w *protocolServer) setState(l *connListener, trouble *doc.Cause) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.lines, w.trouble = l, trouble
+	w.listener, w.listenErr = l, trouble
 }
 
-// whyNot says why nobody can deliver at an address.
-func whyNot(err error, at string) *doc.Cause {
+// explainListenError converts a failure to listen on the address at to a doc.Cause with advice for the
+// administrator.
+func explainListenError(err error, at string) *doc.Cause {
 	_, port, _ := net.SplitHostPort(at)
 	switch {
 	case errors.Is(err, syscall.EADDRINUSE):
@@ -142,27 +145,28 @@ func whyNot(err error, at string) *doc.Cause {
 	return doc.NewCause("cannot_listen", "%[1]s", "", err.Error())
 }
 
-// port is where the way listens, also when the system chose it; 0 while it does not.
-func (w *way) port() int {
+// port returns the port that the server listens on, even if the system chose it, or 0 if the server is not
+// listening.
+func (w *protocolServer) port() int {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.lines == nil {
+	if w.listener == nil {
 		return 0
 	}
-	_, port, _ := net.SplitHostPort(w.lines.Addr().String())
-	n, _ := strconv.Atoi(port) // of a listener
+	_, port, _ := net.SplitHostPort(w.listener.Addr().String())
+	n, _ := strconv.Atoi(port) // a listener's port is numeric
 	return n
 }
 
 // Now implements connect.Connection.
 func (s *Stations) Now(context.Context) (out []doc.Connection) {
-	for _, w := range s.ways {
+	for _, w := range s.servers {
 		w.mu.Lock()
-		c := doc.Connection{Kind: kindName, Name: w.name, Member: s.site.Deliver.Member, At: w.at, State: doc.ConnectionOK, Cause: w.trouble}
-		if w.lines == nil {
+		c := doc.Connection{Kind: kindName, Name: w.name, Member: s.site.Deliver.Member, At: w.addr, State: doc.ConnectionOK, Cause: w.listenErr}
+		if w.listener == nil {
 			c.State = doc.ConnectionStarting
 		}
-		if w.trouble != nil {
+		if w.listenErr != nil {
 			c.State = doc.ConnectionTrouble
 		}
 		w.mu.Unlock()
@@ -174,10 +178,10 @@ func (s *Stations) Now(context.Context) (out []doc.Connection) {
 // Values implements connect.Connection.
 func (s *Stations) Values() map[string]map[string]float64 {
 	out := map[string]map[string]float64{"open": {}, "received": {}, "refused": {}}
-	for _, w := range s.ways {
+	for _, w := range s.servers {
 		w.mu.Lock()
-		if w.lines != nil {
-			out["open"][w.name] = float64(w.lines.count())
+		if w.listener != nil {
+			out["open"][w.name] = float64(w.listener.count())
 		}
 		out["received"][w.name], out["refused"][w.name] = float64(w.received), float64(w.refused)
 		w.mu.Unlock()

@@ -11,49 +11,51 @@ import (
 	"github.com/recto-edge/recto/node/doc/sight"
 )
 
-// Paper is what became of something that a station delivered today.
-type Paper struct {
-	ID    doc.ID // empty: it was not taken
+// ScanStatus is the processing status of a file that a station delivered today.
+type ScanStatus struct {
+	ID    doc.ID // empty if refused
 	Name  string
 	At    time.Time
 	Pages int
-	State string   // one of those below
-	Why   []string // what whoever scans should know
+	State string   // one of the constants below
+	Why   []string // explanations for the person scanning
 }
 
-// The states of a paper, for people who scan and don't know those of documents.
+// Values of ScanStatus.State: simplified document states for the people who scan.
 const (
-	paperArrived  = "arrived"
-	paperRead     = "read"
-	paperAgain    = "again"    // it has to be scanned once more
-	paperPassword = "password" // the file waits for its password
-	paperFailed   = "failed"   // something of it could not be read
-	paperRefused  = "refused"  // the device was told why
+	scanArrived       = "arrived"
+	scanRead          = "read"
+	scanRescan        = "again"    // must be scanned again
+	scanNeedsPassword = "password" // the file is password-protected
+	scanFailed        = "failed"   // some or all of it could not be read
+	scanRefused       = "refused"  // the device received the reason
 )
 
 const (
-	mostPapers = 60
-	lateNews   = time.Hour // a document may be listed this long after it arrived
+	maxScansShown   = 60
+	maxListingDelay = time.Hour // a document may appear in lists this long after arrival
 )
 
-// today knows which documents of this day came from which station: lists don't say it, and each record is asked once.
-type today struct {
+// todayIndex maps stations to the documents that they delivered today. Document lists omit the sender, so each
+// record is fetched once and the result cached.
+type todayIndex struct {
 	mu        sync.Mutex
 	day, upTo time.Time
 	seen      map[doc.ID]bool
-	of        map[string][]doc.ID // by key of the station
+	byStation map[string][]doc.ID // by station key
 }
 
-// learn takes up what came since the last call, and gives what a station delivered.
-func (t *today) learn(ctx context.Context, s *Stations, key string, now time.Time) ([]doc.ID, error) {
+// documentsOf indexes the documents that arrived since the last call and returns the IDs of those that the station
+// key delivered today, oldest first.
+func (t *todayIndex) documentsOf(ctx context.Context, s *Stations, key string, now time.Time) ([]doc.ID, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if day := time.Date(now.Year(), now.Month(), now.Day(), 0, 0, 0, 0, now.Location()); !day.Equal(t.day) {
-		t.day, t.upTo, t.seen, t.of = day, day, map[doc.ID]bool{}, map[string][]doc.ID{}
+		t.day, t.upTo, t.seen, t.byStation = day, day, map[doc.ID]bool{}, map[string][]doc.ID{}
 	}
-	var news []doc.ID // the last first, as lists are
+	var news []doc.ID // newest first, as listed
 	from := map[doc.ID]string{}
-	whole := sight.Whole(ctx) // what is learned serves everybody, and is shown to nobody as it is
+	whole := sight.Whole(ctx) // the index is shared by all users and never shown unfiltered
 	for q := (doc.Query{Since: t.upTo, Limit: 500, CountTo: 1}); ; {
 		list, err := s.site.Documents(whole, q)
 		if err != nil {
@@ -75,15 +77,15 @@ func (t *today) learn(ctx context.Context, s *Stations, key string, now time.Tim
 	}
 	for _, id := range slices.Backward(news) {
 		t.seen[id] = true
-		t.of[from[id]] = append(t.of[from[id]], id)
+		t.byStation[from[id]] = append(t.byStation[from[id]], id)
 	}
-	if late := now.Add(-lateNews); late.After(t.day) {
+	if late := now.Add(-maxListingDelay); late.After(t.day) {
 		t.upTo = late
 	}
-	return slices.Clone(t.of[key]), nil
+	return slices.Clone(t.byStation[key]), nil
 }
 
-// stationOf gives the key that delivered a document; empty when none did.
+// stationOf returns the ID of the API key that delivered a document, or "" if no key did.
 func stationOf(r doc.Record) string {
 	key, ok := strings.CutPrefix(r.Sender, "key:")
 	if !ok {
@@ -93,14 +95,14 @@ func stationOf(r doc.Record) string {
 	return key
 }
 
-// papers gives what a station delivered today, and what it tried to, the last first.
-func (s *Stations) papers(ctx context.Context, key string) ([]Paper, error) {
+// todaysScans returns the status of a station's accepted and refused deliveries of today, newest first.
+func (s *Stations) todaysScans(ctx context.Context, key string) ([]ScanStatus, error) {
 	now := time.Now()
-	ids, err := s.today.learn(ctx, s, key, now)
+	ids, err := s.today.documentsOf(ctx, s, key, now)
 	if err != nil {
 		return nil, err
 	}
-	var out []Paper
+	var out []ScanStatus
 	add := func(id doc.ID, at time.Time) error {
 		rec, err := s.site.Document(ctx, id)
 		if err != nil {
@@ -109,7 +111,7 @@ func (s *Stations) papers(ctx context.Context, key string) ([]Paper, error) {
 			}
 			return err
 		}
-		if p, ok := paperOf(rec); ok {
+		if p, ok := scanStatusOf(rec); ok {
 			if !at.IsZero() {
 				p.At = at
 			}
@@ -122,8 +124,8 @@ func (s *Stations) papers(ctx context.Context, key string) ([]Paper, error) {
 			continue
 		}
 		if a.Document == "" {
-			out = append(out, Paper{Name: a.Name, At: a.At, State: paperRefused, Why: []string{a.Refused}})
-		} else if !slices.Contains(ids, a.Document) { // the same file was here on another day
+			out = append(out, ScanStatus{Name: a.Name, At: a.At, State: scanRefused, Why: []string{a.Refused}})
+		} else if !slices.Contains(ids, a.Document) { // a duplicate of a file from an earlier day
 			if err := add(a.Document, a.At); err != nil {
 				return nil, err
 			}
@@ -131,21 +133,22 @@ func (s *Stations) papers(ctx context.Context, key string) ([]Paper, error) {
 		}
 	}
 	slices.Reverse(ids)
-	for _, id := range ids[:min(len(ids), mostPapers)] {
-		if slices.ContainsFunc(out, func(p Paper) bool { return p.ID == id }) {
+	for _, id := range ids[:min(len(ids), maxScansShown)] {
+		if slices.ContainsFunc(out, func(p ScanStatus) bool { return p.ID == id }) {
 			continue
 		}
 		if err := add(id, time.Time{}); err != nil {
 			return nil, err
 		}
 	}
-	slices.SortStableFunc(out, func(a, b Paper) int { return b.At.Compare(a.At) })
-	return out[:min(len(out), mostPapers)], nil
+	slices.SortStableFunc(out, func(a, b ScanStatus) int { return b.At.Compare(a.At) })
+	return out[:min(len(out), maxScansShown)], nil
 }
 
-// paperOf says how a document stands; false when there is nothing to say: what a message or batch held is there itself.
-func paperOf(r doc.Record) (Paper, bool) {
-	p := Paper{ID: r.ID, Name: r.Name, At: r.ReceivedAt, State: paperRead}
+// scanStatusOf returns the status of a document. It returns false for an erased document, and for a finished
+// e-mail or batch, whose parts are listed separately.
+func scanStatusOf(r doc.Record) (ScanStatus, bool) {
+	p := ScanStatus{ID: r.ID, Name: r.Name, At: r.ReceivedAt, State: scanRead}
 	if r.Result != nil {
 		p.Pages = r.Result.Pages
 	}
@@ -153,29 +156,29 @@ func paperOf(r doc.Record) (Paper, bool) {
 	case r.Listed() == doc.StateErased || len(r.Children) > 0 && r.State == doc.StateDone:
 		return p, false
 	case !r.State.Settled():
-		p.State = paperArrived
+		p.State = scanArrived
 	case r.Reason != nil && r.Reason.Detail == doc.DetailPassword:
-		p.State = paperPassword
+		p.State = scanNeedsPassword
 	case r.State == doc.StateFailed:
-		p.State = paperFailed
+		p.State = scanFailed
 		if r.Reason != nil {
 			p.Why = []string{r.Reason.Message}
 		}
 	case r.State == doc.StateReview && r.Result != nil:
 		for _, n := range r.Result.Notices() {
 			if n.Again {
-				p.State, p.Why = paperAgain, append(p.Why, n.Text)
+				p.State, p.Why = scanRescan, append(p.Why, n.Text)
 			}
 		}
-		if len(r.Children) > 0 { // a message of which something was left out
-			p.State, p.Why = paperFailed, slices.Clone(r.Result.Warnings)
+		if len(r.Children) > 0 { // an e-mail of which a part was skipped
+			p.State, p.Why = scanFailed, slices.Clone(r.Result.Warnings)
 		}
 	}
 	return p, true
 }
 
-// unlock gives the password of a file that a station delivered.
-func (s *Stations) unlock(ctx context.Context, key string, id doc.ID, password, by string) error {
+// unlockDocument supplies the password for a protected file, after checking that the station key delivered it.
+func (s *Stations) unlockDocument(ctx context.Context, key string, id doc.ID, password, by string) error {
 	if !id.Valid() || password == "" {
 		return doc.Errorf(doc.Invalid, "enter the password of the file")
 	}

@@ -19,69 +19,71 @@ import (
 )
 
 const (
-	mostUnfinished = 100         // files of a connection that wait for their final name
-	mostSeen       = 10_000      // files that a device sees
-	mostFolders    = 100         // that a device made
-	together       = time.Minute // within which a scan and its description arrive
-	roomStep       = 16 << 20    // bytes after which the disk is asked again
+	maxTempFiles   = 100         // files per connection awaiting their final name
+	maxListedFiles = 10_000      // files visible to a device
+	maxFolders     = 100         // folders created by a device
+	sidecarWindow  = time.Minute // between a scan and its metadata file
+	diskCheckBytes = 16 << 20    // bytes between checks of free disk space
 )
 
-// tray is what a device sees that has signed in by SFTP or FTP: folders, which may have the name of a document type,
-// and the files that it has put there on this connection. A file that is closed is a document, unless its name says
-// that it is not finished: then it is one as soon as it gets another name.
-type tray struct {
+// uploadFS is the virtual file system of one SFTP or FTP session. It shows folders, which may be named after
+// document types, and the files uploaded in this session. A file is submitted as a document when it is closed or,
+// if it has a temporary name, when it is renamed.
+type uploadFS struct {
 	s    *Stations
-	w    *way
+	w    *protocolServer
 	ctx  context.Context
 	who  auth.Principal
-	line *line
+	line *deviceConn
 
-	mu    sync.Mutex
-	files map[string]*paper
-	made  map[string]bool // folders
+	mu      sync.Mutex
+	files   map[string]*uploadedFile
+	folders map[string]bool // created by the device
 }
 
-// paper is a file in a tray.
-type paper struct {
+// uploadedFile is a file in an uploadFS.
+type uploadedFile struct {
 	size  int64
 	at    time.Time
-	spool connect.Spool // nil: it was delivered, or is empty
+	spool connect.Spool // nil if submitted or empty
 }
 
-func (p *paper) drop() {
+// discard closes and thereby deletes the file's spool, if it has one.
+func (p *uploadedFile) discard() {
 	if p.spool != nil {
-		_ = p.spool.Close() // it has no name: nothing is left of it
+		_ = p.spool.Close() // the file is unlinked, so closing deletes it
 		p.spool = nil
 	}
 }
 
-func (s *Stations) newTray(ctx context.Context, w *way, who auth.Principal, l *line) *tray {
-	return &tray{s: s, w: w, ctx: ctx, who: who, line: l, files: map[string]*paper{}, made: map[string]bool{}}
+func (s *Stations) newUploadFS(ctx context.Context, w *protocolServer, who auth.Principal, l *deviceConn) *uploadFS {
+	return &uploadFS{s: s, w: w, ctx: ctx, who: who, line: l, files: map[string]*uploadedFile{}, folders: map[string]bool{}}
 }
 
-var errNameless = &doc.Error{Code: doc.Invalid, Message: "the file kept a temporary name and was not taken: give it a name such as scan.pdf"}
+var errTempName = &doc.Error{Code: doc.Invalid, Message: "the file kept a temporary name and was not taken: give it a name such as scan.pdf"}
 
-// end forgets what was not finished, and leaves a note of it: the device was told nothing.
-func (t *tray) end() {
+// closeSession discards the files that still have a temporary name and records them as refused, because the device
+// received no error.
+func (t *uploadFS) closeSession() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for name, p := range t.files {
-		if base := called(name); p.spool != nil && !strings.HasPrefix(base, ".") { // systems put hidden files everywhere
-			_ = t.s.refused(t.w, t.who, base, errNameless)
+		if base := displayName(name); p.spool != nil && !strings.HasPrefix(base, ".") { // ignore hidden files created by operating systems
+			_ = t.s.recordRefusal(t.w, t.who, base, errTempName)
 		}
-		p.drop()
+		p.discard()
 	}
 	clear(t.files)
 }
 
-// create begins a file, or goes on with one that is not finished.
-func (t *tray) create(name string, goOn bool) (*incoming, error) {
+// create starts an upload. If goOn is set and an unsubmitted file of that name exists, it resumes that file.
+func (t *uploadFS) create(name string, goOn bool) (*upload, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	f := &incoming{tray: t, name: path.Clean("/" + name), done: t.line.begin()}
+	f := &upload{tray: t, name: path.Clean("/" + name), done: t.line.beginTransfer()}
 	if p := t.files[f.name]; goOn && p != nil && p.spool != nil {
 		f.file, f.size, f.written = p.spool, p.size, p.size
-		f.at = f.size
+		f.offset = f.size
 		delete(t.files, f.name)
 		return f, nil
 	}
@@ -95,29 +97,30 @@ func (t *tray) create(name string, goOn bool) (*incoming, error) {
 	}
 	if err != nil {
 		f.done()
-		return nil, t.s.refused(t.w, t.who, called(name), full(err))
+		return nil, t.s.recordRefusal(t.w, t.who, displayName(name), mapDiskFull(err))
 	}
 	f.file = file
 	return f, nil
 }
 
-// called gives the name of a file as people read it.
-func called(name string) string { return connect.Legible(path.Base(name)) }
+// displayName returns the base name of a path in readable form.
+func displayName(name string) string { return connect.ToUTF8(path.Base(name)) }
 
-// full tells a disk without room from other trouble.
-func full(err error) error {
+// mapDiskFull returns a doc.Full error if err means that disk space or quota is exhausted, and err otherwise.
+func mapDiskFull(err error) error {
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
 		return &doc.Error{Code: doc.Full, Message: "the disk of Recto is full: nothing was kept, try again later", Err: err}
 	}
 	return err
 }
 
-// put takes a file under its name. The caller holds the lock.
-func (t *tray) put(name string, p *paper) error {
-	base := called(name)
+// commitFile adds a fully written file under name and submits it as a document, unless it is empty, has a
+// temporary name or is a metadata sidecar. The caller must hold t.mu.
+func (t *uploadFS) commitFile(name string, p *uploadedFile) error {
+	base := displayName(name)
 	switch {
-	case p.size == 0: // many devices try first whether they may write
-		p.drop()
+	case p.size == 0: // many devices test write access with an empty file
+		p.discard()
 	case t.s.site.Deliver.Temporary(base):
 		waiting := 0
 		for _, other := range t.files {
@@ -125,34 +128,34 @@ func (t *tray) put(name string, p *paper) error {
 				waiting++
 			}
 		}
-		if waiting >= mostUnfinished {
-			return t.s.refused(t.w, t.who, base, doc.Errorf(doc.TooLarge, "too many files that are not finished: give them their final names first"))
+		if waiting >= maxTempFiles {
+			return t.s.recordRefusal(t.w, t.who, base, doc.Errorf(doc.TooLarge, "too many files that are not finished: give them their final names first"))
 		}
-	case t.describes(name, p):
+	case t.isSidecar(name, p):
 		t.s.site.Logger.Info("a file that describes a scan was not taken", "way", t.w.name, "station", t.who.Name)
-		p.drop()
+		p.discard()
 	default:
 		if why := t.s.site.Deliver.Unfinished(p.spool, p.size); why != "" {
-			return t.s.refused(t.w, t.who, base, doc.Errorf(doc.Invalid, "the file is not whole (%s): send it again", why))
+			return t.s.recordRefusal(t.w, t.who, base, doc.Errorf(doc.Invalid, "the file is not whole (%s): send it again", why))
 		}
 		if err := t.s.site.Deliver.Foreign(p.spool, p.size); err != nil {
-			return t.s.refused(t.w, t.who, base, err)
+			return t.s.recordRefusal(t.w, t.who, base, err)
 		}
-		to := t.placeOf(path.Dir(strings.ReplaceAll(name, `\`, "/"))) // as people type it who know Windows
-		if _, err := t.s.take(t.ctx, t.w, t.who, io.NewSectionReader(p.spool, 0, p.size), doc.Delivery{Name: base, Channel: "station", Type: to.kind, Priority: to.priority}); err != nil {
+		to := t.targetOf(path.Dir(strings.ReplaceAll(name, `\`, "/"))) // accept Windows path separators
+		if _, err := t.s.submitFile(t.ctx, t.w, t.who, io.NewSectionReader(p.spool, 0, p.size), doc.Delivery{Name: base, Channel: "station", Type: to.kind, Priority: to.priority}); err != nil {
 			return err
 		}
-		p.drop()
+		p.discard()
 	}
-	if len(t.files) >= mostSeen {
-		t.forget()
+	if len(t.files) >= maxListedFiles {
+		t.pruneSubmitted()
 	}
 	t.files[name] = p
 	return nil
 }
 
-// forget drops what was delivered from the view.
-func (t *tray) forget() {
+// pruneSubmitted removes the submitted files from the listing. The caller must hold t.mu.
+func (t *uploadFS) pruneSubmitted() {
 	for name, p := range t.files {
 		if p.spool == nil {
 			delete(t.files, name)
@@ -160,19 +163,19 @@ func (t *tray) forget() {
 	}
 }
 
-// placeOf gives what a folder asks for: the first part of its path that says something does.
-func (t *tray) placeOf(dir string) place {
-	for part := range strings.SplitSeq(connect.Legible(dir), "/") {
-		if p, err := t.s.placeOf(t.ctx, part); err == nil && p != (place{}) {
+// targetOf returns the document type and priority selected by the first component of dir that specifies either.
+func (t *uploadFS) targetOf(dir string) deliveryTarget {
+	for part := range strings.SplitSeq(connect.ToUTF8(dir), "/") {
+		if p, err := t.s.parseTarget(t.ctx, part); err == nil && p != (deliveryTarget{}) {
 			return p
 		}
 	}
-	return place{}
+	return deliveryTarget{}
 }
 
-// describes says whether a file only tells of a scan that was delivered before it under the same name: some devices
-// write one beside each scan. An invoice in XML is a document.
-func (t *tray) describes(name string, p *paper) bool {
+// isSidecar reports whether a file only holds metadata for a scan already delivered under the same base name, as
+// some devices write. An XML e-invoice is never a sidecar.
+func (t *uploadFS) isSidecar(name string, p *uploadedFile) bool {
 	ending := path.Ext(name)
 	if !slices.Contains([]string{".xml", ".txt", ".csv", ".hps"}, strings.ToLower(ending)) || p.size > 1<<20 {
 		return false
@@ -181,8 +184,8 @@ func (t *tray) describes(name string, p *paper) bool {
 	for _, scan := range []string{".pdf", ".tif", ".tiff", ".jpg", ".jpeg", ".PDF", ".TIF", ".JPG"} {
 		scan = strings.TrimSuffix(name, ending) + scan
 		other := t.files[scan]
-		beside = beside || other != nil && other.spool == nil || t.s.latest.find(func(a Arrival) bool { // some connect anew for each file
-			return a.Key == t.who.ID && a.Document != "" && a.Name == called(scan) && time.Since(a.At) < together
+		beside = beside || other != nil && other.spool == nil || t.s.latest.find(func(a Arrival) bool { // some devices reconnect for each file
+			return a.Key == t.who.ID && a.Document != "" && a.Name == displayName(scan) && time.Since(a.At) < sidecarWindow
 		}) != nil
 	}
 	if !beside {
@@ -192,22 +195,23 @@ func (t *tray) describes(name string, p *paper) bool {
 	if _, err := io.ReadFull(io.NewSectionReader(p.spool, 0, p.size), text); err != nil {
 		return false
 	}
-	text = bytes.ReplaceAll(text, []byte{0}, nil) // of UTF-16
+	text = bytes.ReplaceAll(text, []byte{0}, nil) // crude UTF-16 decoding
 	return !bytes.Contains(text, []byte("CrossIndustry")) && !bytes.Contains(text, []byte("oasis:names:specification:ubl"))
 }
 
-// mkdir notes a folder, whose name may look like that of a file: 25.12.2026.
-func (t *tray) mkdir(name string) {
+// mkdir records a folder, so that a name such as 25.12.2026 is not mistaken for a file.
+func (t *uploadFS) mkdir(name string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if len(t.made) >= mostFolders {
-		clear(t.made)
+	if len(t.folders) >= maxFolders {
+		clear(t.folders)
 	}
-	t.made[path.Clean("/"+name)] = true
+	t.folders[path.Clean("/"+name)] = true
 }
 
-// rename gives a file its final name, which is how many devices say that it is finished.
-func (t *tray) rename(from, to string) error {
+// rename renames a file and commits it if it has not been submitted yet. Many devices signal the end of an upload
+// this way.
+func (t *uploadFS) rename(from, to string) error {
 	from, to = path.Clean("/"+from), path.Clean("/"+to)
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -220,16 +224,16 @@ func (t *tray) rename(from, to string) error {
 		t.files[to] = p
 		return nil
 	}
-	defer t.line.begin()()
-	if err := t.put(to, p); err != nil {
-		t.files[from] = p // it can be tried again
+	defer t.line.beginTransfer()()
+	if err := t.commitFile(to, p); err != nil {
+		t.files[from] = p // allow a retry
 		return err
 	}
 	return nil
 }
 
-// remove takes a file out of the view. A document that was delivered stays.
-func (t *tray) remove(name string) error {
+// remove deletes a file from the listing. A document that was already submitted is not affected.
+func (t *uploadFS) remove(name string) error {
 	name = path.Clean("/" + name)
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -237,90 +241,93 @@ func (t *tray) remove(name string) error {
 	if p == nil {
 		return fs.ErrNotExist
 	}
-	p.drop()
+	p.discard()
 	delete(t.files, name)
 	return nil
 }
 
-// stat gives a file, or a folder. Names without an ending are folders: devices look whether theirs is there.
-func (t *tray) stat(name string) (fs.FileInfo, error) {
+// stat returns information about a file or folder. Any name without an extension is reported as a folder, because
+// devices check that their target folder exists.
+func (t *uploadFS) stat(name string) (fs.FileInfo, error) {
 	name = path.Clean("/" + name)
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if p := t.files[name]; p != nil {
-		return entry{path.Base(name), p.size, p.at, false}, nil
+		return virtualFileInfo{path.Base(name), p.size, p.at, false}, nil
 	}
-	if strings.Contains(path.Base(name), ".") && !t.made[name] {
+	if strings.Contains(path.Base(name), ".") && !t.folders[name] {
 		return nil, fs.ErrNotExist
 	}
-	return entry{path.Base(name), 0, time.Now(), true}, nil
+	return virtualFileInfo{path.Base(name), 0, time.Now(), true}, nil
 }
 
-// list gives what is in a folder; in the first one, also a folder for each document type.
-func (t *tray) list(dir string) (out []fs.FileInfo) {
+// list returns the files in dir. The root also lists one folder per document type.
+func (t *uploadFS) list(dir string) (out []fs.FileInfo) {
 	dir = path.Clean("/" + dir)
 	if dir == "/" {
-		types, _ := t.s.site.Types(t.ctx) // while they cannot be listed, files can be delivered all the same
+		types, _ := t.s.site.Types(t.ctx) // uploads still work if the types are unavailable
 		for _, kind := range types {
-			out = append(out, entry{kind.Name, 0, time.Now(), true})
+			out = append(out, virtualFileInfo{kind.Name, 0, time.Now(), true})
 		}
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for name, p := range t.files {
 		if path.Dir(name) == dir {
-			out = append(out, entry{path.Base(name), p.size, p.at, false})
+			out = append(out, virtualFileInfo{path.Base(name), p.size, p.at, false})
 		}
 	}
 	slices.SortFunc(out, func(a, b fs.FileInfo) int { return strings.Compare(a.Name(), b.Name()) })
 	return out
 }
 
-// entry is a file or folder as devices see it.
-type entry struct {
+// virtualFileInfo implements fs.FileInfo for the files and folders of an uploadFS.
+type virtualFileInfo struct {
 	name string
 	size int64
 	at   time.Time
 	dir  bool
 }
 
-func (e entry) Name() string       { return e.name }
-func (e entry) Size() int64        { return e.size }
-func (e entry) ModTime() time.Time { return e.at }
-func (e entry) IsDir() bool        { return e.dir }
-func (e entry) Sys() any           { return nil }
+func (e virtualFileInfo) Name() string       { return e.name }
+func (e virtualFileInfo) Size() int64        { return e.size }
+func (e virtualFileInfo) ModTime() time.Time { return e.at }
+func (e virtualFileInfo) IsDir() bool        { return e.dir }
+func (e virtualFileInfo) Sys() any           { return nil }
 
 // Mode implements fs.FileInfo.
-func (e entry) Mode() fs.FileMode {
+func (e virtualFileInfo) Mode() fs.FileMode {
 	if e.dir {
 		return fs.ModeDir | 0o755
 	}
 	return 0o644
 }
 
-// incoming is a file that is being written.
-type incoming struct {
-	tray *tray
+// upload is a file that a device is currently writing to a spool.
+type upload struct {
+	tray *uploadFS
 	name string
 	done func()
 
 	mu            sync.Mutex
 	file          connect.Spool
-	at            int64 // where Write goes on
+	offset        int64 // offset of the next Write
 	size, written int64
-	room          int64 // bytes until the disk is asked again
-	dropped       int64 // bytes that came after err
-	err           error // why nothing of it is kept
+	room          int64 // bytes until the next disk space check
+	dropped       int64 // bytes received after err
+	err           error // why the upload will be discarded
 }
 
 // WriteAt implements io.WriterAt.
-func (f *incoming) WriteAt(b []byte, at int64) (int, error) {
+func (f *upload) WriteAt(b []byte, at int64) (int, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.write(b, at)
 }
 
-func (f *incoming) write(b []byte, at int64) (int, error) {
+// write writes b at offset at, enforcing the size limit and checking free disk space. After an error all further
+// writes fail. The caller must hold f.mu.
+func (f *upload) write(b []byte, at int64) (int, error) {
 	most := f.tray.s.site.Deliver.MaxBytes
 	switch n := int64(len(b)); {
 	case f.err != nil:
@@ -331,21 +338,21 @@ func (f *incoming) write(b []byte, at int64) (int, error) {
 	case f.room < n:
 		room, err := f.tray.s.site.Deliver.Room()
 		if err == nil && room < n {
-			f.err = full(syscall.ENOSPC)
+			f.err = mapDiskFull(syscall.ENOSPC)
 			return 0, f.err
 		}
-		f.room = max(n, min(room, roomStep))
+		f.room = max(n, min(room, diskCheckBytes))
 	}
 	n, err := f.file.WriteAt(b, at)
 	f.written, f.room, f.size = f.written+int64(n), f.room-int64(n), max(f.size, at+int64(n))
 	if err != nil {
-		f.err = full(err)
+		f.err = mapDiskFull(err)
 	}
 	return n, f.err
 }
 
-// TransferError is told by the libraries that the file is not whole.
-func (f *incoming) TransferError(err error) {
+// TransferError marks the upload as incomplete. The FTP and SFTP libraries call it when a transfer fails.
+func (f *upload) TransferError(err error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.err == nil {
@@ -353,8 +360,8 @@ func (f *incoming) TransferError(err error) {
 	}
 }
 
-// Close delivers the file. Only then is the device told that it arrived.
-func (f *incoming) Close() error {
+// Close submits the file. The device receives its acknowledgement only after Close returns.
+func (f *upload) Close() error {
 	defer f.done()
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -363,17 +370,17 @@ func (f *incoming) Close() error {
 		f.err = doc.Errorf(doc.Invalid, "the file is not whole (parts of it were not sent): send it again from its beginning")
 	}
 	if f.err != nil {
-		_ = f.file.Close() // it has no name: nothing is left of it
-		return t.s.refused(t.w, t.who, called(f.name), f.err)
+		_ = f.file.Close() // the file is unlinked, so closing deletes it
+		return t.s.recordRefusal(t.w, t.who, displayName(f.name), f.err)
 	}
-	p := &paper{size: f.size, at: time.Now(), spool: f.file}
+	p := &uploadedFile{size: f.size, at: time.Now(), spool: f.file}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if old := t.files[f.name]; old != nil {
-		old.drop()
+		old.discard()
 	}
-	if err := t.put(f.name, p); err != nil {
-		p.drop()
+	if err := t.commitFile(f.name, p); err != nil {
+		p.discard()
 		return err
 	}
 	return nil

@@ -1,9 +1,9 @@
-// Package syslog tells log servers what becomes of documents, and who did what, by RFC 5424: over TLS (RFC 5425) and, within
-// the site, over TCP and UDP.
+// Package syslog sends document events and the audit log to syslog servers in RFC 5424 format, over TLS (RFC 5425)
+// or, on private networks, over TCP or UDP.
 //
-// These servers answer nothing. So a line counts as told when the connection has stood for half a minute
-// after it; what came later is sent again on the next one. It guarantees that none is missing after an
-// outage (one may come twice), and that nothing of what documents say is in them.
+// Syslog has no acknowledgements, so a message counts as delivered once the connection has stayed up for 30
+// seconds after it. Later messages are resent on the next connection. No message is lost in an outage, though some
+// may arrive twice. Messages never include document contents.
 package syslog
 
 import (
@@ -29,7 +29,7 @@ import (
 //go:embed *.json
 var texts embed.FS
 
-// Kind is syslog in the list of connections.
+// Kind is the connection kind for syslog servers.
 var Kind = connect.Named[Syslog]{
 	Name: "syslog", Summary: "send document events and the audit log to log servers", Texts: texts,
 	Fields: []connect.Field{
@@ -40,24 +40,24 @@ var Kind = connect.Named[Syslog]{
 }.Kind()
 
 const (
-	sure     = 30 * time.Second // longer than reach leaves a connection open on which nothing is acknowledged
-	patience = 10 * time.Second // for one line
-	moment   = 300 * time.Millisecond
-	facility = 16 // local0
-	warning  = 4
-	info     = 6
+	confirmDelay    = 30 * time.Second // longer than the dialler's limit for unacknowledged TCP data
+	writeTimeout    = 10 * time.Second // for one message
+	testWait        = 300 * time.Millisecond
+	facility        = 16 // local0
+	severityWarning = 4
+	severityInfo    = 6
 )
 
-// told are the states that a line is sent for.
-var told = []doc.State{doc.StateReview, doc.StateDone, doc.StateFailed, doc.StateHeld, doc.StateErased}
+// reportedStates are the document states for which a message is sent.
+var reportedStates = []doc.State{doc.StateReview, doc.StateDone, doc.StateFailed, doc.StateHeld, doc.StateErased}
 
 var errEnded = doc.NewCause("connection_ended", "the log server ended the connection", "see its own log")
 
-// Syslog is one log server.
+// Syslog holds the settings of a connection to one syslog server.
 type Syslog struct {
-	Address string   `json:"address"`           // tls://HOST:PORT or, within the site, tcp:// and udp://
-	Private []string `json:"private,omitempty"` // addresses of the site that it may lead to
-	Trust   string   `json:"trust,omitempty"`   // PEM of the authority of its certificate
+	Address string   `json:"address"`           // tls://HOST:PORT or, on a private network, tcp:// or udp://
+	Private []string `json:"private,omitempty"` // allowed private addresses
+	Trust   string   `json:"trust,omitempty"`   // PEM of the trusted CA
 }
 
 // At implements connect.System.
@@ -72,10 +72,10 @@ func (s Syslog) Check() error {
 	if u.Scheme != "tls" && len(s.Private) == 0 {
 		return doc.Errorf(doc.Invalid, "%s works only inside your network: use tls, or also enter the server's IP address", u.Scheme)
 	}
-	return reach.To{Private: s.Private, CA: s.Trust}.Check()
+	return reach.Target{Private: s.Private, CA: s.Trust}.Check()
 }
 
-func (s Syslog) dial(ctx context.Context) (*line, error) {
+func (s Syslog) dial(ctx context.Context) (*syslogConn, error) {
 	u, err := url.Parse(s.Address)
 	if err != nil {
 		return nil, err
@@ -84,7 +84,7 @@ func (s Syslog) dial(ctx context.Context) (*line, error) {
 	if network == "tls" {
 		network = "tcp"
 	}
-	c, err := reach.To{Private: s.Private, CA: s.Trust, Plain: u.Scheme != "tls"}.Dial(ctx, network, u.Host)
+	c, err := reach.Target{Private: s.Private, CA: s.Trust, Plain: u.Scheme != "tls"}.Dial(ctx, network, u.Host)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func (s Syslog) dial(ctx context.Context) (*line, error) {
 	if err != nil {
 		host = "-"
 	}
-	return &line{Conn: c, host: host, framed: network == "tcp"}, nil
+	return &syslogConn{Conn: c, host: host, framed: network == "tcp"}, nil
 }
 
 // Test implements connect.System.
@@ -102,15 +102,15 @@ func (s Syslog) Test(ctx context.Context) error {
 		return err
 	}
 	defer c.Close()
-	if err := c.write(time.Now(), info, "recto.test", "this is a test"); err != nil {
+	if err := c.writeMessage(time.Now(), severityInfo, "recto.test", "this is a test"); err != nil {
 		return err
 	}
-	if err := c.SetReadDeadline(time.Now().Add(moment)); err != nil { // one that minds us ends the connection now
+	if err := c.SetReadDeadline(time.Now().Add(testWait)); err != nil { // a server that rejects us disconnects within this time
 		return err
 	}
 	var timeout interface{ Timeout() bool }
 	if _, err := c.Read(make([]byte, 1)); err != nil && !(errors.As(err, &timeout) && timeout.Timeout()) {
-		return ended(err)
+		return explainDisconnect(err)
 	}
 	return nil
 }
@@ -125,42 +125,42 @@ func (s Syslog) Run(ctx context.Context, t *connect.Task) error {
 	defer end(nil)
 	reading := background.New()
 	defer reading.Stop()
-	defer c.Close() // ends the reading
+	defer c.Close() // stops the reader
 	reading.Go(func(context.Context) {
-		_, err := io.Copy(io.Discard, c) // it says nothing, but that it is gone
-		end(ended(err))
+		_, err := io.Copy(io.Discard, c) // only detects a disconnect
+		end(explainDisconnect(err))
 	})
 	type sent struct {
-		told func()
-		at   time.Time
+		confirm func()
+		at      time.Time
 	}
-	var open []sent // that may be lost with this connection
+	var open []sent // may be lost if this connection fails
 	for {
 		deeds, place, err := t.Deeds(ctx)
 		if err != nil {
 			return err
 		}
 		for _, d := range deeds {
-			if err := c.deed(d); err != nil {
+			if err := c.writeAuditEvent(d); err != nil {
 				return reach.Explain(err)
 			}
 		}
 		if len(deeds) > 0 {
-			open = append(open, sent{func() { t.ToldDeeds(place) }, time.Now()})
+			open = append(open, sent{func() { t.AckAuditEvents(place) }, time.Now()})
 		}
 		rev, some, err := t.Next(ctx, time.Second)
 		if err != nil {
 			return cmp.Or(context.Cause(ctx), err)
 		}
-		for len(open) > 0 && time.Since(open[0].at) > sure {
-			open[0].told()
+		for len(open) > 0 && time.Since(open[0].at) > confirmDelay {
+			open[0].confirm()
 			open = open[1:]
 		}
 		if !some {
 			continue
 		}
-		if r := rev.Record; slices.Contains(told, r.State) {
-			if err := c.write(r.UpdatedAt, severity(r.State), "document."+string(r.State), text(r)); err != nil {
+		if r := rev.Record; slices.Contains(reportedStates, r.State) {
+			if err := c.writeMessage(r.UpdatedAt, severityOf(r.State), "document."+string(r.State), formatDocumentEvent(r)); err != nil {
 				return reach.Explain(err)
 			}
 		}
@@ -168,23 +168,25 @@ func (s Syslog) Run(ctx context.Context, t *connect.Task) error {
 	}
 }
 
-func ended(err error) error {
+// explainDisconnect converts a read error to a doc.Cause. It returns errEnded for nil and for a normal close.
+func explainDisconnect(err error) error {
 	if err == nil || errors.Is(err, io.EOF) || errors.Is(err, net.ErrClosed) {
 		return errEnded
 	}
 	return reach.Explain(err)
 }
 
-func severity(s doc.State) int {
+// severityOf returns the syslog severity for a document state.
+func severityOf(s doc.State) int {
 	if s == doc.StateFailed || s == doc.StateHeld {
-		return warning
+		return severityWarning
 	}
-	return info
+	return severityInfo
 }
 
-// text names a document and says nothing of what stands on it. Names that people chose are quoted, so that
-// none can pass for a line of its own.
-func text(r doc.Record) string {
+// formatDocumentEvent returns the message text for a revision, without document contents. User-chosen names are
+// quoted to prevent log injection.
+func formatDocumentEvent(r doc.Record) string {
 	typ := r.Type
 	if r.Result != nil {
 		typ = r.Result.Type
@@ -192,14 +194,14 @@ func text(r doc.Record) string {
 	return fmt.Sprintf("document=%s revision=%d type=%+q by=%+q", r.ID, r.Revision, typ, r.By)
 }
 
-// mostID bounds the name of a message, by RFC 5424.
-const mostID = 32
+// maxMsgIDLen is the maximum length of the MSGID field in RFC 5424.
+const maxMsgIDLen = 32
 
-// deed writes who did what.
-func (l *line) deed(d doc.Deed) error {
-	severity, id := info, "audit."+d.Action
+// writeAuditEvent sends an audit event as a syslog message.
+func (l *syslogConn) writeAuditEvent(d doc.Deed) error {
+	severity, id := severityInfo, "audit."+d.Action
 	if d.Status >= 400 {
-		severity = warning
+		severity = severityWarning
 	}
 	text := fmt.Sprintf("name=%+q by=%+q status=%d from=%+q", d.Name, d.By, d.Status, d.From)
 	if d.Status == http.StatusProcessing { // not under the action's own ID, which receivers count as done
@@ -214,22 +216,23 @@ func (l *line) deed(d doc.Deed) error {
 	if d.Detail != "" {
 		text += fmt.Sprintf(" detail=%+q", d.Detail)
 	}
-	return l.write(d.At, severity, id[:min(len(id), mostID)], text)
+	return l.writeMessage(d.At, severity, id[:min(len(id), maxMsgIDLen)], text)
 }
 
-// line is a connection to a log server.
-type line struct {
+// syslogConn is a connection to a syslog server.
+type syslogConn struct {
 	net.Conn
 	host   string
-	framed bool // the length stands before each message; a datagram has its own
+	framed bool // prefix each message with its length (not for UDP)
 }
 
-func (l *line) write(at time.Time, severity int, id, text string) error {
+// writeMessage sends one RFC 5424 message with the MSGID id.
+func (l *syslogConn) writeMessage(at time.Time, severity int, id, text string) error {
 	m := fmt.Sprintf("<%d>1 %s %s recto - %s - %s", facility*8+severity, at.UTC().Format("2006-01-02T15:04:05.000000Z"), l.host, id, text)
 	if l.framed {
 		m = fmt.Sprintf("%d %s", len(m), m)
 	}
-	if err := l.SetWriteDeadline(time.Now().Add(patience)); err != nil {
+	if err := l.SetWriteDeadline(time.Now().Add(writeTimeout)); err != nil {
 		return err
 	}
 	_, err := io.WriteString(l.Conn, m)

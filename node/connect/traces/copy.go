@@ -9,45 +9,48 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// copying are the revisions that were shown and are not in Postgres yet, in the order of the log.
-type copying []revision
+// pendingCopies lists, in log order, the revisions that have been traced but not yet copied to Postgres.
+type pendingCopies []pendingCopy
 
-type revision struct {
+// pendingCopy is the log position of a revision and its unfinished "copy" span.
+type pendingCopy struct {
 	seq  uint64
-	span *trace.Span // of the write
+	span *trace.Span // covers the write to Postgres
 }
 
-// add begins to wait for a revision.
-func (c *copying) add(seq uint64, r doc.Record) {
-	id, arrival, _ := wayOf(r)
-	if len(*c) == mostKept {
+// add starts the "copy" span of a revision. If the list is full, it drops the oldest entry.
+func (c *pendingCopies) add(seq uint64, r doc.Record) {
+	id, arrival, _ := traceIDs(r)
+	if len(*c) == maxTracked {
 		*c = (*c)[1:]
 	}
-	*c = append(*c, revision{seq, &trace.Span{
-		TraceId: id, SpanId: digest(string(r.ID), "copy", r.Revision)[:8], ParentSpanId: arrival, Name: "copy", Kind: trace.Span_SPAN_KIND_CLIENT,
-		StartTimeUnixNano: nano(r.UpdatedAt), Attributes: about(r),
+	*c = append(*c, pendingCopy{seq, &trace.Span{
+		TraceId: id, SpanId: deriveID(string(r.ID), "copy", r.Revision)[:8], ParentSpanId: arrival, Name: "copy", Kind: trace.Span_SPAN_KIND_CLIENT,
+		StartTimeUnixNano: unixNanos(r.UpdatedAt), Attributes: revisionAttributes(r),
 	}})
 }
 
-// ended gives the spans of those that are there by now. Where nothing is copied to Postgres, nothing waits.
-func (c *copying) ended(ctx context.Context, task *connect.Task) (out []*trace.Span) {
+// takeFinished removes the revisions that have reached Postgres and returns their ended spans. If copying to
+// Postgres is off, it clears the list.
+func (c *pendingCopies) takeFinished(ctx context.Context, task *connect.Task) (out []*trace.Span) {
 	if len(*c) == 0 {
 		return nil
 	}
-	seq, at, on := task.Copied(ctx)
+	seq, at, on := task.PostgresPosition(ctx)
 	if !on {
 		*c = nil
 	}
 	for len(*c) > 0 && (*c)[0].seq <= seq {
 		s := (*c)[0].span
-		s.EndTimeUnixNano = max(nano(at), s.StartTimeUnixNano)
+		s.EndTimeUnixNano = max(unixNanos(at), s.StartTimeUnixNano)
 		out, *c = append(out, s), (*c)[1:]
 	}
 	return out
 }
 
-// told is how far all was shown, when it was up to last but for what waits: that is shown again after a failure.
-func (c copying) told(last uint64) uint64 {
+// checkpoint returns the log position that can be acknowledged as exported: last, or the position before the first
+// pending revision, so that pending revisions are traced again after a failure.
+func (c pendingCopies) checkpoint(last uint64) uint64 {
 	if len(c) > 0 {
 		return min(last, c[0].seq-1)
 	}

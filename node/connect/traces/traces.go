@@ -1,7 +1,7 @@
-// Package traces shows the way of each document to a tracing system, by OpenTelemetry (OTLP over HTTP).
+// Package traces exports the processing of each document as OpenTelemetry traces (OTLP over HTTP).
 //
-// Spans are made from the document log, which knows each step of a document and when it was: so a trace is whole also
-// when members were killed on the way, and reading takes no longer for it. Nothing of what documents say is in them.
+// Spans are derived from the document log, which records each step and its time. A trace is therefore complete
+// even if nodes crashed, and tracing does not slow extraction. Spans never include document contents.
 package traces
 
 import (
@@ -32,7 +32,7 @@ import (
 //go:embed *.json
 var texts embed.FS
 
-// Kind is tracing systems in the list of connections.
+// Kind is the connection kind for tracing systems.
 var Kind = connect.Named[Traces]{
 	Name: "traces", Summary: "show the way of each document to a tracing system (OpenTelemetry)", Texts: texts,
 	Fields: []connect.Field{
@@ -44,12 +44,12 @@ var Kind = connect.Named[Traces]{
 }.Kind()
 
 const (
-	atOnce   = 200         // steps that are sent together
-	pause    = time.Second // that is waited for more of them
-	mostKept = 10_000      // documents of which the step before is remembered
+	batchSize  = 200         // spans per export request
+	batchWait  = time.Second // wait for further revisions
+	maxTracked = 10_000      // documents whose previous step is remembered
 )
 
-// Traces is one system.
+// Traces holds the settings of a connection to one OTLP collector.
 type Traces struct {
 	Address string   `json:"address"`
 	Header  string   `json:"header,omitempty"` // NAME: VALUE
@@ -60,8 +60,9 @@ type Traces struct {
 // At implements connect.System.
 func (t Traces) At() string { return t.Address }
 
-func (t Traces) to() reach.To {
-	return reach.To{Private: t.Private, CA: t.Trust, Plain: strings.HasPrefix(t.Address, "http:")}
+// dialTarget returns the connection policy for the collector.
+func (t Traces) dialTarget() reach.Target {
+	return reach.Target{Private: t.Private, CA: t.Trust, Plain: strings.HasPrefix(t.Address, "http:")}
 }
 
 // Check implements connect.System.
@@ -73,70 +74,70 @@ func (t Traces) Check() error {
 	if name, value, ok := strings.Cut(t.Header, ":"); t.Header != "" && (!ok || strings.ContainsAny(name+value, "\r\n") || strings.TrimSpace(name) == "") {
 		return doc.Errorf(doc.Invalid, "a header has the form NAME: VALUE")
 	}
-	return t.to().Check()
+	return t.dialTarget().Check()
 }
 
 // Test implements connect.System.
 func (t Traces) Test(ctx context.Context) error {
-	c, err := t.to().Client(1)
+	c, err := t.dialTarget().Client(1)
 	if err != nil {
 		return err
 	}
-	return t.send(ctx, c, nil)
+	return t.exportSpans(ctx, c, nil)
 }
 
 // Run implements connect.System.
 func (t Traces) Run(ctx context.Context, task *connect.Task) error {
-	c, err := t.to().Client(1)
+	c, err := t.dialTarget().Client(1)
 	if err != nil {
 		return err
 	}
 	before := map[doc.ID]time.Time{} // when the last step of a document ended
-	var later copying
+	var later pendingCopies
 	for known, told := uint64(0), uint64(0); ; {
 		var spans []*trace.Span
 		last := uint64(0)
-		for len(spans) < atOnce {
-			rev, some, err := task.Next(ctx, pause)
+		for len(spans) < batchSize {
+			rev, some, err := task.Next(ctx, batchWait)
 			if err != nil {
 				return err
 			}
 			if !some {
 				break
 			}
-			shown := steps(rev.Record, before[rev.Record.ID])
+			shown := spansForRevision(rev.Record, before[rev.Record.ID])
 			if len(shown) > 0 {
 				later.add(rev.Seq, rev.Record)
 			}
 			spans, last = append(spans, shown...), rev.Seq
-			if len(before) >= mostKept {
+			if len(before) >= maxTracked {
 				clear(before)
 			}
 			before[rev.Record.ID] = rev.Record.UpdatedAt
 		}
 		known = max(known, last)
-		if spans = append(spans, later.ended(ctx, task)...); len(spans) > 0 {
-			if err := t.send(ctx, c, spans); err != nil {
+		if spans = append(spans, later.takeFinished(ctx, task)...); len(spans) > 0 {
+			if err := t.exportSpans(ctx, c, spans); err != nil {
 				return err
 			}
 		}
-		if at := later.told(known); at != told {
+		if at := later.checkpoint(known); at != told {
 			task.Told(at)
 			told = at
 		}
 	}
 }
 
-// steps gives the spans of a revision: what happened since the one before, and with the first reading also the arrival.
-// They have the same numbers whenever they are made.
-func steps(r doc.Record, before time.Time) []*trace.Span {
+// spansForRevision returns the arrival span of a document and the spans for what happened between before and the
+// revision r. Span IDs are deterministic, so a repeated export yields the same spans.
+func spansForRevision(r doc.Record, before time.Time) []*trace.Span {
 	if r.State == doc.StateQueued || r.State == doc.StateReading || r.State == doc.StateReceived {
-		return nil // seen in what comes next
+		return nil // covered by the spans of a later revision
 	}
-	id, arrival, outside := wayOf(r)
+	id, arrival, outside := traceIDs(r)
 	root := &trace.Span{
-		TraceId: id, SpanId: arrival, ParentSpanId: outside, Name: "arrive", Kind: trace.Span_SPAN_KIND_SERVER, StartTimeUnixNano: nano(r.ReceivedAt), EndTimeUnixNano: nano(r.ReceivedAt),
-		Attributes: []*common.KeyValue{text("recto.document", string(r.ID)), text("recto.channel", r.Channel), number("recto.bytes", r.Size)},
+		TraceId: id, SpanId: arrival, ParentSpanId: outside, Name: "arrive", Kind: trace.Span_SPAN_KIND_SERVER, StartTimeUnixNano: unixNanos(r.ReceivedAt), EndTimeUnixNano: unixNanos(r.ReceivedAt),
+		Attributes: []*common.KeyValue{stringAttribute("recto.document", string(r.ID)), stringAttribute("recto.channel", r.Channel), intAttribute("recto.bytes", r.Size)},
 	}
 	end, name := r.UpdatedAt, string(r.State)
 	if before.IsZero() || before.After(end) {
@@ -144,8 +145,8 @@ func steps(r doc.Record, before time.Time) []*trace.Span {
 	}
 	step := func(name string, from, to time.Time, with ...*common.KeyValue) *trace.Span {
 		return &trace.Span{
-			TraceId: id, SpanId: digest(string(r.ID), name, r.Revision)[:8], ParentSpanId: arrival, Name: name, Kind: trace.Span_SPAN_KIND_INTERNAL,
-			StartTimeUnixNano: nano(from), EndTimeUnixNano: nano(to), Attributes: append(with, about(r)...),
+			TraceId: id, SpanId: deriveID(string(r.ID), name, r.Revision)[:8], ParentSpanId: arrival, Name: name, Kind: trace.Span_SPAN_KIND_INTERNAL,
+			StartTimeUnixNano: unixNanos(from), EndTimeUnixNano: unixNanos(to), Attributes: append(with, revisionAttributes(r)...),
 		}
 	}
 	if r.By != "worker" || r.Result == nil {
@@ -162,12 +163,12 @@ func steps(r doc.Record, before time.Time) []*trace.Span {
 	if began.Before(before) {
 		began = before
 	}
-	with := []*common.KeyValue{text("recto.type", r.Result.Type), number("recto.pages", int64(r.Result.Pages)), number("recto.models_asked", int64(len(r.Result.Asked)))}
+	with := []*common.KeyValue{stringAttribute("recto.type", r.Result.Type), intAttribute("recto.pages", int64(r.Result.Pages)), intAttribute("recto.models_asked", int64(len(r.Result.Asked)))}
 	for _, stage := range slices.Sorted(maps.Keys(r.Result.TimingsMS)) {
-		with = append(with, number("recto.ms."+stage, int64(r.Result.TimingsMS[stage])))
+		with = append(with, intAttribute("recto.ms."+stage, int64(r.Result.TimingsMS[stage])))
 	}
 	spans := []*trace.Span{root, step("wait", before, began), step("read", began, end, with...)}
-	if asking := time.Duration(r.Result.TimingsMS["asking"]) * time.Millisecond; asking > 0 { // it comes last
+	if asking := time.Duration(r.Result.TimingsMS["asking"]) * time.Millisecond; asking > 0 { // the LLM request is the last stage
 		ask := step("ask", end.Add(-min(asking, end.Sub(began))), end)
 		ask.ParentSpanId, ask.Kind = spans[2].SpanId, trace.Span_SPAN_KIND_CLIENT
 		spans = append(spans, ask)
@@ -175,16 +176,16 @@ func steps(r doc.Record, before time.Time) []*trace.Span {
 	return spans
 }
 
-// about says which revision a span is about.
-func about(r doc.Record) []*common.KeyValue {
-	return []*common.KeyValue{text("recto.document", string(r.ID)), text("recto.state", string(r.State)), text("recto.by", r.By), number("recto.revision", int64(r.Revision))} //nolint:gosec // no document has so many
+// revisionAttributes returns the span attributes that identify a document's revision.
+func revisionAttributes(r doc.Record) []*common.KeyValue {
+	return []*common.KeyValue{stringAttribute("recto.document", string(r.ID)), stringAttribute("recto.state", string(r.State)), stringAttribute("recto.by", r.By), intAttribute("recto.revision", int64(r.Revision))} //nolint:gosec // no document has so many
 }
 
-// wayOf gives the trace of a document, the span of its arrival, and the span of the program that delivered it, if
-// that said so.
-func wayOf(r doc.Record) (id, arrival, outside []byte) {
-	sum := digest(string(r.ID), "trace", 0)
-	id, arrival = sum[:16], digest(string(r.ID), "arrive", 0)[:8]
+// traceIDs returns a document's trace ID and the ID of its arrival span. If the document arrived with a valid
+// traceparent, the trace is the caller's and outside is the caller's span ID.
+func traceIDs(r doc.Record) (id, arrival, outside []byte) {
+	sum := deriveID(string(r.ID), "trace", 0)
+	id, arrival = sum[:16], deriveID(string(r.ID), "arrive", 0)[:8]
 	if parts := strings.Split(r.Traceparent, "-"); len(parts) == 4 {
 		theirs, err1 := hex.DecodeString(parts[1])
 		span, err2 := hex.DecodeString(parts[2])
@@ -195,25 +196,26 @@ func wayOf(r doc.Record) (id, arrival, outside []byte) {
 	return id, arrival, nil
 }
 
-func digest(id, name string, revision uint64) []byte {
+// deriveID returns a hash of a document ID, a span name and a revision, from which trace and span IDs are cut.
+func deriveID(id, name string, revision uint64) []byte {
 	sum := sha256.Sum256(binary.BigEndian.AppendUint64([]byte(id+"/"+name+"/"), revision))
 	return sum[:]
 }
 
-func nano(t time.Time) uint64 { return uint64(max(0, t.UnixNano())) } //nolint:gosec // not below 0
+func unixNanos(t time.Time) uint64 { return uint64(max(0, t.UnixNano())) } //nolint:gosec // not below 0
 
-func text(key, value string) *common.KeyValue {
+func stringAttribute(key, value string) *common.KeyValue {
 	return &common.KeyValue{Key: key, Value: &common.AnyValue{Value: &common.AnyValue_StringValue{StringValue: value}}}
 }
 
-func number(key string, value int64) *common.KeyValue {
+func intAttribute(key string, value int64) *common.KeyValue {
 	return &common.KeyValue{Key: key, Value: &common.AnyValue{Value: &common.AnyValue_IntValue{IntValue: value}}}
 }
 
-// send sends spans; none are a test.
-func (t Traces) send(ctx context.Context, c *http.Client, spans []*trace.Span) error {
-	body, err := proto.Marshal(&trace.TracesData{ResourceSpans: []*trace.ResourceSpans{{ // on the wire the same as a request to export them
-		Resource: &resource.Resource{Attributes: []*common.KeyValue{text("service.name", "recto")}}, ScopeSpans: []*trace.ScopeSpans{{Spans: spans}},
+// exportSpans posts spans to the collector. An empty list serves as a connection test.
+func (t Traces) exportSpans(ctx context.Context, c *http.Client, spans []*trace.Span) error {
+	body, err := proto.Marshal(&trace.TracesData{ResourceSpans: []*trace.ResourceSpans{{ // same wire format as an OTLP export request
+		Resource: &resource.Resource{Attributes: []*common.KeyValue{stringAttribute("service.name", "recto")}}, ScopeSpans: []*trace.ScopeSpans{{Spans: spans}},
 	}}})
 	if err != nil {
 		return err
@@ -231,7 +233,7 @@ func (t Traces) send(ctx context.Context, c *http.Client, spans []*trace.Span) e
 		return reach.Explain(err)
 	}
 	defer res.Body.Close()
-	_, _ = io.CopyN(io.Discard, res.Body, 1<<16) // so that the connection can be used again
+	_, _ = io.CopyN(io.Discard, res.Body, 1<<16) // allow connection reuse
 	if res.StatusCode < 200 || res.StatusCode > 299 {
 		return doc.NewCause("refused_traces", "the tracing system answers %[1]s", "check its address and the header", res.Status)
 	}

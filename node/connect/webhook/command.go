@@ -18,18 +18,18 @@ import (
 
 var command = connect.Command{
 	Args:    "[ls | add NAME URL | test | send | pause | resume | replay | secret | rm NAME]",
-	Summary: "notify other systems with signed messages (webhooks)", Run: run,
+	Summary: "notify other systems with signed messages (webhooks)", Run: runCommand,
 }
 
-// options are the flags of recto webhook.
-type options struct {
+// commandFlags holds the flags of "recto webhook".
+type commandFlags struct {
 	states, types, private, ca, since string
 	onlySure, asJSON                  bool
 }
 
-// run sets, tries and repeats the messages that tell other systems of documents.
-func run(ctx context.Context, s connect.Shell, args []string) error {
-	var f options
+// runCommand implements "recto webhook" and its subcommands.
+func runCommand(ctx context.Context, s connect.Shell, args []string) error {
+	var f commandFlags
 	c, rest, err := s.Talk(args, 0, 3, func(fs *flag.FlagSet) {
 		fs.StringVar(&f.states, "state", "", "add: tell only of documents that are done, or of several states with commas between (default: review,done,failed,held,erased)")
 		fs.StringVar(&f.types, "type", "", "add: only of documents of these types, with commas between")
@@ -48,48 +48,50 @@ func run(ctx context.Context, s connect.Shell, args []string) error {
 	}
 	switch what := rest[0]; {
 	case what == "ls" && len(rest) == 1:
-		return list(ctx, s, c, f.asJSON)
+		return runList(ctx, s, c, f.asJSON)
 	case what == "add" && len(rest) == 3:
-		return add(ctx, s, c, rest[1], rest[2], f)
+		return runAdd(ctx, s, c, rest[1], rest[2], f)
 	case what == "send" && len(rest) == 3:
 		d, err := c.SendWebhook(ctx, rest[1], doc.ID(rest[2]))
 		if err == nil && d.Trouble != "" {
 			err = errors.New("it did not take the message: " + d.Trouble)
 		}
-		return say(s.Out, err, fmt.Sprintf("it took the message: %d after %d ms", d.Status, d.TookMS))
+		return printIfOK(s.Out, err, fmt.Sprintf("it took the message: %d after %d ms", d.Status, d.TookMS))
 	case len(rest) != 2:
 	case what == "test":
-		return test(ctx, s, c, rest[1])
+		return runTest(ctx, s, c, rest[1])
 	case what == "pause":
-		return say(s.Out, c.PauseWebhook(ctx, rest[1], true), "nothing is sent until: recto webhook resume "+rest[1])
+		return printIfOK(s.Out, c.PauseWebhook(ctx, rest[1], true), "nothing is sent until: recto webhook resume "+rest[1])
 	case what == "resume":
-		return say(s.Out, c.PauseWebhook(ctx, rest[1], false), "it is being sent, beginning with what waits")
+		return printIfOK(s.Out, c.PauseWebhook(ctx, rest[1], false), "it is being sent, beginning with what waits")
 	case what == "replay":
-		since, err := sinceOf(f.since, time.Now())
+		since, err := parseSince(f.since, time.Now())
 		if err == nil {
 			err = c.ReplayWebhook(ctx, rest[1], doc.WebhookReplay{Since: since})
 		}
-		return say(s.Out, err, "it is being sent; see recto webhook ls")
+		return printIfOK(s.Out, err, "it is being sent; see recto webhook ls")
 	case what == "secret":
 		w, err := c.RotateWebhook(ctx, rest[1])
-		return say(s.Out, err, "new secret: "+w.Secret+"\nfor a day messages are signed by the old one, too")
+		return printIfOK(s.Out, err, "new secret: "+w.Secret+"\nfor a day messages are signed by the old one, too")
 	case what == "rm":
-		return say(s.Out, c.RemoveWebhook(ctx, rest[1]), rest[1]+" is told nothing more")
+		return printIfOK(s.Out, c.RemoveWebhook(ctx, rest[1]), rest[1]+" is told nothing more")
 	}
 	fmt.Fprintln(s.Err, "recto webhook: use add NAME URL, ls, test NAME, send NAME DOCUMENT, pause NAME, resume NAME, replay NAME [--since DAY], secret NAME or rm NAME")
 	return connect.ErrUsage
 }
 
-func say(w io.Writer, err error, text string) error {
+// printIfOK prints text if err is nil, and returns err otherwise.
+func printIfOK(w io.Writer, err error, text string) error {
 	if err == nil {
 		_, err = fmt.Fprintln(w, text)
 	}
 	return err
 }
 
-func add(ctx context.Context, s connect.Shell, c *client.Client, name, url string, f options) error {
-	in := doc.WebhookSetting{Name: name, URL: url, Types: connect.Words(f.types), Private: connect.Words(f.private), OnlySure: f.onlySure}
-	for _, state := range connect.Words(f.states) {
+// runAdd creates a webhook, prints its secret and, unless JSON output is requested, sends a test message.
+func runAdd(ctx context.Context, s connect.Shell, c *client.Client, name, url string, f commandFlags) error {
+	in := doc.WebhookSetting{Name: name, URL: url, Types: connect.SplitList(f.types), Private: connect.SplitList(f.private), OnlySure: f.onlySure}
+	for _, state := range connect.SplitList(f.states) {
 		in.States = append(in.States, doc.State(state))
 	}
 	if f.ca != "" {
@@ -107,13 +109,14 @@ func add(ctx context.Context, s connect.Shell, c *client.Client, name, url strin
 		return s.JSON(w)
 	}
 	terminal.Fprintf(s.Out, "%s is told of documents from now on.\nsecret, shown this once: %s\n", name, w.Secret)
-	if err := test(ctx, s, c, name); err != nil {
+	if err := runTest(ctx, s, c, name); err != nil {
 		fmt.Fprintln(s.Err, "it stays set, and messages wait for it:", err)
 	}
 	return nil
 }
 
-func test(ctx context.Context, s connect.Shell, c *client.Client, name string) error {
+// runTest sends a test message to a webhook and prints the outcome.
+func runTest(ctx context.Context, s connect.Shell, c *client.Client, name string) error {
 	t, err := c.TestWebhook(ctx, name)
 	if err != nil {
 		return err
@@ -125,8 +128,8 @@ func test(ctx context.Context, s connect.Shell, c *client.Client, name string) e
 	return err
 }
 
-// sinceOf reads a day, a time, or how long ago that was; nil for none.
-func sinceOf(s string, now time.Time) (*time.Time, error) {
+// parseSince parses a date, an RFC 3339 time or a duration before now. It returns nil for an empty string.
+func parseSince(s string, now time.Time) (*time.Time, error) {
 	if s == "" {
 		return nil, nil
 	}
@@ -142,7 +145,8 @@ func sinceOf(s string, now time.Time) (*time.Time, error) {
 	return nil, fmt.Errorf("%q is no time: write 2026-11-23, 2026-11-23T15:04:05Z or 48h", s)
 }
 
-func list(ctx context.Context, s connect.Shell, c *client.Client, asJSON bool) error {
+// runList prints all webhooks and their delivery status as a table or as JSON.
+func runList(ctx context.Context, s connect.Shell, c *client.Client, asJSON bool) error {
 	list, err := c.Webhooks(ctx)
 	if err != nil {
 		return err

@@ -1,8 +1,7 @@
-// Package webhook owns the messages that tell other systems what becomes of documents, by
-// Standard Webhooks 1.0. It guarantees that each message is sent until it was taken or three
-// days are over, that those of one document come in order, that a receiver which is slow
-// or away holds up no other, and that nothing is sent to an address of the site that its
-// setting does not name. A message may come twice, with the same id.
+// Package webhook notifies other systems of document state changes, following Standard Webhooks 1.0. Each message
+// is retried until it is accepted or three days have passed, and the messages of one document arrive in order. A
+// slow or unreachable receiver does not delay others. A private address is contacted only if the webhook's
+// settings list it. A message may be delivered twice, with the same ID.
 package webhook
 
 import (
@@ -16,9 +15,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Kind is the webhook in the list of connections.
+// Kind is the connection kind for webhooks.
 var Kind = connect.Kind{
-	Name: settingKind, Path: atPages, Files: texts, Command: command,
+	Name: settingKind, Path: pagePath, Files: texts, Command: command,
 	Figures: map[string]string{
 		"waiting": "Messages that the receiver did not take and gets again.", "failed": "Messages that were given up.",
 		"oldest_seconds": "Age of the oldest message that waits.",
@@ -29,35 +28,35 @@ var Kind = connect.Kind{
 //go:embed *.json *.html
 var texts embed.FS
 
-// Hooks sends messages while this member has the duty.
+// Hooks manages the webhooks and delivers their messages while this node holds the leader task.
 type Hooks struct {
 	site connect.Site
-	// pace is how long to wait before a message is sent again, by how often it was tried.
-	pace    func(tries int) time.Duration
+	// backoff returns the delay before a retry, given the number of attempts so far.
+	backoff func(tries int) time.Duration
 	readers *background.Group
 
-	mu  sync.Mutex
-	are map[string]doc.Webhook // that this member sends to, by name
+	mu       sync.Mutex
+	statuses map[string]doc.Webhook // webhooks served by this node, by name
 }
 
-// New makes hooks that send nothing before Start. Without pace messages are sent again after seconds to
-// hours; tests are faster.
+// New returns a Hooks that sends nothing until Start is called. again is the retry backoff; nil selects the
+// default of seconds to hours, and tests pass a shorter one.
 func New(site connect.Site, again func(tries int) time.Duration) *Hooks {
 	if again == nil {
-		again = pace
+		again = defaultBackoff
 	}
-	return &Hooks{site: site, pace: again, readers: background.New(), are: map[string]doc.Webhook{}}
+	return &Hooks{site: site, backoff: again, readers: background.New(), statuses: map[string]doc.Webhook{}}
 }
 
-// Start sends from now on, until Stop.
-func (h *Hooks) Start() { h.readers.Every(time.Second, h.serve) }
+// Start begins delivering messages in the background.
+func (h *Hooks) Start() { h.readers.Every(time.Second, h.deliverAll) }
 
-// Stop ends what Start began and waits for it.
+// Stop stops delivery and waits for it to end.
 func (h *Hooks) Stop() { h.readers.Stop() }
 
-// serve sends to all receivers, each on its own, while that is this member's duty.
-func (h *Hooks) serve(ctx context.Context) {
-	h.site.Each(ctx, settingKind, func(ctx context.Context, name string, raw []byte) {
+// deliverAll runs one delivery loop per webhook while this node holds the leader task.
+func (h *Hooks) deliverAll(ctx context.Context) {
+	h.site.RunForEachSystem(ctx, settingKind, func(ctx context.Context, name string, raw []byte) {
 		s, err := decodeSetting(raw)
 		if err != nil {
 			h.site.Logger.Error("the setting of a webhook cannot be read", "webhook", name, "error", err)
@@ -67,17 +66,17 @@ func (h *Hooks) serve(ctx context.Context) {
 	})
 }
 
-// deliver sends to one receiver until ctx ends, and begins again after trouble of ours.
+// deliver runs the delivery loop of one webhook until ctx is cancelled, restarting the loop after internal errors.
 func (h *Hooks) deliver(ctx context.Context, s setting) {
-	defer h.show(doc.Webhook{WebhookSetting: s.WebhookSetting}, true)
+	defer h.setStatus(doc.Webhook{WebhookSetting: s.WebhookSetting}, true)
 	if s.Paused {
-		h.show(view(s, progressIn(h.site.State, s)), false)
+		h.setStatus(webhookView(s, readDeliveryState(h.site.State, s)), false)
 		<-ctx.Done()
 		return
 	}
 	said := ""
 	for ctx.Err() == nil {
-		err := newReceiver(h, s).run(ctx)
+		err := newDispatcher(h, s).run(ctx)
 		if err != nil && ctx.Err() == nil && err.Error() != said {
 			said = err.Error()
 			h.site.Logger.Warn("a webhook waits for the document log", "webhook", s.Name, "error", err)
@@ -86,11 +85,11 @@ func (h *Hooks) deliver(ctx context.Context, s setting) {
 	}
 }
 
-// show notes how a receiver is. Gone says that this member sends to it no more.
-func (h *Hooks) show(w doc.Webhook, gone bool) {
+// setStatus records a webhook's status for the metrics, or removes it if gone is set.
+func (h *Hooks) setStatus(w doc.Webhook, gone bool) {
 	h.mu.Lock()
-	if h.are[w.Name] = w; gone {
-		delete(h.are, w.Name)
+	if h.statuses[w.Name] = w; gone {
+		delete(h.statuses, w.Name)
 	}
 	h.mu.Unlock()
 }
@@ -100,7 +99,7 @@ func (h *Hooks) Values() map[string]map[string]float64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	out := map[string]map[string]float64{"waiting": {}, "failed": {}, "oldest_seconds": {}}
-	for name, w := range h.are {
+	for name, w := range h.statuses {
 		age := 0.0
 		if w.Oldest != nil {
 			age = time.Since(*w.Oldest).Seconds()
@@ -110,11 +109,11 @@ func (h *Hooks) Values() map[string]map[string]float64 {
 	return out
 }
 
-// pace spreads ten tries over the first day, and then one a few hours.
-func pace(tries int) time.Duration {
+// defaultBackoff returns the delay after the given number of attempts, rising from 5 seconds to 4 hours.
+func defaultBackoff(tries int) time.Duration {
 	steps := []time.Duration{5 * time.Second, 30 * time.Second, 2 * time.Minute, 10 * time.Minute, 30 * time.Minute, time.Hour, 2 * time.Hour, 4 * time.Hour}
 	return steps[min(tries-1, len(steps)-1)]
 }
 
-// eventStates are those that are told of when a setting names none.
-var eventStates = []doc.State{doc.StateReview, doc.StateDone, doc.StateFailed, doc.StateHeld, doc.StateErased}
+// defaultStates are the document states that trigger a message if the settings list none.
+var defaultStates = []doc.State{doc.StateReview, doc.StateDone, doc.StateFailed, doc.StateHeld, doc.StateErased}

@@ -294,10 +294,10 @@ func TestASlowReceiverHoldsUpNoOther(t *testing.T) {
 		want = append(want, s.log.done(n, 3))
 	}
 	until(t, "the fast one has all", func() bool { return same(fast.taken(), want) })
-	until(t, "the slow one has several documents at once", func() bool { return now.Load() == atOnce })
+	until(t, "the slow one has several documents at once", func() bool { return now.Load() == maxInFlight })
 	close(free)
 	until(t, "the slow one has all", func() bool { return same(slow.taken(), want) })
-	if most.Load() > atOnce {
+	if most.Load() > maxInFlight {
 		t.Errorf("it got %d messages at once", most.Load())
 	}
 }
@@ -362,7 +362,7 @@ func TestPausedAndSentAgain(t *testing.T) {
 	if err := s.Pause(t.Context(), "erp", true); err != nil {
 		t.Fatal(err)
 	}
-	until(t, "it is paused", func() bool { s.mu.Lock(); defer s.mu.Unlock(); return s.are["erp"].Paused })
+	until(t, "it is paused", func() bool { s.mu.Lock(); defer s.mu.Unlock(); return s.statuses["erp"].Paused })
 	second := s.log.done(2, 1)
 	if d, err := s.Send(t.Context(), "erp", idOf(1)); err != nil || d.Status != 204 || d.Revision != 1 {
 		t.Errorf("sent again: %+v, %v", d, err)
@@ -407,7 +407,7 @@ func TestDocumentsThatAreMindedKeepNoOtherBack(t *testing.T) {
 	t.Parallel()
 	s := start(t)
 	b := receive(t, func(id string) int {
-		for n := 1; n <= refusedMost+1; n++ {
+		for n := 1; n <= unreachableAfter+1; n++ {
 			if strings.HasPrefix(id, string(idOf(n))) {
 				return 500
 			}
@@ -415,10 +415,10 @@ func TestDocumentsThatAreMindedKeepNoOtherBack(t *testing.T) {
 		return 200
 	})
 	s.add(t, "erp", b)
-	for n := 1; n <= refusedMost+1; n++ {
+	for n := 1; n <= unreachableAfter+1; n++ {
 		s.log.done(n, 1)
 	}
-	until(t, "all of them are refused", func() bool { b.mu.Lock(); defer b.mu.Unlock(); return b.asked > 10*refusedMost })
+	until(t, "all of them are refused", func() bool { b.mu.Lock(); defer b.mu.Unlock(); return b.asked > 10*unreachableAfter })
 	want := s.log.done(99, 1)
 	until(t, "another one is taken", func() bool { return slices.Equal(b.taken(), []string{want}) })
 }
@@ -443,13 +443,13 @@ func TestAReceiverThatIsAwayMissesNothing(t *testing.T) {
 	}
 	until(t, "it is known to be away", func() bool { return s.webhook(t, "erp").Trouble != "" })
 	s.Stop() // another member goes on
-	if w := s.webhook(t, "erp"); w.Waiting == 0 || w.Waiting+atOnce+int(w.Behind) < 50 {
+	if w := s.webhook(t, "erp"); w.Waiting == 0 || w.Waiting+maxInFlight+int(w.Behind) < 50 {
 		t.Errorf("%+v", w)
 	}
 	away.Lock()
 	down = false
 	away.Unlock()
-	next := New(s.Hooks.site, s.pace)
+	next := New(s.Hooks.site, s.backoff)
 	next.Start()
 	defer next.Stop()
 	until(t, "it has all", func() bool { return len(b.taken()) >= 50 })
@@ -511,8 +511,8 @@ func TestTwoSecretsHoldWhileOneRotates(t *testing.T) {
 	b.mu.Unlock()
 	s.log.done(1, 1)
 	until(t, "the message came", func() bool { return len(b.taken()) == 1 })
-	old := secret{Key: []byte("old"), Until: time.Now().Add(-time.Second)}
-	if got := sign([]secret{newSecret(), old}, "id", time.Now(), nil); len(strings.Fields(got)) != 1 {
+	old := signingSecret{Key: []byte("old"), Until: time.Now().Add(-time.Second)}
+	if got := signMessage([]signingSecret{newSecret(), old}, "id", time.Now(), nil); len(strings.Fields(got)) != 1 {
 		t.Errorf("a secret signs after its time: %s", got)
 	}
 }
@@ -571,11 +571,11 @@ func TestMessage_StaysSmall(t *testing.T) {
 	for i := range 1000 {
 		r.Result.Fields = append(r.Result.Fields, doc.Field{Name: "line_items", Rows: [][]doc.Field{{{Name: "description", Value: fmt.Sprintf("item %d of a long list", i)}}}})
 	}
-	raw, err := message(r, false)
-	if err != nil || len(raw) > maxMessage {
+	raw, err := buildMessage(r, false)
+	if err != nil || len(raw) > maxMessageBytes {
 		t.Fatalf("%d bytes, %v", len(raw), err)
 	}
-	var got struct{ Data news }
+	var got struct{ Data documentEvent }
 	if err := json.Unmarshal(raw, &got); err != nil || got.Data.Complete || got.Data.Fields["seller_name"] == "" || got.Data.Facts.Vendor != "Bei Spiel GmbH" {
 		t.Errorf("%v: %s", err, raw)
 	}

@@ -10,19 +10,19 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// maxMessage bounds what is sent, in bytes: receivers refuse what is large, and can ask for
-// the whole document.
-const maxMessage = 20_000
+// maxMessageBytes limits the size of a message. Receivers reject large bodies, and can fetch the full document
+// from the API.
+const maxMessageBytes = 20_000
 
-// envelope is the form that Standard Webhooks gives.
+// envelope is the payload structure defined by Standard Webhooks.
 type envelope struct {
 	Type      string    `json:"type"` // document.done
 	Timestamp time.Time `json:"timestamp"`
 	Data      any       `json:"data"`
 }
 
-// news is what is told of a document.
-type news struct {
+// documentEvent is the data of a webhook message about one revision of a document.
+type documentEvent struct {
 	Document doc.ID     `json:"document"`
 	Revision uint64     `json:"revision"`
 	State    doc.State  `json:"state"`
@@ -30,19 +30,20 @@ type news struct {
 	Type     string     `json:"type,omitempty"`
 	Reason   string     `json:"reason,omitempty"` // why it is held or failed
 	Facts    *doc.Facts `json:"facts,omitempty"`
-	// Fields are the values by name, those of a repeated field one a line; Tables their
-	// rows. Complete says that none of them was left out for want of room.
+	// Fields maps field names to values, with the values of a repeated field on separate lines. Tables holds the
+	// rows of table fields. Complete reports that nothing was omitted to fit the size limit.
 	Fields   map[string]string              `json:"fields,omitempty"`
 	Tables   map[string][]map[string]string `json:"tables,omitempty"`
 	Complete bool                           `json:"complete"`
-	// InDoubt names the values that neither Recto accepted nor a person confirmed, as doc.Result has it.
+	// InDoubt lists the values that were neither accepted automatically nor confirmed by a person, as in
+	// doc.Result.
 	InDoubt []string `json:"in_doubt"`
 }
 
-// message is what a revision says. It is the same whenever it is made. With sure, values in doubt are
-// named and left out.
-func message(r doc.Record, sure bool) ([]byte, error) {
-	n := news{Document: r.ID, Revision: r.Revision, State: r.State, File: r.Name, Type: r.Type, Complete: true, InDoubt: []string{}}
+// buildMessage returns the deterministic JSON body for a revision, dropping tables, then fields, then facts to fit
+// the size limit. If sure is set, unverified values are listed by name but omitted.
+func buildMessage(r doc.Record, sure bool) ([]byte, error) {
+	n := documentEvent{Document: r.ID, Revision: r.Revision, State: r.State, File: r.Name, Type: r.Type, Complete: true, InDoubt: []string{}}
 	if r.Reason != nil {
 		n.Reason = r.Reason.Message
 	}
@@ -75,17 +76,18 @@ func message(r doc.Record, sure bool) ([]byte, error) {
 		func() { n.Fields, n.InDoubt = nil, []string{} },
 		func() { n.Reason, n.Facts = "", nil },
 	} {
-		raw, err := encode(r, n)
-		if err != nil || len(raw) <= maxMessage {
+		raw, err := encodeEvent(r, n)
+		if err != nil || len(raw) <= maxMessageBytes {
 			return raw, err
 		}
 		n.Complete = false
 		smaller()
 	}
-	return encode(r, n)
+	return encodeEvent(r, n)
 }
 
-func encode(r doc.Record, n news) ([]byte, error) {
+// encodeEvent wraps a document event in its envelope and encodes it as JSON.
+func encodeEvent(r doc.Record, n documentEvent) ([]byte, error) {
 	raw, err := json.Marshal(envelope{Type: "document." + string(r.State), Timestamp: r.UpdatedAt.UTC(), Data: n})
 	if err != nil {
 		return nil, fmt.Errorf("encode message: %w", err)

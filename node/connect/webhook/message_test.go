@@ -12,11 +12,11 @@ import (
 
 func told(t *testing.T, r doc.Record, sure bool) (out struct {
 	Type string
-	Data news
+	Data documentEvent
 }) {
 	t.Helper()
-	raw, err := message(r, sure)
-	if err != nil || len(raw) > maxMessage {
+	raw, err := buildMessage(r, sure)
+	if err != nil || len(raw) > maxMessageBytes {
 		t.Fatalf("%d bytes, %v", len(raw), err)
 	}
 	if !strings.Contains(string(raw), `"in_doubt":[`) {

@@ -9,7 +9,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Now says how all webhooks are. It asks no receiver.
+// Now returns the status of all webhooks from the shared state, without contacting any receiver.
 func (h *Hooks) Now(context.Context) []doc.Connection {
 	out := []doc.Connection{}
 	for name, raw := range h.site.State.List(settingKind) {
@@ -21,16 +21,17 @@ func (h *Hooks) Now(context.Context) []doc.Connection {
 			})
 			continue
 		}
-		out = append(out, connectionOf(s, progressIn(h.site.State, s)))
+		out = append(out, connectionStatus(s, readDeliveryState(h.site.State, s)))
 	}
 	return out
 }
 
-// slow is how long a receiver may take for a message before somebody hears of it.
-const slow = 6 * time.Second
+// slowThreshold is how long a message may be in flight before its receiver is reported as slow.
+const slowThreshold = 6 * time.Second
 
-func connectionOf(s setting, p progress) doc.Connection {
-	c := doc.Connection{Kind: settingKind, Name: s.Name, At: host(s.URL), State: doc.ConnectionOK}
+// connectionStatus derives a webhook's connection status and backlog from its settings and delivery state.
+func connectionStatus(s setting, p deliveryState) doc.Connection {
+	c := doc.Connection{Kind: settingKind, Name: s.Name, At: urlOrigin(s.URL), State: doc.ConnectionOK}
 	switch {
 	case s.Paused:
 		c.State = doc.ConnectionPaused
@@ -44,8 +45,8 @@ func connectionOf(s setting, p progress) doc.Connection {
 	}
 	waits := doc.Backlog{Of: "messages"}
 	for _, w := range p.Waiting {
-		if w.Tries == 0 && !s.Paused && time.Since(w.Since) < slow {
-			continue // it is on its way
+		if w.Tries == 0 && !s.Paused && time.Since(w.Since) < slowThreshold {
+			continue // still in flight
 		}
 		if waits.Count++; waits.Oldest == nil || w.Since.Before(*waits.Oldest) {
 			waits.Oldest = &w.Since
@@ -55,7 +56,7 @@ func connectionOf(s setting, p progress) doc.Connection {
 		c.Waits = &waits
 		if c.State == doc.ConnectionOK {
 			c.State, c.Cause = doc.ConnectionTrouble, doc.NewCause("slow", "the receiver takes long to answer", "check it, and the network between")
-			if p.Trouble != "" { // noted by an earlier version
+			if p.Trouble != "" { // stored by an earlier version
 				c.Cause = &doc.Cause{Code: "not_sent", Why: p.Trouble}
 			}
 		}
@@ -66,8 +67,8 @@ func connectionOf(s setting, p progress) doc.Connection {
 	return c
 }
 
-// host is where messages go, without the rest of the address, which may hold a token.
-func host(address string) string {
+// urlOrigin returns the scheme and host of a URL, without the path and query, which may contain a token.
+func urlOrigin(address string) string {
 	u, err := url.Parse(address)
 	if err != nil {
 		return ""

@@ -19,15 +19,18 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// sender makes the one that sends to a receiver.
-func sender(s setting) (*http.Client, error) { return to(s.WebhookSetting).Client(atOnce) }
-
-func to(s doc.WebhookSetting) reach.To {
-	return reach.To{Private: s.Private, CA: s.CA, Plain: strings.HasPrefix(strings.ToLower(s.URL), "http:")}
+// newHTTPClient returns an HTTP client restricted by the webhook's connection policy.
+func newHTTPClient(s setting) (*http.Client, error) {
+	return dialTarget(s.WebhookSetting).Client(maxInFlight)
 }
 
-// post sends one message. Only an answer of 200 to 299 is no error.
-func post(ctx context.Context, c *http.Client, s setting, id string, body []byte) (status int, err error) {
+// dialTarget returns the connection policy for a webhook's receiver.
+func dialTarget(s doc.WebhookSetting) reach.Target {
+	return reach.Target{Private: s.Private, CA: s.CA, Plain: strings.HasPrefix(strings.ToLower(s.URL), "http:")}
+}
+
+// postSigned posts one signed message and returns the HTTP status. Any status outside 200 to 299 is an error.
+func postSigned(ctx context.Context, c *http.Client, s setting, id string, body []byte) (status int, err error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, s.URL, bytes.NewReader(body))
 	if err != nil {
 		return 0, err
@@ -37,13 +40,13 @@ func post(ctx context.Context, c *http.Client, s setting, id string, body []byte
 	req.Header.Set("User-Agent", "recto")
 	req.Header.Set("Webhook-Id", id)
 	req.Header.Set("Webhook-Timestamp", strconv.FormatInt(now.Unix(), 10))
-	req.Header.Set("Webhook-Signature", sign(s.Secrets, id, now, body))
+	req.Header.Set("Webhook-Signature", signMessage(s.Secrets, id, now, body))
 	res, err := c.Do(req)
 	if err != nil {
 		return 0, reach.Explain(err)
 	}
 	defer res.Body.Close()
-	_, _ = io.CopyN(io.Discard, res.Body, 1<<16) // so that the connection can be used again
+	_, _ = io.CopyN(io.Discard, res.Body, 1<<16) // allow connection reuse
 	switch {
 	case res.StatusCode >= 200 && res.StatusCode < 300:
 		return res.StatusCode, nil
@@ -53,19 +56,19 @@ func post(ctx context.Context, c *http.Client, s setting, id string, body []byte
 	return res.StatusCode, doc.NewCause("refused_message", "the receiver answers %[1]s", "see its log", res.Status)
 }
 
-// messageID is the id of a message. What is told anew, because a person wants it, has another one than the
-// first time: receivers drop what they have seen.
+// messageID returns the Webhook-Id for a revision. A manual resend passes a non-empty anew to get a different ID,
+// because receivers discard IDs that they have seen.
 func messageID(rec doc.Record, anew string) string {
 	return strings.TrimSuffix(fmt.Sprintf("%s-%d-%s", rec.ID, rec.Revision, anew), "-")
 }
 
-// send sends the message of a revision and says what became of it.
-func send(ctx context.Context, c *http.Client, s setting, rec doc.Record, id string) (out doc.WebhookDelivery, err error) {
+// sendRevision builds and posts the message for a revision and returns the outcome.
+func sendRevision(ctx context.Context, c *http.Client, s setting, rec doc.Record, id string) (out doc.WebhookDelivery, err error) {
 	begun := time.Now()
 	out = doc.WebhookDelivery{Document: rec.ID, Revision: rec.Revision, State: rec.State, At: begun.UTC()}
-	body, err := message(rec, s.OnlySure)
+	body, err := buildMessage(rec, s.OnlySure)
 	if err == nil {
-		out.Status, err = post(ctx, c, s, id, body)
+		out.Status, err = postSigned(ctx, c, s, id, body)
 	}
 	if out.TookMS = time.Since(begun).Milliseconds(); err != nil {
 		out.Trouble = err.Error()
@@ -73,9 +76,10 @@ func send(ctx context.Context, c *http.Client, s setting, rec doc.Record, id str
 	return out, err
 }
 
-// Send sends what a document says now, once more and from this member.
+// Send resends a document's current revision to a webhook, once and from this node. A failed delivery is reported
+// in the result, not as an error.
 func (h *Hooks) Send(ctx context.Context, name string, id doc.ID) (doc.WebhookDelivery, error) {
-	s, _, err := h.get(name)
+	s, _, err := h.getSetting(name)
 	if err != nil {
 		return doc.WebhookDelivery{}, err
 	}
@@ -83,17 +87,17 @@ func (h *Hooks) Send(ctx context.Context, name string, id doc.ID) (doc.WebhookDe
 	if err != nil {
 		return doc.WebhookDelivery{}, err
 	}
-	c, err := sender(s)
+	c, err := newHTTPClient(s)
 	if err != nil {
 		return doc.WebhookDelivery{}, err
 	}
 	defer c.CloseIdleConnections()
-	out, _ := send(ctx, c, s, rec, messageID(rec, strings.ToLower(rand.Text()))) // what went wrong is in the answer
+	out, _ := sendRevision(ctx, c, s, rec, messageID(rec, strings.ToLower(rand.Text()))) // out includes the error
 	return out, nil
 }
 
-// sign gives a signature by each secret that holds.
-func sign(secrets []secret, id string, at time.Time, body []byte) string {
+// signMessage returns the Webhook-Signature header, with one HMAC-SHA256 signature per unexpired secret.
+func signMessage(secrets []signingSecret, id string, at time.Time, body []byte) string {
 	var out []string
 	for _, s := range secrets {
 		if !s.Until.IsZero() && at.After(s.Until) {
@@ -106,13 +110,14 @@ func sign(secrets []secret, id string, at time.Time, body []byte) string {
 	return strings.Join(out, " ")
 }
 
-// Test sends a message that says it is a test, once and from this member.
+// Test sends one test message from this node. If the test succeeds for a webhook that was failing or disabled,
+// delivery resumes at once.
 func (h *Hooks) Test(ctx context.Context, name string) (doc.WebhookTrial, error) {
-	s, _, err := h.get(name)
+	s, _, err := h.getSetting(name)
 	if err != nil {
 		return doc.WebhookTrial{}, err
 	}
-	c, err := sender(s)
+	c, err := newHTTPClient(s)
 	if err != nil {
 		return doc.WebhookTrial{}, err
 	}
@@ -123,12 +128,12 @@ func (h *Hooks) Test(ctx context.Context, name string) (doc.WebhookTrial, error)
 		return doc.WebhookTrial{}, fmt.Errorf("encode message: %w", err)
 	}
 	var out doc.WebhookTrial
-	out.Status, err = post(ctx, c, s, "test-"+strings.ToLower(rand.Text()), body)
+	out.Status, err = postSigned(ctx, c, s, "test-"+strings.ToLower(rand.Text()), body)
 	if out.TookMS = time.Since(begun).Milliseconds(); err != nil {
 		out.Trouble = err.Error()
 		return out, nil
 	}
-	if p := progressIn(h.site.State, s); (p.Cause != nil || p.Off != "") && !s.Paused { // it works again: nothing has to wait any longer
+	if p := readDeliveryState(h.site.State, s); (p.Cause != nil || p.Off != "") && !s.Paused { // the receiver has recovered: retry at once
 		if err := h.Replay(ctx, name, doc.WebhookReplay{}); err != nil {
 			h.site.Logger.Info("a webhook works again, and goes on by itself in a moment", "webhook", name, "error", err)
 		}

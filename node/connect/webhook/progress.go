@@ -11,76 +11,78 @@ import (
 )
 
 const (
-	progressOf = "webhook-progress" // kind in the shared state
-	savePeriod = 2 * time.Second
-	latestMost = 20 // messages that are shown with their answers
+	progressKind        = "webhook-progress" // kind in the shared state
+	savePeriod          = 2 * time.Second
+	maxRecentDeliveries = 20 // deliveries kept for display
 )
 
-// progress is how far a receiver is. It outlives the member that sends.
-type progress struct {
-	Of      time.Time             `json:"of"`      // when the webhook was made: one of the same name begins anew
-	At      record.Position       `json:"at"`      // all before was taken, waits, or was not to be told
-	Since   time.Time             `json:"since"`   // older changes are not told
-	Seen    time.Time             `json:"seen"`    // when the last revision before At was made
-	Replay  time.Time             `json:"replay"`  // of the last one that was begun
-	Anew    time.Time             `json:"anew"`    // what changed before is told with an id of its own: a person asked for it then
-	Waiting []waiting             `json:"waiting"` // in the order of the log
-	Refused []doc.ID              `json:"refused"` // since the last one that was taken, at most refusedMost
+// deliveryState is a webhook's position in the document log and its retry queue. It is kept in the shared state so
+// that another node can take over.
+type deliveryState struct {
+	Of      time.Time             `json:"of"`      // creation time of the webhook, to detect reuse of its name
+	At      record.Position       `json:"at"`      // earlier revisions are delivered, queued or filtered out
+	Since   time.Time             `json:"since"`   // older changes are not sent
+	Seen    time.Time             `json:"seen"`    // time of the last revision before At
+	Replay  time.Time             `json:"replay"`  // time of the last replay request handled
+	Anew    time.Time             `json:"anew"`    // time of a manual replay; earlier changes get new message IDs
+	Waiting []pendingMessage      `json:"waiting"` // in log order
+	Refused []doc.ID              `json:"refused"` // since the last success; at most unreachableAfter
 	Trouble string                `json:"trouble"`
-	Cause   *doc.Cause            `json:"cause,omitempty"` // of the last refusal, as long as something waits for that reason
+	Cause   *doc.Cause            `json:"cause,omitempty"` // of the last failure, while retries are queued
 	TakenAt time.Time             `json:"taken_at"`
 	GivenUp int                   `json:"given_up"`
 	Off     string                `json:"off"`
-	Latest  []doc.WebhookDelivery `json:"latest,omitempty"` // the newest first
+	Latest  []doc.WebhookDelivery `json:"latest,omitempty"` // newest first
 }
 
-// waiting is a message that is on its way or was not taken yet.
-type waiting struct {
+// pendingMessage is a message that is in flight or queued for delivery.
+type pendingMessage struct {
 	ID    doc.ID    `json:"document"`
 	Seq   uint64    `json:"seq"`
 	Tries int       `json:"tries"`
-	Made  time.Time `json:"made"`  // the revision
-	Since time.Time `json:"since"` // it is being sent
+	Made  time.Time `json:"made"`  // time of the revision
+	Since time.Time `json:"since"` // start of the delivery attempts
 	Next  time.Time `json:"next"`
 }
 
-// load takes up what the member before has left, or begins.
-func (r *receiver) load() {
-	r.now = progressIn(r.site.State, r.set)
-	if again := r.set.Again; again.At.After(r.now.Replay) {
-		r.now.Replay, r.now.Off, r.now.Refused = again.At, "", nil
-		for i := range r.now.Waiting {
-			r.now.Waiting[i].Next, r.now.Waiting[i].Since = time.Time{}, again.At
+// loadState loads the stored delivery state, or starts a new one, and applies any pending replay request.
+func (r *dispatcher) loadState() {
+	r.state = readDeliveryState(r.site.State, r.set)
+	if again := r.set.Again; again.At.After(r.state.Replay) {
+		r.state.Replay, r.state.Off, r.state.Refused = again.At, "", nil
+		for i := range r.state.Waiting {
+			r.state.Waiting[i].Next, r.state.Waiting[i].Since = time.Time{}, again.At
 		}
 		if again.Since != nil {
-			r.now.Anew = again.At
-			r.now.At, r.now.Since, r.now.Waiting, r.now.Cause, r.now.GivenUp = record.Position{}, *again.Since, nil, nil, 0
+			r.state.Anew = again.At
+			r.state.At, r.state.Since, r.state.Waiting, r.state.Cause, r.state.GivenUp = record.Position{}, *again.Since, nil, nil, 0
 		}
 		r.dirty = true
 	}
 }
 
-// progressIn gives how far a receiver is.
-func progressIn(state connect.State, s setting) progress {
-	var p progress
-	raw, _, ok := state.Get(progressOf, s.Name)
+// readDeliveryState returns a webhook's stored delivery state, or its initial state if none is stored.
+func readDeliveryState(state connect.State, s setting) deliveryState {
+	var p deliveryState
+	raw, _, ok := state.Get(progressKind, s.Name)
 	if !ok || json.Unmarshal(raw, &p) != nil || !p.Of.Equal(s.Made) {
-		return progress{Of: s.Made, At: s.From, Seen: s.Made}
+		return deliveryState{Of: s.Made, At: s.From, Seen: s.Made}
 	}
 	return p
 }
 
-// save keeps how far the receiver is: now and then, or at once.
-func (r *receiver) save(ctx context.Context, now bool) {
+// saveState persists the delivery state if it has changed: at most once per savePeriod, or immediately if now is
+// set.
+func (r *dispatcher) saveState(ctx context.Context, now bool) {
 	if !r.dirty || !now && time.Since(r.saved) < savePeriod {
 		return
 	}
-	raw, err := json.Marshal(r.now)
+	raw, err := json.Marshal(r.state)
 	if err == nil {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), savePeriod) // a duty that is over may not write, whatever ctx says
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), savePeriod) // a former leader's write is refused regardless of ctx
 		defer cancel()
-		_, version, _ := r.site.State.Get(progressOf, r.set.Name)
-		err = r.site.State.Put(ctx, progressOf, r.set.Name, raw, version)
+		_, version, _ := r.site.State.Get(progressKind, r.set.Name)
+		err = r.site.State.Put(ctx, progressKind, r.set.Name, raw, version)
 	}
 	r.saved = time.Now()
 	if err != nil {
@@ -90,15 +92,15 @@ func (r *receiver) save(ctx context.Context, now bool) {
 	r.dirty = false
 }
 
-// view is a webhook as it is shown, without its secret.
-func view(s setting, p progress) doc.Webhook {
+// webhookView returns a webhook's settings and delivery status for the API, without its secret.
+func webhookView(s setting, p deliveryState) doc.Webhook {
 	w := doc.Webhook{WebhookSetting: s.WebhookSetting, Off: p.Off, GivenUp: p.GivenUp, Trouble: p.Trouble, Latest: p.Latest}
 	if !p.TakenAt.IsZero() {
 		w.TakenAt = &p.TakenAt
 	}
 	for _, m := range p.Waiting {
 		if m.Tries == 0 {
-			continue // it is on its way, or behind another one
+			continue // in flight, or queued behind another message
 		}
 		if w.Waiting++; w.Oldest == nil || m.Made.Before(*w.Oldest) {
 			w.Oldest = &m.Made

@@ -15,90 +15,92 @@ import (
 )
 
 const (
-	// atOnce is how many messages one receiver gets at the same time.
-	atOnce = 8
-	// patience is how long a message is sent again.
-	patience = 75 * time.Hour
-	// waitingMost is how many messages may wait while newer ones are sent.
-	waitingMost = 100
-	// refusedMost documents refused and none taken mean that the receiver is away, and not
-	// that it minds some of them: then messages go out one by one.
-	refusedMost = 3
-	// probeMost is the longest pause between two of these.
-	probeMost = time.Minute
-	shortest  = 50 * time.Millisecond // pause
+	// maxInFlight is the number of concurrent requests to one receiver.
+	maxInFlight = 8
+	// retryWindow is how long a message is retried.
+	retryWindow = 75 * time.Hour
+	// maxPending is the number of pending messages at which no new ones are started.
+	maxPending = 100
+	// unreachableAfter is the number of documents that must fail without any success before the receiver counts as
+	// unreachable, rather than as rejecting particular messages. Messages are then sent one at a time.
+	unreachableAfter = 3
+	// maxProbeInterval is the longest delay between attempts to an unreachable receiver.
+	maxProbeInterval = time.Minute
+	minWait          = 50 * time.Millisecond
 )
 
-// receiver sends to one address: messages of different documents at the same time, those
-// of one document one after the other. All its state belongs to run.
-type receiver struct {
-	site    connect.Site
-	pace    func(tries int) time.Duration
-	set     setting
-	show    func(w doc.Webhook, gone bool)
-	http    *http.Client
-	now     progress
-	saved   time.Time
-	dirty   bool
-	probe   time.Time         // when to try the next new message of one that is away
-	ahead   []record.Revision // behind now.At, read already
-	sending map[uint64]bool   // places in the log of messages that are on their way
-	answers chan answer
+// dispatcher delivers the messages of one webhook: concurrently for different documents, in order for each
+// document. Only the goroutine that calls run accesses its state.
+type dispatcher struct {
+	site      connect.Site
+	backoff   func(tries int) time.Duration
+	set       setting
+	setStatus func(w doc.Webhook, gone bool)
+	http      *http.Client
+	state     deliveryState
+	saved     time.Time
+	dirty     bool
+	probe     time.Time         // next attempt with a new message while unreachable
+	ahead     []record.Revision // read from the log after state.At, not yet handled
+	inFlight  map[uint64]bool   // log sequence numbers of messages in flight
+	results   chan deliveryResult
 }
 
-// answer is what became of a message.
-type answer struct {
+// deliveryResult is the outcome of one delivery attempt.
+type deliveryResult struct {
 	doc.WebhookDelivery
 	err     error
 	seq     uint64
-	unknown bool // sending was ended: it may have been taken
+	unknown bool // cancelled; the message may have been accepted
 }
 
-func newReceiver(h *Hooks, s setting) *receiver {
-	return &receiver{site: h.site, pace: h.pace, set: s, show: h.show, sending: map[uint64]bool{}, answers: make(chan answer, atOnce)}
+func newDispatcher(h *Hooks, s setting) *dispatcher {
+	return &dispatcher{site: h.site, backoff: h.backoff, set: s, setStatus: h.setStatus, inFlight: map[uint64]bool{}, results: make(chan deliveryResult, maxInFlight)}
 }
 
-func (r *receiver) away() bool { return len(r.now.Refused) >= refusedMost }
+// isUnreachable reports whether enough documents have failed in a row for the receiver to count as down.
+func (r *dispatcher) isUnreachable() bool { return len(r.state.Refused) >= unreachableAfter }
 
-func (r *receiver) run(ctx context.Context) (err error) {
-	if r.http, err = sender(r.set); err != nil {
+// run delivers messages until ctx is cancelled or reading the log fails.
+func (r *dispatcher) run(ctx context.Context) (err error) {
+	if r.http, err = newHTTPClient(r.set); err != nil {
 		return err
 	}
 	defer r.http.CloseIdleConnections()
-	r.load()
-	r.report()
-	defer func() { r.save(ctx, true) }()
+	r.loadState()
+	r.publishStatus()
+	defer func() { r.saveState(ctx, true) }()
 	post, cancel := context.WithCancel(ctx)
-	defer func() { cancel(); r.finish() }()
-	for ctx.Err() == nil && r.now.Off == "" {
-		r.save(ctx, false)
-		if err := r.fill(ctx, post); err != nil {
+	defer func() { cancel(); r.drainResults() }()
+	for ctx.Err() == nil && r.state.Off == "" {
+		r.saveState(ctx, false)
+		if err := r.startDeliveries(ctx, post); err != nil {
 			return err
 		}
-		if len(r.sending) == 0 {
-			r.save(ctx, true)
+		if len(r.inFlight) == 0 {
+			r.saveState(ctx, true)
 		}
-		r.wait(ctx)
+		r.waitForWork(ctx)
 	}
-	r.finish()
-	r.save(ctx, true)
-	<-ctx.Done() // switched off: until the setting changes
+	r.drainResults()
+	r.saveState(ctx, true)
+	<-ctx.Done() // disabled until the settings change
 	return nil
 }
 
-// fill begins to send what may be sent now. In turn: many that wait must not keep what is
-// new from being sent.
-func (r *receiver) fill(ctx, post context.Context) error {
+// startDeliveries starts all deliveries that may run now. It alternates between retries and new messages so that a
+// backlog does not starve new ones.
+func (r *dispatcher) startDeliveries(ctx, post context.Context) error {
 	for busy := true; busy; {
 		busy = false
-		if i, at := r.due(); i >= 0 && r.room() && !at.After(time.Now()) {
-			if err := r.again(ctx, post, i); err != nil {
+		if i, at := r.nextRetry(); i >= 0 && r.hasCapacity() && !at.After(time.Now()) {
+			if err := r.retryPending(ctx, post, i); err != nil {
 				return err
 			}
 			busy = true
 		}
-		if r.open() {
-			more, err := r.next(ctx, post)
+		if r.canSendNew() {
+			more, err := r.consumeRevision(ctx, post)
 			if err != nil {
 				return err
 			}
@@ -108,26 +110,26 @@ func (r *receiver) fill(ctx, post context.Context) error {
 	return nil
 }
 
-// room says whether one more message may be on its way.
-func (r *receiver) room() bool {
-	if r.away() {
-		return len(r.sending) == 0
+// hasCapacity reports whether another message may be in flight.
+func (r *dispatcher) hasCapacity() bool {
+	if r.isUnreachable() {
+		return len(r.inFlight) == 0
 	}
-	return len(r.sending) < atOnce
+	return len(r.inFlight) < maxInFlight
 }
 
-// open says whether a new message may be sent now.
-func (r *receiver) open() bool {
-	return r.room() && len(r.now.Waiting) < waitingMost && (!r.away() || time.Now().After(r.probe))
+// canSendNew reports whether a new message may be started now.
+func (r *dispatcher) canSendNew() bool {
+	return r.hasCapacity() && len(r.state.Waiting) < maxPending && (!r.isUnreachable() || time.Now().After(r.probe))
 }
 
-// due gives the message that is to be sent again first, and when; -1: none. Of each
-// document only its oldest may be.
-func (r *receiver) due() (first int, at time.Time) {
+// nextRetry returns the index and due time of the pending message to send next, or -1. Only the oldest message of
+// each document is eligible.
+func (r *dispatcher) nextRetry() (first int, at time.Time) {
 	first = -1
 	seen := map[doc.ID]bool{}
-	for i, w := range r.now.Waiting {
-		if !seen[w.ID] && !r.sending[w.Seq] && (first < 0 || w.Next.Before(at)) {
+	for i, w := range r.state.Waiting {
+		if !seen[w.ID] && !r.inFlight[w.Seq] && (first < 0 || w.Next.Before(at)) {
 			first, at = i, w.Next
 		}
 		seen[w.ID] = true
@@ -135,36 +137,37 @@ func (r *receiver) due() (first int, at time.Time) {
 	return first, at
 }
 
-// again sends a message that waits.
-func (r *receiver) again(ctx, post context.Context, i int) error {
-	w := r.now.Waiting[i]
-	at := record.Position{Log: r.now.At.Log, Seq: w.Seq - 1}
+// retryPending reads the revision of pending message i from the log and sends it. It drops the message if the
+// revision has been superseded.
+func (r *dispatcher) retryPending(ctx, post context.Context, i int) error {
+	w := r.state.Waiting[i]
+	at := record.Position{Log: r.state.At.Log, Seq: w.Seq - 1}
 	revs, from, err := r.site.Log.Behind(ctx, at)
 	if err != nil {
 		return err
 	}
 	if from != at {
-		r.renewed(from)
+		r.switchLog(from)
 		return nil
 	}
-	if len(revs) == 0 || revs[0].Seq != w.Seq { // a later revision has taken its place
-		r.now.Waiting, r.dirty = slices.Delete(r.now.Waiting, i, i+1), true
+	if len(revs) == 0 || revs[0].Seq != w.Seq { // superseded by a later revision
+		r.state.Waiting, r.dirty = slices.Delete(r.state.Waiting, i, i+1), true
 		return nil
 	}
-	r.begin(post, w, revs[0].Record)
+	r.startSend(post, w, revs[0].Record)
 	return nil
 }
 
-// next takes up what comes next in the log; false at its end. A message waits, too, while
-// it is on its way: so nothing that was sent is forgotten with this member.
-func (r *receiver) next(ctx, post context.Context) (bool, error) {
+// consumeRevision processes the next revision in the log, and returns false at the end of the log. A message stays
+// in the pending list while in flight, so it is not lost if this node fails.
+func (r *dispatcher) consumeRevision(ctx, post context.Context) (bool, error) {
 	if len(r.ahead) == 0 {
-		revs, from, err := r.site.Log.Behind(ctx, r.now.At)
+		revs, from, err := r.site.Log.Behind(ctx, r.state.At)
 		if err != nil {
 			return false, err
 		}
-		if from != r.now.At {
-			r.renewed(from)
+		if from != r.state.At {
+			r.switchLog(from)
 		}
 		if r.ahead = revs; len(revs) == 0 {
 			return false, nil
@@ -172,123 +175,124 @@ func (r *receiver) next(ctx, post context.Context) (bool, error) {
 	}
 	rev := r.ahead[0]
 	r.ahead = r.ahead[1:]
-	if r.tells(rev.Record) {
-		w := waiting{ID: rev.Record.ID, Seq: rev.Seq, Made: rev.Record.UpdatedAt, Since: time.Now().UTC()}
-		if !slices.ContainsFunc(r.now.Waiting, func(x waiting) bool { return x.ID == w.ID }) {
-			r.begin(post, w, rev.Record)
+	if r.matchesFilter(rev.Record) {
+		w := pendingMessage{ID: rev.Record.ID, Seq: rev.Seq, Made: rev.Record.UpdatedAt, Since: time.Now().UTC()}
+		if !slices.ContainsFunc(r.state.Waiting, func(x pendingMessage) bool { return x.ID == w.ID }) {
+			r.startSend(post, w, rev.Record)
 		}
-		r.now.Waiting = append(r.now.Waiting, w)
+		r.state.Waiting = append(r.state.Waiting, w)
 	}
-	r.now.At.Seq, r.dirty = rev.Seq, true
-	if rev.Record.UpdatedAt.After(r.now.Seen) {
-		r.now.Seen = rev.Record.UpdatedAt
+	r.state.At.Seq, r.dirty = rev.Seq, true
+	if rev.Record.UpdatedAt.After(r.state.Seen) {
+		r.state.Seen = rev.Record.UpdatedAt
 	}
 	return true, nil
 }
 
-// begin sends a message; took hears of the answer.
-func (r *receiver) begin(post context.Context, w waiting, rec doc.Record) {
-	r.sending[w.Seq] = true
+// startSend sends a message in a new goroutine. The outcome arrives on r.results, for handleResult.
+func (r *dispatcher) startSend(post context.Context, w pendingMessage, rec doc.Record) {
+	r.inFlight[w.Seq] = true
 	anew := ""
-	if rec.UpdatedAt.Before(r.now.Anew) {
-		anew = strconv.FormatInt(r.now.Anew.Unix(), 36)
+	if rec.UpdatedAt.Before(r.state.Anew) {
+		anew = strconv.FormatInt(r.state.Anew.Unix(), 36)
 	}
-	go func() { // finish waits for it
-		d, err := send(post, r.http, r.set, rec, messageID(rec, anew))
-		r.answers <- answer{d, err, w.Seq, post.Err() != nil && err != nil}
+	go func() { // drainResults waits for this goroutine
+		d, err := sendRevision(post, r.http, r.set, rec, messageID(rec, anew))
+		r.results <- deliveryResult{d, err, w.Seq, post.Err() != nil && err != nil}
 	}()
 }
 
-// finish waits for the answers to all that is on its way.
-func (r *receiver) finish() {
-	for len(r.sending) > 0 {
-		r.took(<-r.answers)
+// drainResults waits for all messages in flight and handles their outcomes.
+func (r *dispatcher) drainResults() {
+	for len(r.inFlight) > 0 {
+		r.handleResult(<-r.results)
 	}
 }
 
-// took notes what became of a message.
-func (r *receiver) took(a answer) {
-	delete(r.sending, a.seq)
-	i := slices.IndexFunc(r.now.Waiting, func(w waiting) bool { return w.Seq == a.seq })
+// handleResult updates the delivery state after an attempt. On failure it schedules a retry, gives up the message
+// or disables the webhook.
+func (r *dispatcher) handleResult(a deliveryResult) {
+	delete(r.inFlight, a.seq)
+	i := slices.IndexFunc(r.state.Waiting, func(w pendingMessage) bool { return w.Seq == a.seq })
 	if a.unknown || i < 0 {
 		return
 	}
 	r.dirty = true
-	defer r.report()
-	r.now.Latest = slices.Insert(r.now.Latest, 0, a.WebhookDelivery)
-	r.now.Latest = r.now.Latest[:min(len(r.now.Latest), latestMost)]
-	w := r.now.Waiting[i]
+	defer r.publishStatus()
+	r.state.Latest = slices.Insert(r.state.Latest, 0, a.WebhookDelivery)
+	r.state.Latest = r.state.Latest[:min(len(r.state.Latest), maxRecentDeliveries)]
+	w := r.state.Waiting[i]
 	if a.Trouble == "" {
-		r.now.Refused, r.now.Trouble, r.now.TakenAt = nil, "", time.Now().UTC()
-		r.now.Waiting = slices.Delete(r.now.Waiting, i, i+1)
-		for j := range r.now.Waiting {
-			if w.Tries > 0 { // the others wait because it was away
-				r.now.Waiting[j].Next = time.Time{}
+		r.state.Refused, r.state.Trouble, r.state.TakenAt = nil, "", time.Now().UTC()
+		r.state.Waiting = slices.Delete(r.state.Waiting, i, i+1)
+		for j := range r.state.Waiting {
+			if w.Tries > 0 { // the receiver has recovered, so retry the others now
+				r.state.Waiting[j].Next = time.Time{}
 			}
 		}
-		if !slices.ContainsFunc(r.now.Waiting, func(w waiting) bool { return w.Tries > 0 }) {
-			r.now.Cause = nil
+		if !slices.ContainsFunc(r.state.Waiting, func(w pendingMessage) bool { return w.Tries > 0 }) {
+			r.state.Cause = nil
 		}
 		return
 	}
-	r.now.Trouble = a.Trouble
-	if !errors.As(a.err, &r.now.Cause) {
-		r.now.Cause = doc.NewCause("not_sent", "%[1]s", "", a.Trouble)
+	r.state.Trouble = a.Trouble
+	if !errors.As(a.err, &r.state.Cause) {
+		r.state.Cause = doc.NewCause("not_sent", "%[1]s", "", a.Trouble)
 	}
-	if !r.away() && !slices.Contains(r.now.Refused, w.ID) {
-		r.now.Refused = append(r.now.Refused, w.ID)
+	if !r.isUnreachable() && !slices.Contains(r.state.Refused, w.ID) {
+		r.state.Refused = append(r.state.Refused, w.ID)
 	}
 	if w.Tries == 0 {
-		r.probe = time.Now().Add(min(r.pace(len(r.now.Waiting)), probeMost))
+		r.probe = time.Now().Add(min(r.backoff(len(r.state.Waiting)), maxProbeInterval))
 	}
 	switch {
 	case a.Status == http.StatusGone:
-		r.now.Waiting[i] = r.later(w)
-		r.off("the receiver says that it is gone for good (410)")
-	case time.Since(w.Since) < patience:
-		r.now.Waiting[i] = r.later(w)
-	case r.away():
-		r.off("it has taken nothing for three days; send on with: recto webhook replay " + r.set.Name)
+		r.state.Waiting[i] = r.scheduleRetry(w)
+		r.disable("the receiver says that it is gone for good (410)")
+	case time.Since(w.Since) < retryWindow:
+		r.state.Waiting[i] = r.scheduleRetry(w)
+	case r.isUnreachable():
+		r.disable("it has taken nothing for three days; send on with: recto webhook replay " + r.set.Name)
 	default:
-		r.now.GivenUp++
-		r.now.Waiting = slices.Delete(r.now.Waiting, i, i+1)
-		r.site.Logger.Error("a message was refused for three days and is given up", "webhook", r.set.Name, "document", w.ID, "error", r.now.Trouble)
+		r.state.GivenUp++
+		r.state.Waiting = slices.Delete(r.state.Waiting, i, i+1)
+		r.site.Logger.Error("a message was refused for three days and is given up", "webhook", r.set.Name, "document", w.ID, "error", r.state.Trouble)
 	}
 }
 
-// later says when a message that was not taken is to be sent again.
-func (r *receiver) later(w waiting) waiting {
+// scheduleRetry returns w with its attempt count incremented and the time of its next attempt set.
+func (r *dispatcher) scheduleRetry(w pendingMessage) pendingMessage {
 	w.Tries++
-	wait := r.pace(w.Tries)
-	if r.away() || r.now.TakenAt.Before(w.Since) { // it may take nothing at all: then it is soon known when it does
-		wait = min(wait, probeMost)
+	wait := r.backoff(w.Tries)
+	if r.isUnreachable() || r.state.TakenAt.Before(w.Since) { // the receiver may be down: detect recovery quickly
+		wait = min(wait, maxProbeInterval)
 	}
 	w.Next = time.Now().Add(wait)
 	return w
 }
 
-// renewed goes on with a log that was made anew: it has the last revision of each document,
-// in any order. What may not have been taken from the old one comes again.
-func (r *receiver) renewed(from record.Position) {
-	r.finish() // places in the old log mean nothing in the new one
-	if r.now.At != (record.Position{}) {
-		r.now.Since = r.now.Seen.Add(-time.Minute)
-		for _, w := range r.now.Waiting {
-			if w.Made.Before(r.now.Since) {
-				r.now.Since = w.Made
+// switchLog continues at from in a rebuilt document log, which holds the latest revision of each document in no
+// particular order. Changes that may not have been delivered from the old log are sent again.
+func (r *dispatcher) switchLog(from record.Position) {
+	r.drainResults() // positions in the old log are invalid in the new one
+	if r.state.At != (record.Position{}) {
+		r.state.Since = r.state.Seen.Add(-time.Minute)
+		for _, w := range r.state.Waiting {
+			if w.Made.Before(r.state.Since) {
+				r.state.Since = w.Made
 			}
 		}
 	}
-	r.now.At, r.now.Waiting, r.ahead, r.dirty = from, nil, nil, true
+	r.state.At, r.state.Waiting, r.ahead, r.dirty = from, nil, nil, true
 }
 
-// tells says whether the receiver wants to hear of a revision.
-func (r *receiver) tells(rec doc.Record) bool {
+// matchesFilter reports whether a revision passes the webhook's filters for time, state and document type.
+func (r *dispatcher) matchesFilter(rec doc.Record) bool {
 	states := r.set.States
 	if len(states) == 0 {
-		states = eventStates
+		states = defaultStates
 	}
-	if rec.UpdatedAt.Before(r.now.Since) || !slices.Contains(states, rec.State) {
+	if rec.UpdatedAt.Before(r.state.Since) || !slices.Contains(states, rec.State) {
 		return false
 	}
 	typ := rec.Type
@@ -298,36 +302,36 @@ func (r *receiver) tells(rec doc.Record) bool {
 	return len(r.set.Types) == 0 || rec.State == doc.StateErased || slices.Contains(r.set.Types, typ)
 }
 
-// wait returns when a message was answered or is due again, or there is a new revision.
-func (r *receiver) wait(ctx context.Context) {
+// waitForWork blocks until an attempt completes, a retry is due or the log has a new revision.
+func (r *dispatcher) waitForWork(ctx context.Context) {
 	idle := time.Minute
-	if i, at := r.due(); i >= 0 && r.room() {
+	if i, at := r.nextRetry(); i >= 0 && r.hasCapacity() {
 		idle = min(idle, time.Until(at))
 	}
-	if r.away() && r.room() {
+	if r.isUnreachable() && r.hasCapacity() {
 		idle = min(idle, time.Until(r.probe))
 	}
-	if r.dirty { // other members say how this receiver is, too
+	if r.dirty { // other nodes report the status from the saved state
 		idle = min(idle, savePeriod)
 	}
-	ctx, cancel := context.WithTimeout(ctx, max(idle, shortest))
+	ctx, cancel := context.WithTimeout(ctx, max(idle, minWait))
 	defer cancel()
-	var news chan struct{} // nil: none is waited for
-	if r.open() {
+	var news chan struct{} // nil if not waiting for revisions
+	if r.canSendNew() {
 		news = make(chan struct{})
-		seq := r.now.At.Seq + 1
+		seq := r.state.At.Seq + 1
 		go func() { // ends with ctx
 			defer close(news)
 			begun := time.Now()
-			_ = r.site.Log.Wait(ctx, seq)     // either way it is time to look
-			if time.Since(begun) < shortest { // this member knows more than the copy that was asked
-				background.Pause(ctx, shortest)
+			_ = r.site.Log.Wait(ctx, seq)    // check the log whatever the result
+			if time.Since(begun) < minWait { // this node is ahead of the replica that was read
+				background.Pause(ctx, minWait)
 			}
 		}()
 	}
 	select {
-	case a := <-r.answers:
-		r.took(a)
+	case a := <-r.results:
+		r.handleResult(a)
 	case <-news:
 	case <-ctx.Done():
 	}
@@ -336,9 +340,11 @@ func (r *receiver) wait(ctx context.Context) {
 	}
 }
 
-func (r *receiver) report() { r.show(view(r.set, r.now), false) }
+// publishStatus publishes the webhook's current status for the metrics.
+func (r *dispatcher) publishStatus() { r.setStatus(webhookView(r.set, r.state), false) }
 
-func (r *receiver) off(why string) {
-	r.now.Off = why
+// disable stops delivery for the given reason and logs it.
+func (r *dispatcher) disable(why string) {
+	r.state.Off = why
 	r.site.Logger.Error("a webhook is switched off", "webhook", r.set.Name, "why", why)
 }

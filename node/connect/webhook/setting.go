@@ -19,29 +19,30 @@ import (
 
 const (
 	settingKind = "webhook"
-	// rotation is how long messages carry a signature by the old secret, too.
-	rotation     = 24 * time.Hour
-	secretPrefix = "whsec_"
-	secretBytes  = 32
+	// rotationOverlap is how long messages are also signed with the previous secret after a rotation.
+	rotationOverlap = 24 * time.Hour
+	secretPrefix    = "whsec_"
+	secretBytes     = 32
 )
 
-// setting is one webhook as the shared state has it.
+// setting is a webhook's configuration as stored in the shared state.
 type setting struct {
 	doc.WebhookSetting
-	Secrets []secret        `json:"secrets"` // the newest first
+	Secrets []signingSecret `json:"secrets"` // newest first
 	Made    time.Time       `json:"made"`
 	By      string          `json:"by"`
-	From    record.Position `json:"from"` // end of the log then
-	Again   again           `json:"again"`
+	From    record.Position `json:"from"` // end of the log at creation
+	Again   replayRequest   `json:"again"`
 }
 
-type secret struct {
+// signingSecret is an HMAC key for signing messages.
+type signingSecret struct {
 	Key   []byte    `json:"key"`
-	Until time.Time `json:"until"` // zero: for good
+	Until time.Time `json:"until"` // expiry; zero for none
 }
 
-// again is the last wish that messages be sent again.
-type again struct {
+// replayRequest is the most recent request to resume delivery or, with Since, to resend messages.
+type replayRequest struct {
 	At    time.Time  `json:"at"`
 	Since *time.Time `json:"since,omitempty"`
 }
@@ -52,19 +53,21 @@ func decodeSetting(raw []byte) (setting, error) {
 	return s, err
 }
 
-func newSecret() secret {
+func newSecret() signingSecret {
 	key := make([]byte, secretBytes)
-	_, _ = rand.Read(key) // never fails: see its documentation
-	return secret{Key: key}
+	_, _ = rand.Read(key) // documented never to fail
+	return signingSecret{Key: key}
 }
 
-// shown is a secret as a receiver needs it.
-func (s secret) shown() string { return secretPrefix + base64.StdEncoding.EncodeToString(s.Key) }
+// encoded returns the secret in the whsec_ format that receivers use.
+func (s signingSecret) encoded() string {
+	return secretPrefix + base64.StdEncoding.EncodeToString(s.Key)
+}
 
-var nameForm = regexp.MustCompile(`^[a-z0-9][a-z0-9_-]{0,62}$`)
+var namePattern = regexp.MustCompile(`^[a-z0-9][a-z0-9_-]{0,62}$`)
 
-func validate(in doc.WebhookSetting) error {
-	if !nameForm.MatchString(in.Name) {
+func validateSetting(in doc.WebhookSetting) error {
+	if !namePattern.MatchString(in.Name) {
 		return doc.Errorf(doc.Invalid, "name %q: use lower-case letters, digits, - and _", in.Name)
 	}
 	u, err := url.Parse(in.URL)
@@ -79,12 +82,12 @@ func validate(in doc.WebhookSetting) error {
 			return doc.Errorf(doc.Invalid, "unknown state %q", s)
 		}
 	}
-	return to(in).Check()
+	return dialTarget(in).Check()
 }
 
-// Add makes a webhook and gives its secret, which is shown this once.
+// Add creates a webhook and returns it with its secret, which cannot be retrieved later.
 func (h *Hooks) Add(ctx context.Context, in doc.WebhookSetting, by string) (doc.Webhook, error) {
-	if err := validate(in); err != nil {
+	if err := validateSetting(in); err != nil {
 		return doc.Webhook{}, err
 	}
 	if _, _, there := h.site.State.Get(settingKind, in.Name); there {
@@ -94,14 +97,15 @@ func (h *Hooks) Add(ctx context.Context, in doc.WebhookSetting, by string) (doc.
 	if err != nil {
 		return doc.Webhook{}, err
 	}
-	s := setting{WebhookSetting: in, Secrets: []secret{newSecret()}, Made: time.Now().UTC(), By: by, From: end}
-	if err := h.put(ctx, s, 0); err != nil {
+	s := setting{WebhookSetting: in, Secrets: []signingSecret{newSecret()}, Made: time.Now().UTC(), By: by, From: end}
+	if err := h.putSetting(ctx, s, 0); err != nil {
 		return doc.Webhook{}, err
 	}
-	return doc.Webhook{WebhookSetting: in, Secret: s.Secrets[0].shown()}, nil
+	return doc.Webhook{WebhookSetting: in, Secret: s.Secrets[0].encoded()}, nil
 }
 
-func (h *Hooks) put(ctx context.Context, s setting, version uint64) error {
+// putSetting stores a webhook's configuration if the stored version matches; version 0 creates it.
+func (h *Hooks) putSetting(ctx context.Context, s setting, version uint64) error {
 	raw, err := json.Marshal(s)
 	if err != nil {
 		return fmt.Errorf("keep webhook %s: %w", s.Name, err)
@@ -109,7 +113,8 @@ func (h *Hooks) put(ctx context.Context, s setting, version uint64) error {
 	return h.site.State.Put(ctx, settingKind, s.Name, raw, version)
 }
 
-func (h *Hooks) get(name string) (setting, uint64, error) {
+// getSetting returns a webhook's configuration and its version. Errors: NotFound.
+func (h *Hooks) getSetting(name string) (setting, uint64, error) {
 	raw, version, ok := h.site.State.Get(settingKind, name)
 	if !ok {
 		return setting{}, 0, doc.Errorf(doc.NotFound, "there is no webhook %q: recto webhook ls shows them", name)
@@ -118,52 +123,53 @@ func (h *Hooks) get(name string) (setting, uint64, error) {
 	return s, version, err
 }
 
-// Remove ends a webhook.
+// Remove deletes a webhook and its delivery state.
 func (h *Hooks) Remove(ctx context.Context, name string) error {
-	if _, _, err := h.get(name); err != nil {
+	if _, _, err := h.getSetting(name); err != nil {
 		return err
 	}
-	return errors.Join(h.site.State.Delete(ctx, settingKind, name), h.site.State.Delete(ctx, progressOf, name))
+	return errors.Join(h.site.State.Delete(ctx, settingKind, name), h.site.State.Delete(ctx, progressKind, name))
 }
 
-// Rotate gives a new secret. For a day messages are signed by the old one, too.
+// Rotate generates and returns a new secret. For one day, messages are also signed with the previous secret.
 func (h *Hooks) Rotate(ctx context.Context, name string) (doc.Webhook, error) {
-	s, version, err := h.get(name)
+	s, version, err := h.getSetting(name)
 	if err != nil {
 		return doc.Webhook{}, err
 	}
 	old := s.Secrets[0]
-	old.Until = time.Now().UTC().Add(rotation)
-	s.Secrets = []secret{newSecret(), old}
-	if err := h.put(ctx, s, version); err != nil {
+	old.Until = time.Now().UTC().Add(rotationOverlap)
+	s.Secrets = []signingSecret{newSecret(), old}
+	if err := h.putSetting(ctx, s, version); err != nil {
 		return doc.Webhook{}, err
 	}
-	return doc.Webhook{WebhookSetting: s.WebhookSetting, Secret: s.Secrets[0].shown()}, nil
+	return doc.Webhook{WebhookSetting: s.WebhookSetting, Secret: s.Secrets[0].encoded()}, nil
 }
 
-// Replay has messages sent again, or goes on with one that is switched off.
+// Replay resends the changes made since in.Since. Without in.Since it retries the pending messages and re-enables
+// a disabled webhook.
 func (h *Hooks) Replay(ctx context.Context, name string, in doc.WebhookReplay) error {
-	s, version, err := h.get(name)
+	s, version, err := h.getSetting(name)
 	if err != nil {
 		return err
 	}
-	s.Again = again{At: time.Now().UTC(), Since: in.Since}
-	return h.put(ctx, s, version)
+	s.Again = replayRequest{At: time.Now().UTC(), Since: in.Since}
+	return h.putSetting(ctx, s, version)
 }
 
-// Pause has nothing sent until that ends. What waits then is sent, however old it is.
+// Pause pauses or resumes delivery. On resuming, queued messages are sent however old they are.
 func (h *Hooks) Pause(ctx context.Context, name string, paused bool) error {
-	s, version, err := h.get(name)
+	s, version, err := h.getSetting(name)
 	if err != nil {
 		return err
 	}
 	if s.Paused = paused; !paused {
-		s.Again = again{At: time.Now().UTC()}
+		s.Again = replayRequest{At: time.Now().UTC()}
 	}
-	return h.put(ctx, s, version)
+	return h.putSetting(ctx, s, version)
 }
 
-// List gives all webhooks and how far they are.
+// List returns all webhooks with their delivery status, sorted by name.
 func (h *Hooks) List(ctx context.Context) ([]doc.Webhook, error) {
 	out := []doc.Webhook{}
 	for name, raw := range h.site.State.List(settingKind) {
@@ -172,8 +178,8 @@ func (h *Hooks) List(ctx context.Context) ([]doc.Webhook, error) {
 			out = append(out, doc.Webhook{WebhookSetting: doc.WebhookSetting{Name: name}, Behind: -1, Off: "its setting cannot be read on this member"})
 			continue
 		}
-		p := progressIn(h.site.State, s)
-		w := view(s, p)
+		p := readDeliveryState(h.site.State, s)
+		w := webhookView(s, p)
 		w.Behind = -1
 		if lag, err := h.site.Log.Lag(ctx, p.At); err == nil {
 			w.Behind = int64(lag.Revisions)

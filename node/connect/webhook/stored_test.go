@@ -28,8 +28,8 @@ func TestStoredByEarlierVersions(t *testing.T) {
 	if w.URL != "http://10.0.0.5/recto?token=abc" || len(w.States) != 1 || len(w.Types) != 1 || w.OnlySure || w.Waiting != 1 || w.TakenAt == nil || w.Trouble == "" {
 		t.Errorf("%+v", w)
 	}
-	set, _, err := h.get("erp")
-	if err != nil || set.Secrets[0].shown() != "whsec_"+secret || set.From.Seq != 7 {
+	set, _, err := h.getSetting("erp")
+	if err != nil || set.Secrets[0].encoded() != "whsec_"+secret || set.From.Seq != 7 {
 		t.Errorf("%+v, %v", set, err)
 	}
 	c := h.Now(t.Context())[0]

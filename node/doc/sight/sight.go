@@ -1,7 +1,7 @@
-// Package sight says which documents somebody sees: it is the one place that decides.
+// Package sight implements access scopes, the single place that decides which documents a user may read.
 //
-// What a request asks for is looked up in a context that carries the sight of who asks, and whatever gives out documents
-// passes that context on. The contexts of the API see nothing until it is known who asks, so that a route cannot forget it.
+// A request's context carries the caller's scope, and all code that returns documents passes that context on. API
+// contexts start with an empty scope until the caller is authenticated, so a route cannot forget the check.
 package sight
 
 import (
@@ -10,29 +10,29 @@ import (
 	"strings"
 )
 
-// Sight is what somebody sees: the documents of some types and, whatever their type, those from some sources. The zero
-// value sees everything.
+// Sight is an access scope: the documents of the listed types, plus those of any type from the listed sources. The
+// zero value allows all documents.
 type Sight struct {
 	Types   []string `json:"types,omitempty"`
-	Sources []string `json:"sources,omitempty"` // as records name who delivered: key:4k2m, user:anna, bucket:scans, folder:/srv/in
+	Sources []string `json:"sources,omitempty"` // senders as in records: key:4k2m, user:anna, bucket:scans, folder:/srv/in
 }
 
-// Nobody sees nothing.
+// Nobody is the scope that allows no documents.
 var Nobody = Sight{Types: []string{""}}
 
-// Limited says whether there may be documents that are not seen.
+// Limited reports whether the scope restricts access at all.
 func (s Sight) Limited() bool { return len(s.Types)+len(s.Sources) > 0 }
 
-// Sees says whether a document is seen, by its type and by who delivered it. One that has no type yet, or none that is
-// known, is seen by its source alone.
+// Sees reports whether the scope allows a document with the given type and sender. A document without a known type
+// is matched by its sender only.
 func (s Sight) Sees(kind, sender string) bool {
 	return !s.Limited() || kind != "" && slices.Contains(s.Types, kind) || sender != "" && slices.ContainsFunc(s.Sources, func(from string) bool {
 		rest, ok := strings.CutPrefix(sender, from)
-		return ok && (rest == "" || rest[0] == '/') // a key that several people share names them behind it
+		return ok && (rest == "" || rest[0] == '/') // a shared key appends the person's name after a slash
 	})
 }
 
-// String lists types and sources; * for who sees everything.
+// String returns the scope's types and sources, or "*" if it is unrestricted.
 func (s Sight) String() string {
 	if !s.Limited() {
 		return "*"
@@ -40,12 +40,12 @@ func (s Sight) String() string {
 	return strings.Join(slices.Concat(s.Types, s.Sources), ", ")
 }
 
-// Equal says whether two are the same.
+// Equal reports whether two scopes list the same types and sources in the same order.
 func (s Sight) Equal(o Sight) bool {
 	return slices.Equal(s.Types, o.Types) && slices.Equal(s.Sources, o.Sources)
 }
 
-// Clean gives it sorted, without repetitions and empty entries.
+// Clean returns a copy of the scope with its lists sorted and without duplicate or empty entries.
 func (s Sight) Clean() Sight {
 	clean := func(all []string) []string {
 		var out []string
@@ -60,17 +60,20 @@ func (s Sight) Clean() Sight {
 	return Sight{Types: clean(s.Types), Sources: clean(s.Sources)}
 }
 
-type key struct{}
+type contextKey struct{}
 
-// With gives a context in which documents are seen as s says.
-func With(ctx context.Context, s Sight) context.Context { return context.WithValue(ctx, key{}, s) }
+// With returns a context that carries the access scope s.
+func With(ctx context.Context, s Sight) context.Context {
+	return context.WithValue(ctx, contextKey{}, s)
+}
 
-// Of gives the sight of a context. The node's own work sees everything.
+// Of returns the access scope of a context. A context without one, as in the node's background work, is
+// unrestricted.
 func Of(ctx context.Context) Sight {
-	s, _ := ctx.Value(key{}).(Sight)
+	s, _ := ctx.Value(contextKey{}).(Sight)
 	return s
 }
 
-// Whole is for what the node has to know itself while it works for somebody, such as whether an invoice came before.
-// Nothing that is found with it may be shown.
+// Whole returns a context with an unrestricted scope, for internal lookups during a user's request, such as
+// duplicate detection. The results must not be shown to the user.
 func Whole(ctx context.Context) context.Context { return With(ctx, Sight{}) }

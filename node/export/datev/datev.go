@@ -1,6 +1,6 @@
-// Package datev owns the batches of bookings that DATEV's programs take: EXTF 700, category
-// 21. It books incoming invoices only, and only of vendors that a bookkeeper or the
-// site's list of suppliers gave an account: it guesses none.
+// Package datev writes DATEV booking batches (Buchungsstapel: EXTF 700, category 21). It books only incoming
+// invoices, and only for vendors whose account was set by a bookkeeper or comes from the supplier list. It never
+// guesses an account.
 package datev
 
 import (
@@ -15,47 +15,49 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Documents is the index: it gives the next documents behind after that match q, by ID,
-// and how far it looked; "" at the end.
+// Documents is the document index. Select returns, in ID order, the next documents after the given ID that match
+// q, and the last ID examined, which is "" at the end.
 type Documents interface {
 	Select(ctx context.Context, q doc.Query, after doc.ID, limit int) (found []doc.Record, last doc.ID, err error)
 }
 
 const (
-	most        = 99_999 // bookings of a batch, by the format
-	atOnce      = 200
-	named       = 10 // of what cannot be booked
-	defaultLong = 4  // digits of an account
+	maxBookings   = 99_999 // per batch, a limit of the format
+	pageSize      = 200
+	maxReported   = 10 // skipped invoices named in an error
+	defaultDigits = 4  // length of an account number
 )
 
-// Batch gives the bookings of the invoices that match q, within the financial year.
+// Batch returns the DATEV file with the bookings of the invoices that match q within the financial year. It fails
+// if an invoice cannot be booked, unless set.Skip is set.
 func Batch(ctx context.Context, docs Documents, q doc.Query, set doc.Datev) ([]byte, error) {
-	b, err := run(ctx, docs, q, set)
+	b, err := buildBatch(ctx, docs, q, set)
 	if err != nil {
 		return nil, err
 	}
-	if len(b.left) > 0 && !set.Skip {
+	if len(b.skipped) > 0 && !set.Skip {
 		var what []string
-		for _, l := range b.left {
+		for _, l := range b.skipped {
 			what = append(what, l.String())
 		}
 		slices.Sort(what)
 		what = slices.Compact(what)
-		return nil, doc.Errorf(doc.Invalid, "%d cannot be booked: %s. Add what is missing, or leave them out with \"skip\": true", len(b.left), strings.Join(what[:min(named, len(what))], "; "))
+		return nil, doc.Errorf(doc.Invalid, "%d cannot be booked: %s. Add what is missing, or leave them out with \"skip\": true", len(b.skipped), strings.Join(what[:min(maxReported, len(what))], "; "))
 	}
 	return b.out.Bytes(), nil
 }
 
-// Look says how many bookings a batch would have, and what would be left out.
-func Look(ctx context.Context, docs Documents, q doc.Query, set doc.Datev) (bookings int, left []Left, err error) {
-	b, err := run(ctx, docs, q, set)
+// Preview returns the number of bookings that a batch would contain and the invoices that would be skipped.
+func Preview(ctx context.Context, docs Documents, q doc.Query, set doc.Datev) (bookings int, left []Skipped, err error) {
+	b, err := buildBatch(ctx, docs, q, set)
 	if err != nil {
 		return 0, nil, err
 	}
-	return b.rows, b.left, nil
+	return b.rows, b.skipped, nil
 }
 
-func run(ctx context.Context, docs Documents, q doc.Query, set doc.Datev) (*batch, error) {
+// buildBatch books all invoices that match q and collects those that cannot be booked.
+func buildBatch(ctx context.Context, docs Documents, q doc.Query, set doc.Datev) (*batch, error) {
 	b := &batch{set: set}
 	if err := b.prepare(&q); err != nil {
 		return nil, err
@@ -64,20 +66,20 @@ func run(ctx context.Context, docs Documents, q doc.Query, set doc.Datev) (*batc
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
 		}
-		found, last, err := docs.Select(ctx, q, after, atOnce)
+		found, last, err := docs.Select(ctx, q, after, pageSize)
 		if err != nil {
 			return nil, err
 		}
 		for _, r := range found {
-			rows, why := b.book(r)
+			rows, why := b.bookingsFor(r)
 			if why != nil {
-				b.left = append(b.left, *why)
+				b.skipped = append(b.skipped, *why)
 			}
-			if b.rows += len(rows); b.rows > most {
-				return nil, doc.Errorf(doc.TooLarge, "a batch has %d bookings at most: ask for a shorter time with issued_from and issued_to", most)
+			if b.rows += len(rows); b.rows > maxBookings {
+				return nil, doc.Errorf(doc.TooLarge, "a batch has %d bookings at most: ask for a shorter time with issued_from and issued_to", maxBookings)
 			}
 			for _, row := range rows {
-				b.write(row)
+				b.writeBooking(row)
 			}
 		}
 		after = last
@@ -85,29 +87,29 @@ func run(ctx context.Context, docs Documents, q doc.Query, set doc.Datev) (*batc
 	return b, nil
 }
 
-// Reason is why an invoice is not booked.
+// Reason is the reason why an invoice cannot be booked.
 type Reason string
 
 // The reasons.
 const (
-	Doubled   Reason = "doubled"  // it may be the same as another
-	NoAccount Reason = "account"  // of its vendor
-	NoExpense Reason = "expense"  // account to book against
-	NoAmount  Reason = "amount"   // gross
-	NoRate    Reason = "currency" // it is in another currency
+	SuspectedDuplicate Reason = "doubled"  // undecided duplicate
+	NoAccount          Reason = "account"  // no vendor account
+	NoExpense          Reason = "expense"  // no expense account
+	NoAmount           Reason = "amount"   // no gross amount
+	NoRate             Reason = "currency" // not in euros
 )
 
-// Left is an invoice that is not booked.
-type Left struct {
+// Skipped is an invoice that cannot be booked, with the reason.
+type Skipped struct {
 	Document      doc.ID
 	Why           Reason
 	Vendor, TaxID string
 	Currency      string
 }
 
-func (l Left) String() string {
+func (l Skipped) String() string {
 	switch l.Why {
-	case Doubled:
+	case SuspectedDuplicate:
 		return "perhaps the same invoice as another: answer the question on " + string(l.Document)
 	case NoAccount:
 		return "no account for " + l.Vendor
@@ -119,21 +121,23 @@ func (l Left) String() string {
 	return "no gross amount on " + string(l.Document)
 }
 
+// batch is a DATEV file being built, with its settings, row count and skipped invoices.
 type batch struct {
-	set  doc.Datev
-	out  bytes.Buffer
-	rows int
-	left []Left
+	set     doc.Datev
+	out     bytes.Buffer
+	rows    int
+	skipped []Skipped
 }
 
-// prepare checks what the bookkeeper said, keeps q within the year, and writes the head.
+// prepare validates the settings and applies their defaults, restricts q to the invoices of the financial year,
+// and writes the file header.
 func (b *batch) prepare(q *doc.Query) error {
 	year, err := time.Parse(time.DateOnly, b.set.Year)
 	if err != nil || b.set.Consultant < 1 || b.set.Client < 1 {
 		return doc.Errorf(doc.Invalid, "say consultant, client and year (its first day, as 2026-01-01)")
 	}
 	if b.set.Digits == 0 {
-		b.set.Digits = defaultLong
+		b.set.Digits = defaultDigits
 	}
 	accounts := []string{b.set.Expense}
 	for _, v := range b.set.Vendors {
@@ -159,14 +163,14 @@ func (b *batch) prepare(q *doc.Query) error {
 		q.IssuedTo = end
 	}
 	compact := func(day string) string { return strings.ReplaceAll(day, "-", "") }
-	// The time that it was made is the last day asked for: the same request, the same file.
+	// Use the last requested date as the creation time, so that the same request yields the same file.
 	fmt.Fprintf(&b.out, `"EXTF";700;21;"Buchungsstapel";13;%s000000000;;"RE";"";"";%d;%d;%s;%d;%s;%s;"Recto";"";1;0;0;"EUR";;"";;;"";;;"";""`+"\r\n",
 		compact(q.IssuedTo), b.set.Consultant, b.set.Client, compact(b.set.Year), b.set.Digits, compact(q.IssuedFrom), compact(q.IssuedTo))
-	b.out.WriteString(strings.Join(columns(), ";") + "\r\n")
+	b.out.WriteString(strings.Join(columnNames(), ";") + "\r\n")
 	return nil
 }
 
-// booking is one row: so much, owed to an account, for another one.
+// booking is one row of a batch: an amount credited to a vendor account and debited to an expense account.
 type booking struct {
 	cents                             int64
 	account, expense, key, day        string
@@ -175,23 +179,23 @@ type booking struct {
 	document                          doc.ID
 }
 
-// book gives the bookings of an invoice, one a tax rate, or says why there is none.
-func (b *batch) book(r doc.Record) ([]booking, *Left) {
+// bookingsFor returns an invoice's bookings, one per tax rate, or the reason why it cannot be booked.
+func (b *batch) bookingsFor(r doc.Record) ([]booking, *Skipped) {
 	f := r.Result.Facts()
-	left := func(why Reason) ([]booking, *Left) {
-		return nil, &Left{Document: r.ID, Why: why, Vendor: f.Vendor, TaxID: f.TaxID, Currency: f.Currency}
+	left := func(why Reason) ([]booking, *Skipped) {
+		return nil, &Skipped{Document: r.ID, Why: why, Vendor: f.Vendor, TaxID: f.TaxID, Currency: f.Currency}
 	}
 	i := slices.IndexFunc(b.set.Vendors, func(v doc.DatevVendor) bool {
 		return v.TaxID != "" && strings.EqualFold(v.TaxID, f.TaxID) || v.Name != "" && strings.EqualFold(v.Name, f.Vendor)
 	})
-	v := doc.DatevVendor{Account: account(f.Supplier)}
+	v := doc.DatevVendor{Account: accountFromSupplierNumber(f.Supplier)}
 	if i >= 0 {
 		v = b.set.Vendors[i]
 	}
 	gross, ok := doc.Cents(f.Gross)
 	switch {
 	case r.Doubled():
-		return left(Doubled)
+		return left(SuspectedDuplicate)
 	case v.Account == "":
 		return left(NoAccount)
 	case !ok:
@@ -215,39 +219,42 @@ func (b *batch) book(r doc.Record) ([]booking, *Left) {
 	}
 	var out []booking
 	var sum int64
-	for _, part := range byRate(r.Result) {
+	for _, part := range totalsByRate(r.Result) {
 		row.cents, row.key = sign*part.cents, b.set.Keys[part.rate]
 		sum += part.cents
 		out = append(out, row)
 	}
-	if sum != gross { // the table was not read whole
-		row.cents, row.key = sign*gross, b.set.Keys[onlyRate(f)]
+	if sum != gross { // the tax table is incomplete
+		row.cents, row.key = sign*gross, b.set.Keys[impliedTaxRate(f)]
 		out = []booking{row}
 	}
 	return out, nil
 }
 
-// account gives the number of a supplier in the site's list where it is an account: for DATEV's lists it is.
-func account(number string) string {
+// accountFromSupplierNumber returns a supplier number if it has the form of an account (5 to 9 digits), as in
+// lists from DATEV, and "" otherwise.
+func accountFromSupplierNumber(number string) string {
 	if len(number) < 5 || len(number) > 9 || strings.Trim(number, "0123456789") != "" {
 		return ""
 	}
 	return number
 }
 
-type part struct {
+// rateTotal is the gross amount of an invoice at one tax rate.
+type rateTotal struct {
 	rate  string
-	cents int64 // with tax
+	cents int64 // including tax
 }
 
-func byRate(r *doc.Result) []part {
-	var out []part
+// totalsByRate returns the non-zero gross amount of each row in an invoice's tax table.
+func totalsByRate(r *doc.Result) []rateTotal {
+	var out []rateTotal
 	table := r.Field("taxes")
 	if table == nil {
 		return nil
 	}
 	for _, row := range table.Rows {
-		var p part
+		var p rateTotal
 		for _, c := range row {
 			switch c.Name {
 			case "rate":
@@ -267,8 +274,9 @@ func byRate(r *doc.Result) []part {
 	return out
 }
 
-// onlyRate is the whole percentage that net and tax make.
-func onlyRate(f doc.Facts) string {
+// impliedTaxRate returns the whole percentage that matches the net and tax amounts within two cents, or "" if
+// there is none.
+func impliedTaxRate(f doc.Facts) string {
 	net, ok := doc.Cents(f.Net)
 	tax, ok2 := doc.Cents(f.Tax)
 	if !ok || !ok2 || net == 0 {

@@ -106,7 +106,7 @@ func TestSettings(t *testing.T) {
 	for range 2 { // saying it again changes nothing
 		if err := s.Change(t.Context(), func(set *doc.Datev) {
 			set.Consultant, set.Client, set.Year, set.Expense, set.Keys = 1001, 1, "2025-07-01", "3400", map[string]string{}
-			Give(set, doc.DatevVendor{Name: "Apex", Account: "70002"})
+			SetVendor(set, doc.DatevVendor{Name: "Apex", Account: "70002"})
 		}); err != nil {
 			t.Fatal(err)
 		}
@@ -117,7 +117,7 @@ func TestSettings(t *testing.T) {
 	}
 	for month, want := range map[string]string{"2026-06": "2025-07-01", "2026-07": "2026-07-01", "2027-01": "2026-07-01"} {
 		day, err := time.Parse("2006-01", month)
-		if got := In(set, day); err != nil || got.Year != want {
+		if got := ForFinancialYear(set, day); err != nil || got.Year != want {
 			t.Errorf("%s is in the year from %s, want %s", month, got.Year, want)
 		}
 	}
@@ -125,7 +125,7 @@ func TestSettings(t *testing.T) {
 		invoice("Apex", "7", "2025-11-01", "100.00", "19.00", "119.00"), invoice("Birch", "8", "2025-11-02", "100.00", "19.00", "119.00"),
 		invoice("Apex", "9", "2025-11-03", "1.00", "0.19", ""),
 	}
-	n, left, err := Look(t.Context(), docs, doc.Query{}, set)
+	n, left, err := Preview(t.Context(), docs, doc.Query{}, set)
 	if err != nil || n != 1 || len(left) != 2 || left[0].Why != NoAccount || left[0].Vendor != "Birch" || left[1].Why != NoAmount {
 		t.Errorf("%d, %+v, %v", n, left, err)
 	}

@@ -9,8 +9,8 @@ import (
 	"unicode/utf8"
 )
 
-// columns gives the 125 names of the format's version 13, in their order.
-func columns() []string {
+// columnNames returns the 125 column names of format version 13, in order and encoded as Windows-1252.
+func columnNames() []string {
 	out := []string{"Umsatz (ohne Soll/Haben-Kz)", "Soll/Haben-Kennzeichen", "WKZ Umsatz", "Kurs", "Basis-Umsatz", "WKZ Basis-Umsatz", "Konto", "Gegenkonto (ohne BU-Schlüssel)", "BU-Schlüssel",
 		"Belegdatum", "Belegfeld 1", "Belegfeld 2", "Skonto", "Buchungstext", "Postensperre", "Diverse Adressnummer", "Geschäftspartnerbank", "Sachverhalt", "Zinssperre", "Beleglink"}
 	for i := range 8 {
@@ -27,12 +27,12 @@ func columns() []string {
 		"Festschreibung", "Leistungsdatum", "Datum Zuord. Steuerperiode", "Fälligkeit", "Generalumkehr (GU)", "Steuersatz", "Land", "Abrechnungsreferenz", "BVV-Position", "EU-Land u. UStID (Ursprung)",
 		"EU-Steuersatz (Ursprung)", "Abw. Skontokonto")
 	for i, name := range out {
-		out[i] = windows1252(name)
+		out[i] = toWindows1252(name)
 	}
 	return out
 }
 
-// Places of the columns that are filled, 0 for the first.
+// Zero-based indexes of the columns that are filled in.
 const (
 	colAmount, colSide, colCurrency = 0, 1, 2
 	colAccount, colAgainst, colKey  = 6, 7, 8
@@ -43,24 +43,26 @@ const (
 	columnCount                     = 125
 )
 
-func (b *batch) write(r booking) {
-	side, cents := "H", r.cents // the vendor is owed it
+// writeBooking appends a booking to the file as one row.
+func (b *batch) writeBooking(r booking) {
+	side, cents := "H", r.cents // credit: owed to the vendor
 	if cents < 0 {
 		side, cents = "S", -cents
 	}
 	row := make([]string, columnCount)
 	row[colAmount], row[colSide], row[colCurrency] = fmt.Sprintf("%d,%02d", cents/100, cents%100), quoted(side, 1), quoted("EUR", 3)
 	row[colAccount], row[colAgainst], row[colKey] = r.account, r.expense, quoted(r.key, 4)
-	row[colDay], row[colNumber], row[colText] = date(r.day, "0201"), quoted(reference(r.number), 36), quoted(r.vendor, 60)
+	row[colDay], row[colNumber], row[colText] = formatDate(r.day, "0201"), quoted(sanitiseReference(r.number), 36), quoted(r.vendor, 60)
 	row[colInfo], row[colContent] = quoted("Recto", 20), quoted(string(r.document), 210)
-	row[colLocked], row[colDue] = "0", date(r.due, "02012006")
-	if b.set.Delivered { // DATEV takes neither without the other
-		row[colDelivered], row[colPeriod] = date(r.delivered, "02012006"), date(r.delivered, "02012006")
+	row[colLocked], row[colDue] = "0", formatDate(r.due, "02012006")
+	if b.set.Delivered { // DATEV requires both or neither
+		row[colDelivered], row[colPeriod] = formatDate(r.delivered, "02012006"), formatDate(r.delivered, "02012006")
 	}
 	b.out.WriteString(strings.Join(row, ";") + "\r\n")
 }
 
-func date(day, layout string) string {
+// formatDate converts a YYYY-MM-DD date to layout. It returns "" for an invalid date.
+func formatDate(day, layout string) string {
 	t, err := time.Parse(time.DateOnly, day)
 	if err != nil {
 		return ""
@@ -68,9 +70,9 @@ func date(day, layout string) string {
 	return t.Format(layout)
 }
 
-// reference returns an invoice number with the characters that DATEV allows in Belegfeld 1. The apostrophe is not
-// among them, so leading formula characters are dropped instead of escaped.
-func reference(s string) string {
+// sanitiseReference returns an invoice number with only the characters that DATEV allows in Belegfeld 1. The
+// apostrophe is not among them, so leading formula characters are dropped instead of escaped.
+func sanitiseReference(s string) string {
 	allowed := strings.Map(func(r rune) rune {
 		if r < 128 && (r >= '0' && r <= '9' || r >= 'A' && r <= 'Z' || r >= 'a' && r <= 'z' || strings.ContainsRune("$&%*+-/", r)) {
 			return r
@@ -93,18 +95,17 @@ func quoted(s string, most int) string {
 	if r := []rune(s); len(r) > most {
 		s = string(r[:most])
 	}
-	return `"` + strings.ReplaceAll(windows1252(s), `"`, `""`) + `"`
+	return `"` + strings.ReplaceAll(toWindows1252(s), `"`, `""`) + `"`
 }
 
-// extra are the characters that Windows-1252 has beside those of ISO 8859-1, from 0x80 on.
-var extra = []rune("€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ")
+// windows1252High holds the characters at 0x80 to 0x9F in Windows-1252, where it differs from ISO 8859-1.
+var windows1252High = []rune("€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ")
 
-// windows1252 gives a text in the encoding that the format asks for; ? stands for what it
-// does not have.
-func windows1252(s string) string {
+// toWindows1252 encodes s as Windows-1252, as the format requires. Unsupported characters become "?".
+func toWindows1252(s string) string {
 	out := make([]byte, 0, len(s))
 	for _, r := range s {
-		switch i := slices.Index(extra, r); {
+		switch i := slices.Index(windows1252High, r); {
 		case r < 0x80 || r >= 0xA0 && r <= 0xFF:
 			out = append(out, byte(r))
 		case i >= 0 && r != utf8.RuneError:

@@ -11,28 +11,30 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// State is what all members agree on.
+// State is the cluster's replicated key-value state.
 type State interface {
 	Get(kind, key string) (value []byte, version uint64, ok bool)
 	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
 }
 
-// stateKind and stateKey are how the settings are stored.
+// The kind and key under which the settings are stored.
 const (
 	stateKind = "datev"
 	stateKey  = "settings"
 )
 
-// Settings are what a bookkeeper said in the browser. Year holds the first day of any financial year.
+// Settings stores the DATEV settings that a bookkeeper entered in the web UI. The stored Year is the first day of
+// any one financial year.
 type Settings struct{ State State }
 
-// Load gives them; the zero value as long as nobody said anything.
+// Load returns the stored settings, or the zero value if there are none.
 func (s Settings) Load() (doc.Datev, error) {
-	set, _, err := s.load()
+	set, _, err := s.loadWithVersion()
 	return set, err
 }
 
-func (s Settings) load() (set doc.Datev, version uint64, err error) {
+// loadWithVersion returns the stored settings and their version.
+func (s Settings) loadWithVersion() (set doc.Datev, version uint64, err error) {
 	raw, version, ok := s.State.Get(stateKind, stateKey)
 	if ok {
 		if err := json.Unmarshal(raw, &set); err != nil {
@@ -42,9 +44,10 @@ func (s Settings) load() (set doc.Datev, version uint64, err error) {
 	return set, version, nil
 }
 
-// Change stores what change makes of them. Errors: Invalid, Conflict (somebody was faster), Unavailable.
+// Change applies change to the settings, validates the result and stores it. Errors: Invalid, Conflict (concurrent
+// update), Unavailable.
 func (s Settings) Change(ctx context.Context, change func(set *doc.Datev)) error {
-	set, version, err := s.load()
+	set, version, err := s.loadWithVersion()
 	if err != nil {
 		return err
 	}
@@ -60,8 +63,8 @@ func (s Settings) Change(ctx context.Context, change func(set *doc.Datev)) error
 	return s.State.Put(ctx, stateKind, stateKey, raw, version)
 }
 
-// Give gives a vendor its accounts, in place of those that it had.
-func Give(set *doc.Datev, v doc.DatevVendor) {
+// SetVendor replaces a vendor's accounts in set. An empty Account removes the vendor.
+func SetVendor(set *doc.Datev, v doc.DatevVendor) {
 	set.Vendors = slices.DeleteFunc(set.Vendors, func(old doc.DatevVendor) bool {
 		return v.TaxID != "" && strings.EqualFold(old.TaxID, v.TaxID) || v.TaxID == "" && strings.EqualFold(old.Name, v.Name)
 	})
@@ -70,8 +73,8 @@ func Give(set *doc.Datev, v doc.DatevVendor) {
 	}
 }
 
-// In gives the settings for the financial year in which a day lies.
-func In(set doc.Datev, day time.Time) doc.Datev {
+// ForFinancialYear returns a copy of set whose Year is the start of the financial year that contains day.
+func ForFinancialYear(set doc.Datev, day time.Time) doc.Datev {
 	begin, err := time.Parse(time.DateOnly, set.Year)
 	if err != nil {
 		return set

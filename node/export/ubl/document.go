@@ -6,43 +6,49 @@ import (
 	"strings"
 )
 
-// node is an element; one without text and children is left out.
-type node struct {
+// xmlElement is an XML element under construction. An element without any text in its subtree is omitted from the
+// output.
+type xmlElement struct {
 	name, text string
 	attrs      [][2]string
-	children   []node
+	children   []xmlElement
 }
 
-func leaf(name, text string, attrs ...[2]string) node {
-	return node{name: name, text: text, attrs: attrs}
+func textElement(name, text string, attrs ...[2]string) xmlElement {
+	return xmlElement{name: name, text: text, attrs: attrs}
 }
 
-func group(name string, children ...node) node { return node{name: name, children: children} }
+func parentElement(name string, children ...xmlElement) xmlElement {
+	return xmlElement{name: name, children: children}
+}
 
-func (n node) empty() bool {
+// isEmpty reports whether neither the element nor any descendant has text.
+func (n xmlElement) isEmpty() bool {
 	for _, c := range n.children {
-		if !c.empty() {
+		if !c.isEmpty() {
 			return false
 		}
 	}
 	return n.text == ""
 }
 
-func (n node) bytes() []byte {
+// marshal returns the element as an indented XML document.
+func (n xmlElement) marshal() []byte {
 	var out bytes.Buffer
 	out.WriteString(xml.Header)
 	n.write(&out, "")
 	return out.Bytes()
 }
 
-func (n node) write(out *bytes.Buffer, indent string) {
-	if n.empty() {
+// write appends the element and its non-empty descendants to out as indented XML.
+func (n xmlElement) write(out *bytes.Buffer, indent string) {
+	if n.isEmpty() {
 		return
 	}
 	out.WriteString(indent + "<" + n.name)
 	for _, a := range n.attrs {
 		out.WriteString(" " + a[0] + `="`)
-		_ = xml.EscapeText(out, []byte(a[1])) // a buffer takes all
+		_ = xml.EscapeText(out, []byte(a[1])) // writing to a buffer cannot fail
 		out.WriteString(`"`)
 	}
 	out.WriteString(">")
@@ -57,25 +63,26 @@ func (n node) write(out *bytes.Buffer, indent string) {
 	out.WriteString("</" + n.name + ">\n")
 }
 
-func (b *bill) amount(name string, cents int64) node {
-	return leaf(name, money(cents), [2]string{"currencyID", b.currency})
+// amountElement returns an element with an amount in the invoice's currency.
+func (b *invoiceBuilder) amountElement(name string, cents int64) xmlElement {
+	return textElement(name, formatCents(cents), [2]string{"currencyID", b.currency})
 }
 
-// some is amount, and nothing for none.
-func (b *bill) some(name string, cents int64) node {
+// optionalAmount is like amountElement but returns an empty element for zero.
+func (b *invoiceBuilder) optionalAmount(name string, cents int64) xmlElement {
 	if cents == 0 {
-		return node{}
+		return xmlElement{}
 	}
-	return b.amount(name, cents)
+	return b.amountElement(name, cents)
 }
 
-const oasis = "urn:oasis:names:specification:ubl:schema:xsd:"
+const ublNamespacePrefix = "urn:oasis:names:specification:ubl:schema:xsd:"
 
-// document makes the whole, in the order that the schema asks for.
-func (b *bill) document() node {
-	kind, due, code := "Invoice", b.get("due_date"), leaf("cbc:InvoiceTypeCode", b.typeCode())
+// rootElement returns the complete UBL Invoice or CreditNote, with its elements in schema order.
+func (b *invoiceBuilder) rootElement() xmlElement {
+	kind, due, code := "Invoice", b.fieldValue("due_date"), textElement("cbc:InvoiceTypeCode", b.typeCode())
 	if b.facts.Credit {
-		kind, code = "CreditNote", leaf("cbc:CreditNoteTypeCode", b.typeCode())
+		kind, code = "CreditNote", textElement("cbc:CreditNoteTypeCode", b.typeCode())
 	}
 	note, terms := "", ""
 	if b.summed {
@@ -84,74 +91,81 @@ func (b *bill) document() node {
 	if due == "" && b.sums.due > 0 {
 		terms = "No due date was found on the invoice."
 	}
-	root := group(kind,
-		leaf("cbc:CustomizationID", "urn:cen.eu:en16931:2017"),
-		leaf("cbc:ID", b.get("invoice_number")), leaf("cbc:IssueDate", b.get("invoice_date")))
+	root := parentElement(kind,
+		textElement("cbc:CustomizationID", "urn:cen.eu:en16931:2017"),
+		textElement("cbc:ID", b.fieldValue("invoice_number")), textElement("cbc:IssueDate", b.fieldValue("invoice_date")))
 	if !b.facts.Credit {
-		root.children = append(root.children, leaf("cbc:DueDate", due))
+		root.children = append(root.children, textElement("cbc:DueDate", due))
 	}
-	root.children = append(root.children, code, leaf("cbc:Note", note), leaf("cbc:DocumentCurrencyCode", b.currency),
-		leaf("cbc:BuyerReference", b.get("buyer_reference")), group("cac:OrderReference", leaf("cbc:ID", b.get("order_reference"))),
-		group("cac:AccountingSupplierParty", b.party("seller", b.seller)), group("cac:AccountingCustomerParty", b.party("buyer", b.buyer)),
-		b.delivery(), b.payment(due), group("cac:PaymentTerms", leaf("cbc:Note", terms)))
-	root.children = append(root.children, b.changes()...)
-	root.children = append(root.children, b.taxTotal(), b.totals())
+	root.children = append(root.children, code, textElement("cbc:Note", note), textElement("cbc:DocumentCurrencyCode", b.currency),
+		textElement("cbc:BuyerReference", b.fieldValue("buyer_reference")), parentElement("cac:OrderReference", textElement("cbc:ID", b.fieldValue("order_reference"))),
+		parentElement("cac:AccountingSupplierParty", b.partyElement("seller", b.seller)), parentElement("cac:AccountingCustomerParty", b.partyElement("buyer", b.buyer)),
+		b.deliveryElement(), b.paymentMeansElement(due), parentElement("cac:PaymentTerms", textElement("cbc:Note", terms)))
+	root.children = append(root.children, b.allowanceChargeElements()...)
+	root.children = append(root.children, b.taxTotalElement(), b.monetaryTotalElement())
 	for _, l := range b.lines {
-		root.children = append(root.children, b.line(kind, l))
+		root.children = append(root.children, b.lineElement(kind, l))
 	}
-	root.attrs = [][2]string{{"xmlns", oasis + kind + "-2"}, {"xmlns:cac", oasis + "CommonAggregateComponents-2"}, {"xmlns:cbc", oasis + "CommonBasicComponents-2"}}
+	root.attrs = [][2]string{{"xmlns", ublNamespacePrefix + kind + "-2"}, {"xmlns:cac", ublNamespacePrefix + "CommonAggregateComponents-2"}, {"xmlns:cbc", ublNamespacePrefix + "CommonBasicComponents-2"}}
 	return root
 }
 
-func scheme(id string) node { return group("cac:TaxScheme", leaf("cbc:ID", id)) }
+func taxSchemeElement(id string) xmlElement {
+	return parentElement("cac:TaxScheme", textElement("cbc:ID", id))
+}
 
-func (b *bill) party(who, country string) node {
-	vat, taxNo, id := b.get(who+"_vat_id"), "", ""
-	if b.taxes[0].category == "O" { // no VAT number may stand beside it
+// partyElement returns the cac:Party element for who, which is "seller" or "buyer".
+func (b *invoiceBuilder) partyElement(who, country string) xmlElement {
+	vat, taxNo, id := b.fieldValue(who+"_vat_id"), "", ""
+	if b.taxes[0].category == "O" { // category O forbids a VAT number
 		vat = ""
 	}
 	if who == "seller" {
-		taxNo = b.get("seller_tax_no")
-		if vat == "" { // the standard asks for some identifier: without another one the name is it
+		taxNo = b.fieldValue("seller_tax_no")
+		if vat == "" { // the standard requires an identifier: fall back to the name
 			if id = taxNo; id == "" {
-				id = strings.ToLower(b.get("seller_name"))
+				id = strings.ToLower(b.fieldValue("seller_name"))
 			}
 		}
 	}
-	if vat != "" && strings.Trim(vat[:min(2, len(vat))], "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != "" { // on paper the country often is left out
+	if vat != "" && strings.Trim(vat[:min(2, len(vat))], "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != "" { // printed VAT numbers often lack the country prefix
 		vat = country + vat
 	}
-	out := group("cac:Party", group("cac:PartyIdentification", leaf("cbc:ID", id)),
-		group("cac:PostalAddress", leaf("cbc:StreetName", b.get(who+"_street")), leaf("cbc:CityName", b.get(who+"_city")), leaf("cbc:PostalZone", b.get(who+"_postcode")),
-			group("cac:Country", leaf("cbc:IdentificationCode", country))))
+	out := parentElement("cac:Party", parentElement("cac:PartyIdentification", textElement("cbc:ID", id)),
+		parentElement("cac:PostalAddress", textElement("cbc:StreetName", b.fieldValue(who+"_street")), textElement("cbc:CityName", b.fieldValue(who+"_city")), textElement("cbc:PostalZone", b.fieldValue(who+"_postcode")),
+			parentElement("cac:Country", textElement("cbc:IdentificationCode", country))))
 	if vat != "" {
-		out.children = append(out.children, group("cac:PartyTaxScheme", leaf("cbc:CompanyID", vat), scheme("VAT")))
+		out.children = append(out.children, parentElement("cac:PartyTaxScheme", textElement("cbc:CompanyID", vat), taxSchemeElement("VAT")))
 	}
 	if taxNo != "" && b.taxes[0].category != "O" {
-		out.children = append(out.children, group("cac:PartyTaxScheme", leaf("cbc:CompanyID", taxNo), scheme("FC")))
+		out.children = append(out.children, parentElement("cac:PartyTaxScheme", textElement("cbc:CompanyID", taxNo), taxSchemeElement("FC")))
 	}
-	out.children = append(out.children, group("cac:PartyLegalEntity", leaf("cbc:RegistrationName", b.get(who+"_name"))))
+	out.children = append(out.children, parentElement("cac:PartyLegalEntity", textElement("cbc:RegistrationName", b.fieldValue(who+"_name"))))
 	return out
 }
 
-func (b *bill) delivery() node {
-	date, country := b.get("delivery_date"), ""
+// deliveryElement returns the cac:Delivery element with the delivery date and, for an intra-community supply, the
+// country.
+func (b *invoiceBuilder) deliveryElement() xmlElement {
+	date, country := b.fieldValue("delivery_date"), ""
 	for _, g := range b.taxes {
-		if g.category == "K" { // has to say where and when
+		if g.category == "K" { // intra-community supply requires country and date
 			country = b.buyer
 			if date == "" {
-				date = b.get("invoice_date")
+				date = b.fieldValue("invoice_date")
 			}
 		}
 	}
-	return group("cac:Delivery", leaf("cbc:ActualDeliveryDate", date),
-		group("cac:DeliveryLocation", group("cac:Address", group("cac:Country", leaf("cbc:IdentificationCode", country)))))
+	return parentElement("cac:Delivery", textElement("cbc:ActualDeliveryDate", date),
+		parentElement("cac:DeliveryLocation", parentElement("cac:Address", parentElement("cac:Country", textElement("cbc:IdentificationCode", country)))))
 }
 
-func (b *bill) payment(due string) node {
-	iban := b.get("iban")
+// paymentMeansElement returns the cac:PaymentMeans element for a credit transfer, or an empty element if there is
+// no IBAN. due is included only for credit notes.
+func (b *invoiceBuilder) paymentMeansElement(due string) xmlElement {
+	iban := b.fieldValue("iban")
 	if iban == "" {
-		return node{}
+		return xmlElement{}
 	}
 	code := "30" // credit transfer
 	if b.currency == "EUR" {
@@ -160,59 +174,63 @@ func (b *bill) payment(due string) node {
 	if !b.facts.Credit {
 		due = ""
 	}
-	return group("cac:PaymentMeans", leaf("cbc:PaymentMeansCode", code), leaf("cbc:PaymentDueDate", due), leaf("cbc:PaymentID", b.get("payment_reference")),
-		group("cac:PayeeFinancialAccount", leaf("cbc:ID", iban), group("cac:FinancialInstitutionBranch", leaf("cbc:ID", b.get("bic")))))
+	return parentElement("cac:PaymentMeans", textElement("cbc:PaymentMeansCode", code), textElement("cbc:PaymentDueDate", due), textElement("cbc:PaymentID", b.fieldValue("payment_reference")),
+		parentElement("cac:PayeeFinancialAccount", textElement("cbc:ID", iban), parentElement("cac:FinancialInstitutionBranch", textElement("cbc:ID", b.fieldValue("bic")))))
 }
 
-func (b *bill) taxCategory(name string, g taxGroup, why bool) node {
-	out := group(name, leaf("cbc:ID", g.category))
+// taxCategoryElement returns an element with the category and rate of g and, if why is set, the exemption reason.
+func (b *invoiceBuilder) taxCategoryElement(name string, g taxGroup, why bool) xmlElement {
+	out := parentElement(name, textElement("cbc:ID", g.category))
 	if g.category != "O" {
-		out.children = append(out.children, leaf("cbc:Percent", g.rate))
+		out.children = append(out.children, textElement("cbc:Percent", g.rate))
 	}
 	if why {
-		out.children = append(out.children, leaf("cbc:TaxExemptionReasonCode", reasons[g.category][0]), leaf("cbc:TaxExemptionReason", reasons[g.category][1]))
+		out.children = append(out.children, textElement("cbc:TaxExemptionReasonCode", exemptionReasons[g.category][0]), textElement("cbc:TaxExemptionReason", exemptionReasons[g.category][1]))
 	}
-	out.children = append(out.children, scheme("VAT"))
+	out.children = append(out.children, taxSchemeElement("VAT"))
 	return out
 }
 
-// changes are what was taken off the whole or put on it.
-func (b *bill) changes() []node {
-	var out []node
+// allowanceChargeElements returns the document-level discount and charges.
+func (b *invoiceBuilder) allowanceChargeElements() []xmlElement {
+	var out []xmlElement
 	for _, c := range []struct {
 		charge, reason string
 		cents          int64
 	}{{"false", "Discount", b.allowance}, {"true", "Charges", b.charge}} {
 		if c.cents != 0 {
-			out = append(out, group("cac:AllowanceCharge", leaf("cbc:ChargeIndicator", c.charge), leaf("cbc:AllowanceChargeReason", c.reason),
-				b.amount("cbc:Amount", c.cents), b.taxCategory("cac:TaxCategory", b.taxes[0], false)))
+			out = append(out, parentElement("cac:AllowanceCharge", textElement("cbc:ChargeIndicator", c.charge), textElement("cbc:AllowanceChargeReason", c.reason),
+				b.amountElement("cbc:Amount", c.cents), b.taxCategoryElement("cac:TaxCategory", b.taxes[0], false)))
 		}
 	}
 	return out
 }
 
-func (b *bill) taxTotal() node {
-	out := group("cac:TaxTotal", b.amount("cbc:TaxAmount", b.sums.tax))
+// taxTotalElement returns the cac:TaxTotal element with one subtotal per tax group.
+func (b *invoiceBuilder) taxTotalElement() xmlElement {
+	out := parentElement("cac:TaxTotal", b.amountElement("cbc:TaxAmount", b.sums.tax))
 	for _, g := range b.taxes {
-		out.children = append(out.children, group("cac:TaxSubtotal", b.amount("cbc:TaxableAmount", g.basis), b.amount("cbc:TaxAmount", g.tax),
-			b.taxCategory("cac:TaxCategory", g, true)))
+		out.children = append(out.children, parentElement("cac:TaxSubtotal", b.amountElement("cbc:TaxableAmount", g.basis), b.amountElement("cbc:TaxAmount", g.tax),
+			b.taxCategoryElement("cac:TaxCategory", g, true)))
 	}
 	return out
 }
 
-func (b *bill) totals() node {
-	return group("cac:LegalMonetaryTotal",
-		b.amount("cbc:LineExtensionAmount", b.sums.net+b.allowance-b.charge), b.amount("cbc:TaxExclusiveAmount", b.sums.net), b.amount("cbc:TaxInclusiveAmount", b.sums.gross),
-		b.some("cbc:AllowanceTotalAmount", b.allowance), b.some("cbc:ChargeTotalAmount", b.charge), b.some("cbc:PrepaidAmount", b.sums.prepaid),
-		b.some("cbc:PayableRoundingAmount", b.sums.rounding), b.amount("cbc:PayableAmount", b.sums.due))
+// monetaryTotalElement returns the cac:LegalMonetaryTotal element.
+func (b *invoiceBuilder) monetaryTotalElement() xmlElement {
+	return parentElement("cac:LegalMonetaryTotal",
+		b.amountElement("cbc:LineExtensionAmount", b.sums.net+b.allowance-b.charge), b.amountElement("cbc:TaxExclusiveAmount", b.sums.net), b.amountElement("cbc:TaxInclusiveAmount", b.sums.gross),
+		b.optionalAmount("cbc:AllowanceTotalAmount", b.allowance), b.optionalAmount("cbc:ChargeTotalAmount", b.charge), b.optionalAmount("cbc:PrepaidAmount", b.sums.prepaid),
+		b.optionalAmount("cbc:PayableRoundingAmount", b.sums.rounding), b.amountElement("cbc:PayableAmount", b.sums.due))
 }
 
-func (b *bill) line(kind string, l line) node {
+// lineElement returns the element for one line. kind is "Invoice" or "CreditNote".
+func (b *invoiceBuilder) lineElement(kind string, l invoiceLine) xmlElement {
 	quantity := "cbc:InvoicedQuantity"
 	if kind == "CreditNote" {
 		quantity = "cbc:CreditedQuantity"
 	}
-	return group("cac:"+kind+"Line", leaf("cbc:ID", l.id), leaf(quantity, l.quantity, [2]string{"unitCode", l.unit}), b.amount("cbc:LineExtensionAmount", l.total),
-		group("cac:Item", leaf("cbc:Name", l.name), group("cac:SellersItemIdentification", leaf("cbc:ID", l.article)), b.taxCategory("cac:ClassifiedTaxCategory", l.tax, false)),
-		group("cac:Price", leaf("cbc:PriceAmount", l.price, [2]string{"currencyID", b.currency})))
+	return parentElement("cac:"+kind+"Line", textElement("cbc:ID", l.id), textElement(quantity, l.quantity, [2]string{"unitCode", l.unit}), b.amountElement("cbc:LineExtensionAmount", l.total),
+		parentElement("cac:Item", textElement("cbc:Name", l.name), parentElement("cac:SellersItemIdentification", textElement("cbc:ID", l.article)), b.taxCategoryElement("cac:ClassifiedTaxCategory", l.tax, false)),
+		parentElement("cac:Price", textElement("cbc:PriceAmount", l.price, [2]string{"currencyID", b.currency})))
 }

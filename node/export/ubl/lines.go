@@ -9,7 +9,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-type line struct {
+// invoiceLine is a line item of the e-invoice. Its total is in cents.
+type invoiceLine struct {
 	id, name, article string
 	quantity, unit    string
 	price             string
@@ -17,14 +18,14 @@ type line struct {
 	tax               taxGroup
 }
 
-// chooseLines takes the lines on paper when they make the sums of each tax rate. Else there
-// is one line a rate: an e-invoice with lines that do not add up is refused everywhere.
-func (b *bill) chooseLines() {
-	lines, ok := b.readLines()
+// chooseLines uses the extracted line items if they add up to the basis of each tax rate. Otherwise it creates one
+// summary line per rate, because recipients reject an e-invoice whose lines do not add up.
+func (b *invoiceBuilder) chooseLines() {
+	lines, ok := b.extractedLines()
 	if ok {
-		b.allowance, _ = doc.Cents(b.get("allowance_total"))
-		b.charge, _ = doc.Cents(b.get("charge_total"))
-		if len(b.taxes) > 1 && (b.allowance != 0 || b.charge != 0) || b.allowance < 0 || b.charge < 0 { // of which rate is not said
+		b.allowance, _ = doc.Cents(b.fieldValue("allowance_total"))
+		b.charge, _ = doc.Cents(b.fieldValue("charge_total"))
+		if len(b.taxes) > 1 && (b.allowance != 0 || b.charge != 0) || b.allowance < 0 || b.charge < 0 { // their tax rate is unknown
 			b.allowance, b.charge = 0, 0
 		}
 		for _, g := range b.taxes {
@@ -47,18 +48,20 @@ func (b *bill) chooseLines() {
 		if g.rate != "0" {
 			name = "Total taxed at " + g.rate + " %"
 		}
-		b.lines = append(b.lines, priced(line{id: strconv.Itoa(i + 1), name: name, total: g.basis, tax: g}))
+		b.lines = append(b.lines, withConsistentPrice(invoiceLine{id: strconv.Itoa(i + 1), name: name, total: g.basis, tax: g}))
 	}
 }
 
-func (b *bill) readLines() ([]line, bool) {
-	var out []line
-	for _, row := range b.rows("line_items") {
+// extractedLines converts the extracted line items. It returns false if there are none, or if one lacks a total, a
+// name or a known tax rate.
+func (b *invoiceBuilder) extractedLines() ([]invoiceLine, bool) {
+	var out []invoiceLine
+	for _, row := range b.tableRows("line_items") {
 		total, ok := doc.Cents(row["line_total"])
 		if !ok {
 			return nil, false
 		}
-		l := line{
+		l := invoiceLine{
 			id: strconv.Itoa(len(out) + 1), name: row["description"], article: row["article_no"],
 			quantity: row["quantity"], unit: unitCode(row["unit"]), price: row["unit_price"], total: total, tax: b.taxes[0],
 		}
@@ -66,7 +69,7 @@ func (b *bill) readLines() ([]line, bool) {
 			l.name = l.article
 		}
 		if len(b.taxes) > 1 {
-			rate, _ := rateOf(row["tax_rate"])
+			rate, _ := normaliseRate(row["tax_rate"])
 			i := slices.IndexFunc(b.taxes, func(g taxGroup) bool { return g.rate == rate })
 			if i < 0 {
 				return nil, false
@@ -76,30 +79,29 @@ func (b *bill) readLines() ([]line, bool) {
 		if l.name == "" {
 			return nil, false
 		}
-		out = append(out, priced(l))
+		out = append(out, withConsistentPrice(l))
 	}
 	return out, len(out) > 0
 }
 
-// priced gives a line whose quantity and price make its total: those on paper, or one
-// piece at the total. A price is never negative, so a quantity is.
-func priced(l line) line {
+// withConsistentPrice returns l unchanged if quantity times price equals its total, and otherwise as one unit
+// priced at the total. A price cannot be negative, so a negative total gets the quantity -1.
+func withConsistentPrice(l invoiceLine) invoiceLine {
 	q, err := strconv.ParseFloat(l.quantity, 64)
 	p, err2 := strconv.ParseFloat(l.price, 64)
 	if err == nil && err2 == nil && p >= 0 && math.Abs(q*p*100-float64(l.total)) <= 1 {
 		return l
 	}
 	l.unit = "C62"
-	l.quantity, l.price = "1", money(l.total)
+	l.quantity, l.price = "1", formatCents(l.total)
 	if l.total < 0 {
-		l.quantity, l.price = "-1", money(-l.total)
+		l.quantity, l.price = "-1", formatCents(-l.total)
 	}
 	return l
 }
 
-// units are the codes of UN/ECE recommendation 20 for what stands on invoices. Others are
-// pieces.
-var units = map[string]string{
+// unitCodes maps units printed on invoices to the codes of UN/ECE Recommendation 20.
+var unitCodes = map[string]string{
 	"h": "HUR", "std": "HUR", "stunde": "HUR", "stunden": "HUR", "hour": "HUR", "hours": "HUR", "hrs": "HUR", "heure": "HUR", "heures": "HUR", "ore": "HUR", "uur": "HUR", "hur": "HUR",
 	"tag": "DAY", "tage": "DAY", "day": "DAY", "days": "DAY", "jour": "DAY", "jours": "DAY", "monat": "MON", "monate": "MON", "month": "MON", "months": "MON", "mois": "MON", "mon": "MON",
 	"jahr": "ANN", "year": "ANN", "ann": "ANN", "woche": "WEE", "week": "WEE", "wee": "WEE", "min": "MIN", "kg": "KGM", "kgm": "KGM", "g": "GRM", "grm": "GRM", "t": "TNE", "tne": "TNE",
@@ -107,8 +109,9 @@ var units = map[string]string{
 	"m2": "MTK", "m²": "MTK", "qm": "MTK", "mtk": "MTK", "m3": "MTQ", "m³": "MTQ", "cbm": "MTQ", "mtq": "MTQ", "kwh": "KWH", "h87": "H87", "xpp": "XPP", "set": "SET", "ls": "LS", "pauschal": "LS", "psch": "LS",
 }
 
+// unitCode returns the UN/ECE code for a printed unit, or C62 (piece) if the unit is unknown.
 func unitCode(s string) string {
-	if code, ok := units[strings.ToLower(strings.Trim(s, ". "))]; ok {
+	if code, ok := unitCodes[strings.ToLower(strings.Trim(s, ". "))]; ok {
 		return code
 	}
 	return "C62"

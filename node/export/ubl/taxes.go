@@ -9,15 +9,15 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// taxGroup is all that is taxed alike.
+// taxGroup holds the taxable amount and the tax, in cents, for one tax category and rate.
 type taxGroup struct {
 	category   string // UNTDID 5305
 	rate       string // percent
 	basis, tax int64
 }
 
-// reasons say why no tax is due, by category.
-var reasons = map[string][2]string{ // code, text
+// exemptionReasons maps a tax category to the reason why no tax is due.
+var exemptionReasons = map[string][2]string{ // code, text
 	"AE": {"VATEX-EU-AE", "Reverse charge"},
 	"K":  {"VATEX-EU-IC", "Intra-community supply"},
 	"G":  {"VATEX-EU-G", "Export outside the EU"},
@@ -25,10 +25,10 @@ var reasons = map[string][2]string{ // code, text
 	"E":  {"", "No VAT is shown on the invoice"},
 }
 
-// groupTaxes finds what is taxed at which rate: from the table of taxes, else from the
-// lines, else one rate for all.
-func (b *bill) groupTaxes() error {
-	for _, groups := range [][]taxGroup{b.taxTable(), b.taxesOfLines(), b.oneRate()} {
+// groupTaxes determines the tax breakdown from the tax table, the line items or a single rate, whichever first
+// matches the totals. It also checks that the VAT numbers required by the categories are present.
+func (b *invoiceBuilder) groupTaxes() error {
+	for _, groups := range [][]taxGroup{b.taxGroupsFromTable(), b.taxGroupsFromLines(), b.taxGroupsFromTotals()} {
 		var basis, tax int64
 		for _, g := range groups {
 			basis, tax = basis+g.basis, tax+g.tax
@@ -39,73 +39,77 @@ func (b *bill) groupTaxes() error {
 		}
 	}
 	if b.taxes == nil {
-		return doc.Errorf(doc.Invalid, "it is not clear which tax rates make the tax of %s: correct the table taxes", money(b.sums.tax))
+		return doc.Errorf(doc.Invalid, "it is not clear which tax rates make the tax of %s: correct the table taxes", formatCents(b.sums.tax))
 	}
-	registered := b.get("seller_vat_id") != "" || b.get("seller_tax_no") != ""
+	registered := b.fieldValue("seller_vat_id") != "" || b.fieldValue("seller_tax_no") != ""
 	for _, g := range b.taxes {
 		if !registered && g.category != "O" {
-			return missing("seller_vat_id")
+			return missingFieldError("seller_vat_id")
 		}
-		if (g.category == "AE" || g.category == "K") && b.get("buyer_vat_id") == "" {
-			return missing("buyer_vat_id")
+		if (g.category == "AE" || g.category == "K") && b.fieldValue("buyer_vat_id") == "" {
+			return missingFieldError("buyer_vat_id")
 		}
 	}
 	return nil
 }
 
-func (b *bill) taxTable() []taxGroup {
+// taxGroupsFromTable returns the tax groups from the extracted tax table, or nil if the table is incomplete.
+func (b *invoiceBuilder) taxGroupsFromTable() []taxGroup {
 	var out []taxGroup
-	for _, row := range b.rows("taxes") {
+	for _, row := range b.tableRows("taxes") {
 		basis, hasBasis := doc.Cents(row["basis"])
 		tax, hasTax := doc.Cents(row["amount"])
-		rate, ok := rateOf(row["rate"])
+		rate, ok := normaliseRate(row["rate"])
 		if !ok || !hasBasis && !hasTax {
 			return nil
 		}
 		if !hasTax {
-			tax = share(basis, rate)
+			tax = taxAmount(basis, rate)
 		}
 		if !hasBasis {
-			if rate == "0" || len(b.rows("taxes")) > 1 {
+			if rate == "0" || len(b.tableRows("taxes")) > 1 {
 				return nil
 			}
 			basis = b.sums.net
 		}
-		out = merge(out, taxGroup{b.category(row["category"], rate), rate, basis, tax})
+		out = mergeTaxGroup(out, taxGroup{b.categoryCode(row["category"], rate), rate, basis, tax})
 	}
 	return out
 }
 
-func (b *bill) taxesOfLines() []taxGroup {
+// taxGroupsFromLines returns the tax groups computed from the line items, or nil if a line lacks a total or a
+// rate.
+func (b *invoiceBuilder) taxGroupsFromLines() []taxGroup {
 	var out []taxGroup
-	for _, row := range b.rows("line_items") {
+	for _, row := range b.tableRows("line_items") {
 		basis, ok := doc.Cents(row["line_total"])
-		rate, ok2 := rateOf(row["tax_rate"])
+		rate, ok2 := normaliseRate(row["tax_rate"])
 		if !ok || !ok2 {
 			return nil
 		}
-		out = merge(out, taxGroup{b.category("", rate), rate, basis, 0})
+		out = mergeTaxGroup(out, taxGroup{b.categoryCode("", rate), rate, basis, 0})
 	}
 	for i := range out {
-		out[i].tax = share(out[i].basis, out[i].rate)
+		out[i].tax = taxAmount(out[i].basis, out[i].rate)
 	}
 	return out
 }
 
-// oneRate takes the only rate that net and tax allow, to half a percent, where it makes
-// the tax to the cent.
-func (b *bill) oneRate() []taxGroup {
+// taxGroupsFromTotals returns a single tax group with the rate implied by net and tax, rounded to half a percent.
+// It returns nil unless that rate reproduces the tax within two cents.
+func (b *invoiceBuilder) taxGroupsFromTotals() []taxGroup {
 	if b.sums.net == 0 {
 		return nil
 	}
-	rate, _ := rateOf(strconv.FormatFloat(math.Round(float64(b.sums.tax)/float64(b.sums.net)*200)/2, 'f', -1, 64))
-	if d := share(b.sums.net, rate) - b.sums.tax; d < -2 || d > 2 {
+	rate, _ := normaliseRate(strconv.FormatFloat(math.Round(float64(b.sums.tax)/float64(b.sums.net)*200)/2, 'f', -1, 64))
+	if d := taxAmount(b.sums.net, rate) - b.sums.tax; d < -2 || d > 2 {
 		return nil
 	}
-	return []taxGroup{{b.category("", rate), rate, b.sums.net, b.sums.tax}}
+	return []taxGroup{{b.categoryCode("", rate), rate, b.sums.net, b.sums.tax}}
 }
 
-func merge(groups []taxGroup, g taxGroup) []taxGroup {
+// mergeTaxGroup adds g to the group with the same category and rate, or appends g if there is none.
+func mergeTaxGroup(groups []taxGroup, g taxGroup) []taxGroup {
 	i := slices.IndexFunc(groups, func(x taxGroup) bool { return x.category == g.category && x.rate == g.rate })
 	if i < 0 {
 		return append(groups, g)
@@ -115,23 +119,24 @@ func merge(groups []taxGroup, g taxGroup) []taxGroup {
 	return groups
 }
 
-// category is how something is taxed. Where the paper does not say, tax is the standard
-// one, and none is an exemption; who has no tax number is not subject to VAT.
-func (b *bill) category(said, rate string) string {
-	_, known := reasons[said]
+// categoryCode returns the UNTDID 5305 tax category. A non-zero rate is standard-rated (S). A zero rate uses the
+// extracted category said if that is valid; otherwise it is exempt (E), or not subject to VAT (O) if the seller
+// has no tax number.
+func (b *invoiceBuilder) categoryCode(said, rate string) string {
+	_, known := exemptionReasons[said]
 	switch {
 	case rate != "0":
 		return "S"
 	case known && said != "O", said == "Z":
 		return said
-	case b.get("seller_vat_id") == "" && b.get("seller_tax_no") == "" && b.sums.tax == 0:
+	case b.fieldValue("seller_vat_id") == "" && b.fieldValue("seller_tax_no") == "" && b.sums.tax == 0:
 		return "O"
 	}
 	return "E"
 }
 
-// rateOf gives a rate in its shortest form: 19, 5.5.
-func rateOf(s string) (string, bool) {
+// normaliseRate parses a tax rate and returns it in its shortest form, such as 19 or 5.5.
+func normaliseRate(s string) (string, bool) {
 	f, err := strconv.ParseFloat(strings.TrimSuffix(s, "%"), 64)
 	if err != nil || f < 0 || f >= 100 {
 		return "", false
@@ -139,8 +144,8 @@ func rateOf(s string) (string, bool) {
 	return strconv.FormatFloat(f, 'f', -1, 64), true
 }
 
-// share is the tax on an amount in cents.
-func share(basis int64, rate string) int64 {
+// taxAmount returns the tax on basis at a percentage rate, in cents.
+func taxAmount(basis int64, rate string) int64 {
 	f, err := strconv.ParseFloat(rate, 64)
 	if err != nil {
 		return 0

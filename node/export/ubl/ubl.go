@@ -1,6 +1,6 @@
-// Package ubl owns the e-invoices that are made of invoices on paper: UBL 2.1 as EN 16931
-// asks for it. It guarantees that sums come out as the standard says, or that it says which
-// value is missing or does not fit; it never makes up an amount.
+// Package ubl converts extracted invoices to e-invoices in UBL 2.1, conforming to EN 16931. Either the totals add
+// up as the standard requires, or an error names the value that is missing or inconsistent. It never invents an
+// amount.
 package ubl
 
 import (
@@ -11,16 +11,16 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Media is the content type of what Write gives.
+// Media is the content type of the output of Write.
 const Media = "application/xml"
 
-// invoiceCodes are those of UNTDID 1001 that EN 16931 takes for an invoice; the others are
-// credit notes or unknown.
+// invoiceCodes are the UNTDID 1001 codes that EN 16931 allows for an invoice. Other codes are credit notes or
+// unknown.
 var invoiceCodes = []string{"71", "80", "82", "84", "102", "130", "202", "203", "204", "211", "218", "219", "295", "325", "326", "331", "380", "382", "383", "384", "385", "386", "387", "388",
 	"389", "390", "393", "394", "395", "456", "457", "527", "553", "575", "623", "633", "751", "780", "817", "870", "875", "876", "877", "935"}
 
-// Write gives the e-invoice that a document stands for. Errors: Invalid (no invoice, or a
-// value is missing), Conflict (it has not been read).
+// Write returns a document as a UBL e-invoice. Errors: Invalid (not an invoice, or a value is missing), Conflict
+// (not yet processed).
 func Write(r doc.Record) ([]byte, error) {
 	if r.Result == nil {
 		return nil, doc.Errorf(doc.Conflict, "document %s has not been read", r.ID)
@@ -28,19 +28,19 @@ func Write(r doc.Record) ([]byte, error) {
 	if r.Result.Type != "invoice" {
 		return nil, doc.Errorf(doc.Invalid, "an e-invoice is made of invoices only, and this is a document of type %s", r.Result.Type)
 	}
-	v := values{r.Result}
+	v := extractedValues{r.Result}
 	for _, name := range []string{"invoice_number", "invoice_date", "seller_name", "buyer_name"} {
-		if v.get(name) == "" {
-			return nil, missing(name)
+		if v.fieldValue(name) == "" {
+			return nil, missingFieldError(name)
 		}
 	}
-	sums, err := v.sums()
+	sums, err := v.readTotals()
 	if err != nil {
 		return nil, err
 	}
-	b := bill{values: v, facts: r.Result.Facts(), sums: sums}
+	b := invoiceBuilder{extractedValues: v, facts: r.Result.Facts(), sums: sums}
 	if b.currency = b.facts.Currency; b.currency == "" {
-		return nil, missing("currency")
+		return nil, missingFieldError("currency")
 	}
 	if b.seller, b.buyer, err = v.countries(); err != nil {
 		return nil, err
@@ -49,25 +49,27 @@ func Write(r doc.Record) ([]byte, error) {
 		return nil, err
 	}
 	b.chooseLines()
-	return b.document().bytes(), nil
+	return b.rootElement().marshal(), nil
 }
 
-func missing(field string) error {
+// missingFieldError returns the error for a required field that was not extracted.
+func missingFieldError(field string) error {
 	return doc.Errorf(doc.Invalid, "an e-invoice needs the value %s, which was not found: add it on the document's page, or with recto review ID %s=VALUE", field, field)
 }
 
-// values are what was read.
-type values struct{ *doc.Result }
+// extractedValues provides access to the fields of an extraction result by name.
+type extractedValues struct{ *doc.Result }
 
-func (v values) get(name string) string {
+// fieldValue returns the trimmed value of the named field, or "".
+func (v extractedValues) fieldValue(name string) string {
 	if f := v.Field(name); f != nil {
 		return strings.TrimSpace(f.Value)
 	}
 	return ""
 }
 
-// rows gives the rows of a table, by column.
-func (v values) rows(name string) []map[string]string {
+// tableRows returns the rows of a table field as maps from column name to value.
+func (v extractedValues) tableRows(name string) []map[string]string {
 	var out []map[string]string
 	f := v.Field(name)
 	if f == nil {
@@ -83,17 +85,18 @@ func (v values) rows(name string) []map[string]string {
 	return out
 }
 
-// sums are the totals in cents.
-type sums struct{ net, tax, gross, prepaid, rounding, due int64 }
+// invoiceTotals holds the totals of an invoice in cents.
+type invoiceTotals struct{ net, tax, gross, prepaid, rounding, due int64 }
 
-// sums reads the totals; one of net, tax and gross may be missing.
-func (v values) sums() (s sums, err error) {
-	net, hasNet := doc.Cents(v.get("net_total"))
-	tax, hasTax := doc.Cents(v.get("tax_total"))
-	gross, hasGross := doc.Cents(v.get("gross_total"))
+// readTotals returns the invoice's totals, deriving any of net, tax and gross that is missing. It fails if the
+// totals are inconsistent.
+func (v extractedValues) readTotals() (s invoiceTotals, err error) {
+	net, hasNet := doc.Cents(v.fieldValue("net_total"))
+	tax, hasTax := doc.Cents(v.fieldValue("tax_total"))
+	gross, hasGross := doc.Cents(v.fieldValue("gross_total"))
 	if !hasGross && !hasNet {
-		if gross, hasGross = doc.Cents(v.get("due_total")); !hasGross {
-			return s, missing("gross_total")
+		if gross, hasGross = doc.Cents(v.fieldValue("due_total")); !hasGross {
+			return s, missingFieldError("gross_total")
 		}
 	}
 	switch {
@@ -107,15 +110,15 @@ func (v values) sums() (s sums, err error) {
 		tax = gross - net
 	}
 	if net+tax != gross {
-		return s, doc.Errorf(doc.Invalid, "net_total %s and tax_total %s do not make gross_total %s: correct the one that was misread", money(net), money(tax), money(gross))
+		return s, doc.Errorf(doc.Invalid, "net_total %s and tax_total %s do not make gross_total %s: correct the one that was misread", formatCents(net), formatCents(tax), formatCents(gross))
 	}
-	s = sums{net: net, tax: tax, gross: gross, due: gross}
-	s.prepaid, _ = doc.Cents(v.get("prepaid_total"))
+	s = invoiceTotals{net: net, tax: tax, gross: gross, due: gross}
+	s.prepaid, _ = doc.Cents(v.fieldValue("prepaid_total"))
 	s.due -= s.prepaid
-	if due, ok := doc.Cents(v.get("due_total")); ok && due != s.due {
+	if due, ok := doc.Cents(v.fieldValue("due_total")); ok && due != s.due {
 		if d := due - s.due; d > -100 && d < 100 {
-			s.rounding = d // to whole coins
-		} else { // what was paid before is not always said
+			s.rounding = d // cash rounding
+		} else { // a prepayment is not always printed
 			s.prepaid = gross - due
 		}
 		s.due = due
@@ -123,7 +126,7 @@ func (v values) sums() (s sums, err error) {
 	return s, nil
 }
 
-func money(cents int64) string {
+func formatCents(cents int64) string {
 	sign := ""
 	if cents < 0 {
 		sign, cents = "-", -cents
@@ -131,14 +134,14 @@ func money(cents int64) string {
 	return fmt.Sprintf("%s%d.%02d", sign, cents/100, cents%100)
 }
 
-// countries gives those of seller and buyer. A letter that names none is one within the
-// country, which a VAT number or an account may tell.
-func (v values) countries() (seller, buyer string, err error) {
+// countries returns the country codes of seller and buyer, from the address, the VAT number or, for the seller,
+// the IBAN. If only one is known, the invoice is assumed to be domestic.
+func (v extractedValues) countries() (seller, buyer string, err error) {
 	of := func(party string) string {
-		if c := v.get(party + "_country"); len(c) == 2 {
+		if c := v.fieldValue(party + "_country"); len(c) == 2 {
 			return c
 		}
-		if id := v.get(party + "_vat_id"); len(id) > 2 && strings.Trim(id[:2], "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == "" {
+		if id := v.fieldValue(party + "_vat_id"); len(id) > 2 && strings.Trim(id[:2], "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == "" {
 			if id[:2] == "EL" {
 				return "GR"
 			}
@@ -147,7 +150,7 @@ func (v values) countries() (seller, buyer string, err error) {
 		return ""
 	}
 	seller, buyer = of("seller"), of("buyer")
-	if iban := v.get("iban"); seller == "" && len(iban) > 2 {
+	if iban := v.fieldValue("iban"); seller == "" && len(iban) > 2 {
 		seller = iban[:2]
 	}
 	if seller == "" {
@@ -157,27 +160,28 @@ func (v values) countries() (seller, buyer string, err error) {
 		buyer = seller
 	}
 	if seller == "" {
-		return "", "", missing("seller_country")
+		return "", "", missingFieldError("seller_country")
 	}
 	return seller, buyer, nil
 }
 
-// bill is an invoice on its way to XML.
-type bill struct {
-	values
+// invoiceBuilder holds the values from which the UBL document is built.
+type invoiceBuilder struct {
+	extractedValues
 	facts         doc.Facts
-	sums          sums
+	sums          invoiceTotals
 	currency      string
 	seller, buyer string // countries
 	taxes         []taxGroup
-	lines         []line
+	lines         []invoiceLine
 	allowance     int64
 	charge        int64
-	summed        bool // the lines are sums, not those on paper
+	summed        bool // the lines are per-rate totals, not the printed items
 }
 
-func (b *bill) typeCode() string {
-	code := b.get("type_code")
+// typeCode returns the UNTDID 1001 document type code, by default 380 (commercial invoice).
+func (b *invoiceBuilder) typeCode() string {
+	code := b.fieldValue("type_code")
 	if b.facts.Credit || slices.Contains(invoiceCodes, code) {
 		return code
 	}

@@ -8,36 +8,36 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// cashStep and cashOff are the least coin of a till, in hundredths, and by how much a sum is
-// rounded to it at most: to five in Malaysia, the Netherlands, Finland or Switzerland.
+// cashStep is the smallest coin, in hundredths, and cashOff the largest difference that rounding to it causes.
+// Cash totals are rounded to five in Malaysia, the Netherlands, Finland and Switzerland, for example.
 const (
 	cashStep = 5
 	cashOff  = 2
 )
 
-// forCash says whether two sides of a sum differ by what one of them was rounded for cash.
-func forCash(left, right int64) bool {
+// isCashRounding reports whether the difference between two sides of a sum can be explained by cash rounding.
+func isCashRounding(left, right int64) bool {
 	return value.Abs(left-right) <= cashOff && (left%cashStep == 0 || right%cashStep == 0)
 }
 
-// Added is a sum check of a type as it comes out on a document. Amounts are in hundredths.
-type Added struct {
-	Terms  []Term // those that were found; the last is what the others should come to
-	Fields []int  // index of the field of each
-	Left   int64  // what the others come to
-	Right  int64  // what the last one says
+// SumResult is a sum check evaluated on a document's fields. Amounts are in hundredths.
+type SumResult struct {
+	Terms  []Term // the terms found; the last is the expected total
+	Fields []int  // field index of each term
+	Left   int64  // sum of all terms but the last
+	Right  int64  // value of the last term
 	Cash   bool   // see ParseSum
-	// Open says that the difference proves nothing: one side may have been rounded for cash.
+	// Open reports that the check is inconclusive, because the difference may be cash rounding.
 	Open bool
 }
 
-// Holds says whether both sides are the same.
-func (a Added) Holds() bool { return a.Left == a.Right }
+// Holds reports whether both sides are equal.
+func (a SumResult) Holds() bool { return a.Left == a.Right }
 
-// AddUp adds up a check of t among fields. False: the check is no sum, or a part of it was not found. Where it
-// may have been rounded for cash, such a difference says nothing; and what was handed over counts without the
-// minus that some tills print.
-func AddUp(t doc.Type, check string, fs []doc.Field) (a Added, ok bool) {
+// EvaluateSum evaluates a sum check of t on the fields fs. It returns false if the check is not a sum or a
+// required term is missing. For a cash check ("~="), a rounding difference is inconclusive, and signs are ignored
+// because some tills print the amount tendered as negative.
+func EvaluateSum(t doc.Type, check string, fs []doc.Field) (a SumResult, ok bool) {
 	terms, ok := ParseSum(t, check)
 	if !ok {
 		return a, false
@@ -61,7 +61,7 @@ func AddUp(t doc.Type, check string, fs []doc.Field) (a Added, ok bool) {
 		a.Left, a.Right = a.Left+x.Sign*n, n
 		a.Terms, a.Fields = append(a.Terms, x), append(a.Fields, i)
 	}
-	a.Left += a.Right // the last one was taken off
-	a.Open = a.Cash && !a.Holds() && forCash(a.Left, a.Right)
+	a.Left += a.Right // the loop subtracted the last term
+	a.Open = a.Cash && !a.Holds() && isCashRounding(a.Left, a.Right)
 	return a, len(a.Fields) > 1
 }

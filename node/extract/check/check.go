@@ -1,5 +1,5 @@
-// Package check says whether values are consistent: sums of a type's checks, check digits, products in
-// rows of tables. It never changes a value; it notes on each field which checks hold and which fail.
+// Package check validates extracted values: the sums that a type defines, check digits, and quantity times price
+// in table rows. It never changes a value; it records on each field which checks passed and which failed.
 package check
 
 import (
@@ -10,11 +10,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Fields runs the checks of t over fields, wherever they come from, and notes in
-// each field which held and which failed. A failed check speaks against each value
-// that it speaks of, and the wrong one is seldom known: it divides the odds of each by
-// failedOdds. None of them is accepted, however sure. It changes no value, and running
-// it twice gives the same as running it once.
+// Fields runs the checks of t on fs, whatever their source, and returns a copy with the passed and failed checks
+// recorded on each field. Because the wrong value is seldom known, a failed check divides the odds of every value
+// involved by failedOdds, and none of them is accepted, whatever its confidence. Fields changes no value and is
+// idempotent.
 func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 	out := slices.Clone(fs)
 	for i := range out {
@@ -24,17 +23,17 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 		case doc.Table:
 			checkRows(f)
 		case doc.IBAN:
-			note(f, "iban", value.IBANHolds(value.Compact(f.Value)))
+			recordCheck(f, "iban", value.IBANHolds(value.Compact(f.Value)))
 		case doc.VATID:
 			if holds, known := value.CheckVAT(f.Value); known {
-				note(f, "vat", holds)
+				recordCheck(f, "vat", holds)
 			} else if value.VATMisformed(f.Value) {
-				note(f, "vat", false)
+				recordCheck(f, "vat", false)
 			}
 		}
 		if spec, ok := t.Field(f.Name); ok && spec.Pattern != "" {
 			if re, err := regexp.Compile(spec.Pattern); err == nil {
-				note(f, "pattern", re.MatchString(f.Value))
+				recordCheck(f, "pattern", re.MatchString(f.Value))
 			}
 		}
 	}
@@ -44,20 +43,19 @@ func Fields(t doc.Type, fs []doc.Field) []doc.Field {
 	return out
 }
 
-// Names of checks: amounts add up; those of a row are a product.
+// Names of checks. Sum means that amounts add up; Product means that a row's total is quantity times price.
 const (
 	Sum     = "sum"
 	Product = "product"
 )
 
-// failedOdds is by how much a failed check divides the odds that a value is right. Half
-// of the confidence would be far from what is seen: of the receipts' totals whose sum did
-// not come out, 23 of 23 were right.
+// failedOdds is the factor by which a failed check divides the odds that a value is correct. Halving the
+// confidence would be far too harsh: of 23 receipt totals whose sum check failed, all were correct.
 const failedOdds = 4
 
-// ForgetSums takes back the checks that compare fields with each other, because one of them is about to
-// change: values that such a check spoke against are as sure again as they were before it failed.
-func ForgetSums(fs []doc.Field) {
+// ResetSumChecks removes the results of sum checks from fs, before one of the values is changed. Fields that had
+// failed such a check get their earlier confidence back.
+func ResetSumChecks(fs []doc.Field) {
 	sum := func(s string) bool { return s == Sum }
 	for i := range fs {
 		f := &fs[i]
@@ -69,8 +67,9 @@ func ForgetSums(fs []doc.Field) {
 	}
 }
 
-// note adds a check to those that held or those that failed, once.
-func note(f *doc.Field, name string, holds bool) {
+// recordCheck records a check as passed or failed on f, unless it is already recorded. A failure lowers the
+// confidence.
+func recordCheck(f *doc.Field, name string, holds bool) {
 	if slices.Contains(f.Checks, name) || slices.Contains(f.FailedChecks, name) {
 		return
 	}
@@ -82,13 +81,14 @@ func note(f *doc.Field, name string, holds bool) {
 	f.Confidence = value.Rounded(f.Confidence / (f.Confidence + failedOdds*(1-f.Confidence)))
 }
 
-// checkSum notes on all its terms whether a sum holds, when all of it was found and it says anything.
+// checkSum records the result of a sum check on all its terms, unless a term is missing or the check is
+// inconclusive.
 func checkSum(t doc.Type, check string, fs []doc.Field) {
-	sum, ok := AddUp(t, check, fs)
+	sum, ok := EvaluateSum(t, check, fs)
 	if !ok || sum.Open {
 		return
 	}
 	for _, i := range sum.Fields {
-		note(&fs[i], Sum, sum.Holds())
+		recordCheck(&fs[i], Sum, sum.Holds())
 	}
 }

@@ -7,15 +7,15 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Confidences in tables and their cells until they are calibrated.
+// Confidences of tables and their cells before calibration.
 const (
 	CellProven  = 0.8 // arithmetic agrees
 	CellSure    = 0.6
-	CellDerived = 0.4 // it is not printed, or no caption says what it is
+	CellDerived = 0.4 // not printed, or not identified by a label
 )
 
-// Table makes a field of rows whose cells were found on the pages; false where there are none. Its place is that of the cells on
-// the page where it begins.
+// Table builds a table field from rows of cells, and returns false if there are no cells. The field's box encloses
+// the cells on the table's first page.
 func Table(spec doc.FieldSpec, rows [][]doc.Field, method string, confidence float64) (doc.Field, bool) {
 	cells := slices.Concat(rows...)
 	if len(cells) == 0 {
@@ -30,19 +30,19 @@ func Table(spec doc.FieldSpec, rows [][]doc.Field, method string, confidence flo
 	return f, true
 }
 
-// Column gives the index of a column of a table; -1 when it has none of that name.
+// Column returns the index of the named column in a table's definition, or -1.
 func Column(spec doc.FieldSpec, name string) int {
 	return slices.IndexFunc(spec.Columns, func(c doc.FieldSpec) bool { return c.Name == name })
 }
 
-// InOrder sorts the cells of a row as the table has its columns.
-func InOrder(spec doc.FieldSpec, cells []doc.Field) []doc.Field {
+// SortCells sorts a row's cells in place into the table's column order and returns them.
+func SortCells(spec doc.FieldSpec, cells []doc.Field) []doc.Field {
 	slices.SortStableFunc(cells, func(a, b doc.Field) int { return Column(spec, a.Name) - Column(spec, b.Name) })
 	return cells
 }
 
-// checkRows notes in the cells of each row whether quantity times price is the
-// row's total, where all three stand.
+// checkRows records on each row's total whether it equals quantity times unit price, for rows that have all three
+// values.
 func checkRows(f *doc.Field) {
 	rows := make([][]doc.Field, len(f.Rows))
 	for i, row := range f.Rows {
@@ -54,13 +54,14 @@ func checkRows(f *doc.Field) {
 		a, okA := new(big.Rat).SetString(q.Value)
 		b, okB := new(big.Rat).SetString(p.Value)
 		if okA && okB {
-			note(t, Product, new(big.Rat).Mul(a, b).FloatString(2) == t.Value)
+			recordCheck(t, Product, new(big.Rat).Mul(a, b).FloatString(2) == t.Value)
 		}
 	}
 	f.Rows = rows
 }
 
-// Cell gives the cell of a column; nil when the row has none.
+// Cell returns the row's cell in the named column, or nil. It copies the cell's lists of checks so that the caller
+// can modify them.
 func Cell(row []doc.Field, name string) *doc.Field {
 	for i := range row {
 		if row[i].Name == name {
@@ -71,7 +72,7 @@ func Cell(row []doc.Field, name string) *doc.Field {
 	return nil
 }
 
-// HasField says whether a field is among fs.
+// HasField reports whether fs contains a field with the given name.
 func HasField(fs []doc.Field, name string) bool {
 	return slices.ContainsFunc(fs, func(f doc.Field) bool { return f.Name == name })
 }

@@ -14,9 +14,9 @@ type Term struct {
 	Optional bool // counts as zero when it is not on the page
 }
 
-// ParseSum reads a check such as "net+tax=total" or "gross-prepaid?=due" into
-// terms that add up to zero; ok is false when it is no sum of fields of t. "net+tax~=total"
-// is the same to whoever chooses values by it; see forCash for what it allows.
+// ParseSum parses a check such as "net+tax=total" or "gross-prepaid?=due" into terms that add up to zero. ok is
+// false unless the check is a sum of amount fields of t. "net+tax~=total" yields the same terms but tolerates cash
+// rounding; see isCashRounding.
 func ParseSum(t doc.Type, check string) (terms []Term, ok bool) {
 	left, right, _ := strings.Cut(strings.ReplaceAll(check, " ", ""), "=")
 	left = strings.ReplaceAll(strings.TrimSuffix(left, "~"), "-", "+-")
@@ -35,8 +35,8 @@ func ParseSum(t doc.Type, check string) (terms []Term, ok bool) {
 	return terms, true
 }
 
-// Sums are the checks of a type that are sums, and the fields of those whose meaning is known by their form.
-// A field is an index in the type, or -1 where it has no such check.
+// Sums holds a type's sum checks and the fields whose role follows from the shape of a check. Each field is an
+// index into the type's fields, or -1 if the type has no such check.
 type Sums struct {
 	All [][]Term
 
@@ -45,7 +45,7 @@ type Sums struct {
 	Base, Taken, Added, Adjusted int // base-taken?+added?=adjusted
 }
 
-// SumsOf reads the checks of a type. Of several with the same form the first one counts.
+// SumsOf parses the sum checks of t. If several have the same shape, the first is used.
 func SumsOf(t doc.Type) Sums {
 	var s Sums
 	for _, c := range t.Checks {
@@ -61,19 +61,21 @@ func SumsOf(t doc.Type) Sums {
 			}
 		}
 	}
-	find(Taxed, &s.Net, &s.Tax, &s.Gross)
-	find(PaidBefore, &s.Total, &s.Paid, &s.Due)
-	find(adjusted, &s.Base, &s.Taken, &s.Added, &s.Adjusted)
+	find(IsNetTaxGross, &s.Net, &s.Tax, &s.Gross)
+	find(IsTotalPaidDue, &s.Total, &s.Paid, &s.Due)
+	find(isAdjustedNet, &s.Base, &s.Taken, &s.Added, &s.Adjusted)
 	return s
 }
 
-// Taxed says whether terms are a net amount, its tax and both together.
-func Taxed(x []Term) bool { return len(x) == 3 && !x[0].Optional && !x[1].Optional && x[1].Sign > 0 }
+// IsNetTaxGross reports whether the terms have the shape net+tax=gross.
+func IsNetTaxGross(x []Term) bool {
+	return len(x) == 3 && !x[0].Optional && !x[1].Optional && x[1].Sign > 0
+}
 
-// PaidBefore says whether terms are a total, what was paid of it, and the rest.
-func PaidBefore(x []Term) bool { return len(x) == 3 && x[1].Optional && x[1].Sign < 0 }
+// IsTotalPaidDue reports whether the terms have the shape total-paid?=due.
+func IsTotalPaidDue(x []Term) bool { return len(x) == 3 && x[1].Optional && x[1].Sign < 0 }
 
-// adjusted says whether terms are the sum of the line items, what was taken off and added, and the net total.
-func adjusted(x []Term) bool {
+// isAdjustedNet reports whether the terms have the shape lines-allowances?+charges?=net.
+func isAdjustedNet(x []Term) bool {
 	return len(x) == 4 && !x[0].Optional && x[1].Optional && x[1].Sign < 0 && x[2].Optional && x[2].Sign > 0
 }

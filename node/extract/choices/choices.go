@@ -1,5 +1,5 @@
-// Package choices gathers for each field what may be its value, from whoever finds such values,
-// best first by the rules.
+// Package choices collects the candidate values of each field from the specialised finders and ranks them by
+// rule-based scores, best first.
 package choices
 
 import (
@@ -16,7 +16,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/taxes"
 )
 
-// Reader reads the candidates of fields off one page. What it has worked out it keeps; it is not safe for concurrent use.
+// Reader finds the candidate values of fields on one page and caches them. It is not safe for concurrent use.
 type Reader struct {
 	Page *page.Page
 
@@ -30,7 +30,7 @@ type Reader struct {
 	supports map[int]map[int64]float64 // see Support
 }
 
-// New makes the reader of a page, with those that it asks.
+// New returns a Reader for a page, with the finders that it delegates to.
 func New(p *page.Page) *Reader {
 	t := taxes.New(p)
 	i := items.New(p, t)
@@ -38,7 +38,7 @@ func New(p *page.Page) *Reader {
 		memo: map[int][]page.Scored{}, supports: map[int]map[int64]float64{}}
 }
 
-// Of gives the candidates of field i; the caller does not change them.
+// Of returns the ranked candidates of field i. The caller must not modify them.
 func (r *Reader) Of(i int) []page.Scored {
 	list, ok := r.memo[i]
 	if !ok {
@@ -48,8 +48,8 @@ func (r *Reader) Of(i int) []page.Scored {
 	return list
 }
 
-// candidatesFor ranks the candidates of one field: by labels, and for fields
-// with a place on the page by layout.
+// candidatesFor ranks the candidates of one field with the finder that its type and hint select. The default is to
+// rank by labels.
 func (r *Reader) candidatesFor(i int, spec doc.FieldSpec) []page.Scored {
 	if spec.Type == doc.Table || spec.Type == doc.Currency && len(spec.Labels) == 0 || spec.Hint == "code" {
 		return nil // found elsewhere: a table, the document's currency, a barcode
@@ -58,31 +58,31 @@ func (r *Reader) candidatesFor(i int, spec doc.FieldSpec) []page.Scored {
 	switch {
 	case isParty && (role == "seller" || role == "buyer"):
 		return r.Party.Part(i, spec, role, part)
-	case forms.Reads(spec):
+	case forms.Handles(spec):
 		return forms.Reader{Page: r.Page}.Find(i, spec)
 	case spec.Hint == "prose":
 		return r.prose.Find(i, spec)
 	case spec.Hint == "customer":
-		return r.customer(i, spec)
+		return r.customerCandidates(i, spec)
 	case spec.Hint == "bank code":
 		return r.Page.BankCodes(i, spec)
 	case spec.Type == doc.IBAN:
 		return r.Page.Accounts(i)
 	case spec.Hint == "payable":
-		return r.payable(i, spec)
+		return r.rankDueDates(i, spec)
 	case spec.Hint == "payment":
-		return r.Page.BestOfEach(append(r.Page.Rank(i), r.payments(spec)...))
+		return r.Page.BestOfEach(append(r.Page.Rank(i), r.rankPaymentMethods(spec)...))
 	case spec.Hint == "document kind":
-		return r.kind(i, spec)
+		return r.documentKindCandidates(i, spec)
 	case spec.Hint == "top" && (spec.Type == doc.Name || spec.Type == doc.Address):
-		return r.atTop(i, spec)
+		return r.letterheadCandidates(i, spec)
 	}
 	return r.Page.Rank(i)
 }
 
-// atTop gives the names or addresses at the head of the page: those that the rules find, and for a scorer that learned all
-// lines that may be one.
-func (r *Reader) atTop(i int, spec doc.FieldSpec) []page.Scored {
+// letterheadCandidates returns the names or addresses at the top of the page that the rules find. For a trained
+// ranker (Page.Wide) it adds every line that could be one.
+func (r *Reader) letterheadCandidates(i int, spec doc.FieldSpec) []page.Scored {
 	find := r.Party.HeadNames
 	if spec.Type == doc.Address {
 		find = r.Party.HeadAddress
@@ -94,12 +94,12 @@ func (r *Reader) atTop(i int, spec doc.FieldSpec) []page.Scored {
 	return out
 }
 
-// customer gives the candidates for whom a document is made out to: beside labels, as the term that
-// an agreement defines ("Ash Motors (the “Advertiser”)"), or else as the addressee.
-func (r *Reader) customer(i int, spec doc.FieldSpec) []page.Scored {
+// customerCandidates returns the candidates for the customer: names next to labels, a party that a contract
+// defines (Ash Motors (the “Advertiser”)), or else the addressee.
+func (r *Reader) customerCandidates(i int, spec doc.FieldSpec) []page.Scored {
 	out, terms := r.Page.Rank(i), spec
 	terms.Labels = slices.DeleteFunc(slices.Clone(spec.Labels), func(l string) bool { return !page.IsTerm(l) })
-	for _, a := range r.prose.Announcements(i, terms) {
+	for _, a := range r.prose.FindLabels(i, terms) {
 		out = append(out, r.prose.NameAt(spec, a)...)
 	}
 	if len(out) == 0 {

@@ -8,15 +8,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// What sentences say behind a date: "bis 22.11. abzüglich 2 % Skonto, bis 08.12. netto".
+// Patterns for the payment terms that follow a date: "bis 22.11. abzüglich 2 % Skonto, bis 08.12. netto".
 var (
-	lastToPay = locale.NewPattern(`^[\s,(]{0,3}{without discount}|^(?:\S+\s){1,8}{collected}`)
-	discounts = locale.NewPattern(`(?i)^[^.;\d]{0,25}\d{1,2}(?:[.,]\d+)?\s?%[^.;\d]{0,12}(?:{discounts}|{cash discounts})`)
+	netDueTerms   = locale.NewPattern(`^[\s,(]{0,3}{without discount}|^(?:\S+\s){1,8}{collected}`)
+	discountTerms = locale.NewPattern(`(?i)^[^.;\d]{0,25}\d{1,2}(?:[.,]\d+)?\s?%[^.;\d]{0,12}(?:{discounts}|{cash discounts})`)
 )
 
-// payable ranks the dates by which an invoice is to be paid: by their labels, and by what is said
-// behind them. The day up to which there is a discount is not the last one.
-func (r *Reader) payable(i int, spec doc.FieldSpec) []page.Scored {
+// rankDueDates ranks the due date candidates for field i by their labels and by the text that follows them. Cash
+// discount deadlines are ranked down.
+func (r *Reader) rankDueDates(i int, spec doc.FieldSpec) []page.Scored {
 	out := r.Page.Rank(i)
 	behind := func(c page.Candidate) string {
 		rw := r.Page.Layout.Rows[c.Row]
@@ -26,17 +26,17 @@ func (r *Reader) payable(i int, spec doc.FieldSpec) []page.Scored {
 		}
 		text := rw.TextOf(layout.Span{From: c.At.To, To: max(c.At.To, cell.To)})
 		if c.At.From > cell.From && c.Row+1 < len(r.Page.Layout.Rows) && r.Page.Layout.Rows[c.Row+1].Page == rw.Page {
-			text += " " + r.Page.Layout.Rows[c.Row+1].Text // sentences go on
+			text += " " + r.Page.Layout.Rows[c.Row+1].Text // the sentence may continue on the next row
 		}
 		return text
 	}
 	for k := range out {
-		if discounts.MatchString(behind(out[k].Candidate)) {
+		if discountTerms.MatchString(behind(out[k].Candidate)) {
 			out[k].Score = page.MinScore / 2
 		}
 	}
 	for _, c := range r.Page.Candidates {
-		if c.Type == doc.Date && lastToPay.MatchString(behind(c)) {
+		if c.Type == doc.Date && netDueTerms.MatchString(behind(c)) {
 			s := r.Page.Score(spec, c, r.Page.FeaturesOf(c))
 			s.Score, s.Method = weight.LastToPay, "label"
 			out = append(out, s)

@@ -8,15 +8,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// payment begins a line that says how something was paid.
-var payment = locale.NewPattern(`(?i)^\W*({payment methods})(\W|$)`)
+// paymentLine matches a line that begins with a payment method.
+var paymentLine = locale.NewPattern(`(?i)^\W*({payment methods})(\W|$)`)
 
-// payments gives the words that begin a line whose amount is the sum to be paid or what was
-// handed over for it: one that stands on the document again, or that the change proves.
-func (r *Reader) payments(spec doc.FieldSpec) []page.Scored {
+// rankPaymentMethods returns the payment methods that begin a line whose amount is the total or the amount
+// tendered. That amount must be repeated elsewhere in the document or be confirmed by the change given.
+func (r *Reader) rankPaymentMethods(spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
 	for _, rw := range r.Page.Layout.Rows {
-		m := payment.FindStringSubmatchIndex(rw.Text)
+		m := paymentLine.FindStringSubmatchIndex(rw.Text)
 		if m == nil {
 			continue
 		}

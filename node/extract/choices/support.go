@@ -8,14 +8,13 @@ import (
 )
 
 const (
-	supportDepth = 3   // candidates of each other field that are tried
-	supportScore = 0.3 // their least score: among amounts that no caption leads to, some add up by chance
+	supportDepth = 3   // candidates tried for each other field
+	supportScore = 0.3 // their minimum score: unlabelled amounts can add up by chance
 )
 
-// Support gives the amounts, in hundredths, that a check of the type asks of
-// field i when the other fields are what the rules find for them, each with the
-// least score among those: 0..1. "paid-change=total" says what the total is where
-// the paid and the change are known.
+// Support returns the amounts, in hundredths, that would make field i satisfy a sum check of the document type,
+// given the rule-based candidates for the other fields. Each amount maps to the lowest score (0..1) of the
+// candidates used. For example, "paid-change=total" yields the total if paid and change are known.
 func (r *Reader) Support(i int) map[int64]float64 {
 	if s, ok := r.supports[i]; ok {
 		return s
@@ -29,15 +28,15 @@ func (r *Reader) Support(i int) map[int64]float64 {
 		}
 		for k, t := range terms {
 			if t.Field == i {
-				r.solve(terms, k, out)
+				r.solveTerm(terms, k, out)
 			}
 		}
 	}
 	return out
 }
 
-// OtherSupport is how well an amount would do as another field than i: what was
-// handed over, where what was to be paid and the change add up to it.
+// OtherSupport returns the best Support score of amount n for any money field other than i. For example, n is the
+// amount tendered if the total and the change add up to n.
 func (r *Reader) OtherSupport(i int, n int64) float64 {
 	best := 0.0
 	for j, spec := range r.Page.Fields {
@@ -48,8 +47,9 @@ func (r *Reader) OtherSupport(i int, n int64) float64 {
 	return best
 }
 
-// solve gives term k every value that the others leave for it.
-func (r *Reader) solve(terms []check.Term, k int, out map[int64]float64) {
+// solveTerm solves a sum for term k with every combination of candidates for the other terms, and records each
+// solution and its score in out.
+func (r *Reader) solveTerm(terms []check.Term, k int, out map[int64]float64) {
 	var try func(n int, sum int64, least float64, known int)
 	try = func(n int, sum int64, least float64, known int) {
 		if n == len(terms) {
@@ -62,7 +62,7 @@ func (r *Reader) solve(terms []check.Term, k int, out map[int64]float64) {
 			try(n+1, sum, least, known)
 			return
 		}
-		for _, c := range r.ruled(terms[n].Field) {
+		for _, c := range r.topAmounts(terms[n].Field) {
 			if v, ok := value.Minor(c.Value); ok && v != 0 {
 				try(n+1, sum+terms[n].Sign*v, min(least, c.Score), known+1)
 			}
@@ -74,8 +74,9 @@ func (r *Reader) solve(terms []check.Term, k int, out map[int64]float64) {
 	try(0, 0, 1, 0)
 }
 
-// ruled gives the first candidates of an amount as the rules rank them.
-func (r *Reader) ruled(i int) []page.Scored {
+// topAmounts returns the best rule-ranked candidates for field i: at most supportDepth, each scoring at least
+// supportScore. It returns nil unless i is a money field.
+func (r *Reader) topAmounts(i int) []page.Scored {
 	if r.Page.Fields[i].Type != doc.Money {
 		return nil
 	}

@@ -33,7 +33,7 @@ type layer struct {
 	small   *view     // the page as it was looked at; nil when nothing asked for it
 	rest    []PDFRect // where something is written that no word explains
 	doubts  []PDFRect // where the picture shows something else than the text says
-	ticks   []tick
+	ticks   []checkbox
 }
 
 // agree compares a page's text layer with its picture.
@@ -62,10 +62,10 @@ func (p *pdfPages) agree(ctx context.Context, n int, src *PDFPage, fields []PDFF
 		l.words = small.seen(l.words)
 		l.dropped += before - len(l.words)
 		hidden += before - len(l.words)
-		l.words = append(l.words, small.typed(fields)...)
+		l.words = append(l.words, small.formFieldWords(fields)...)
 		share, rest := small.uncovered(l.words, src.Pictures)
 		if l.ok = readable(l.words) && share <= maxUncovered; l.ok {
-			l.rest, l.doubts, l.ticks = rest, small.doubts(l.words, src.InkedBlanks), small.ticks(l.words, fields)
+			l.rest, l.doubts, l.ticks = rest, small.suspectRegions(l.words, src.InkedBlanks), small.findCheckboxes(l.words, fields)
 		}
 	}
 	if len(l.words) == 0 && len(src.Pictures) == 0 {

@@ -135,7 +135,7 @@ func Open(ctx context.Context, in Input, limits Limits, engine PDF) (*File, erro
 	if in.Size == 0 {
 		return nil, doc.Unreadable(doc.DetailEmpty, "the file is empty", nil)
 	}
-	ctx, budget := bound(ctx, limits.FileTimeout)
+	ctx, budget := withCPULimit(ctx, limits.FileTimeout)
 	defer budget.stop()
 	f := &File{limits: limits}
 	err := guard("open "+in.Name, func() error { return f.open(ctx, in, engine) })
@@ -184,7 +184,7 @@ func (f *File) Page(ctx context.Context, n int) (*Page, error) {
 		return nil, doc.Unreadable(doc.DetailTimeout,
 			fmt.Sprintf("page %d was not read: earlier pages took too much work", n), nil)
 	}
-	pctx, budget := bound(ctx, f.limits.PageTimeout)
+	pctx, budget := withCPULimit(ctx, f.limits.PageTimeout)
 	var p *Page
 	err := guard(fmt.Sprintf("decode page %d", n), func() (err error) {
 		p, err = f.pages.page(pctx, n)

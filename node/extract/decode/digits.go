@@ -8,23 +8,23 @@ import (
 	"sync"
 )
 
-// A font may paint another digit than its text says: the table from which the text
-// comes is a second one, which nobody sees, and some programs write it wrong. So each
-// digit is held against how digits look. This tells not which digit it is, but that
-// the text may be wrong: then the picture is read.
+// A PDF font may draw a different digit than the text layer contains, because the text comes from a separate,
+// invisible mapping table that some programs write incorrectly. Each rendered digit is therefore compared with
+// reference shapes. The comparison does not identify the digit; it only flags text that may be wrong, which is
+// then read by OCR.
 
 const (
 	gridWide, gridHigh = 8, 12
-	leastDigit         = 8.5  // pixels of height from which a shape can be told
-	alike              = 0.15 // difference up to which a shape is what it should be
-	clearly            = 0.72 // as much of its own difference another digit may have at most
-	widthCounts        = 0.35 // weight of a digit's width against its shape
+	minDigitHeight     = 8.5  // minimum height in pixels for comparing a shape
+	maxMatchDistance   = 0.15 // maximum distance at which a shape matches a digit
+	maxDistanceRatio   = 0.72 // maximum ratio of another digit's distance to the expected digit's
+	widthWeight        = 0.35 // weight of a digit's width relative to its shape
 )
 
-// shape is how a digit looks in its own rectangle, and how wide that is for its height.
-type shape struct {
-	ink  [gridWide * gridHigh]uint8
-	wide float64
+// digitShape is the bitmap of a digit, scaled to a fixed grid, and its width-to-height ratio.
+type digitShape struct {
+	ink    [gridWide * gridHigh]uint8
+	aspect float64
 }
 
 // digits.txt has a line a digit of a typeface: the digit, its width in hundredths of its
@@ -33,17 +33,18 @@ type shape struct {
 //go:embed digits.txt
 var digitShapes string
 
-var usualDigits = sync.OnceValue(func() (all [10][]shape) {
+// referenceDigits returns the parsed shapes of digits.txt, indexed by digit.
+var referenceDigits = sync.OnceValue(func() (all [10][]digitShape) {
 	for line := range strings.Lines(digitShapes) {
 		f := strings.Fields(line)
 		if len(f) != 3 || len(f[2]) != gridWide*gridHigh {
 			continue
 		}
-		var s shape
+		var s digitShape
 		for _, c := range f[1] {
-			s.wide = s.wide*10 + float64(c-'0')
+			s.aspect = s.aspect*10 + float64(c-'0')
 		}
-		s.wide /= 100
+		s.aspect /= 100
 		for i := range f[2] {
 			s.ink[i] = uint8(strings.IndexByte("0123456789abcdef", f[2][i])) * 17
 		}
@@ -52,12 +53,12 @@ var usualDigits = sync.OnceValue(func() (all [10][]shape) {
 	return all
 })
 
-// shapeOf gives the shape of what is painted in a rectangle of a grey picture, whatever
-// the colours of ink and paper are; ok is false when there is too little of it.
-func shapeOf(img *image.Gray, x0, y0, x1, y1 float64) (s shape, ok bool) {
+// sampleShape returns the shape drawn in a rectangle of a greyscale image, normalised for ink and background
+// brightness. ok is false if the rectangle is too small, lies outside the image or has too little contrast.
+func sampleShape(img *image.Gray, x0, y0, x1, y1 float64) (s digitShape, ok bool) {
 	w, h := x1-x0, y1-y0
 	b := image.Rect(int(x0), int(y0), int(math.Ceil(x1)), int(math.Ceil(y1)))
-	if h < leastDigit || w < 1 || !b.In(img.Rect) {
+	if h < minDigitHeight || w < 1 || !b.In(img.Rect) {
 		return s, false
 	}
 	dark, light := uint8(255), uint8(0)
@@ -70,13 +71,13 @@ func shapeOf(img *image.Gray, x0, y0, x1, y1 float64) (s shape, ok bool) {
 	if span < 2*contrast {
 		return s, false
 	}
-	s.wide = w / h
+	s.aspect = w / h
 	for gy := range gridHigh {
 		for gx := range gridWide {
 			sum := 0.0
 			for _, dy := range [2]float64{0.25, 0.75} {
 				for _, dx := range [2]float64{0.25, 0.75} {
-					sum += between(img, x0+(float64(gx)+dx)*w/gridWide-0.5, y0+(float64(gy)+dy)*h/gridHigh-0.5)
+					sum += bilinearGray(img, x0+(float64(gx)+dx)*w/gridWide-0.5, y0+(float64(gy)+dy)*h/gridHigh-0.5)
 				}
 			}
 			s.ink[gy*gridWide+gx] = uint8(255 * (float64(light) - sum/4) / span)
@@ -85,8 +86,8 @@ func shapeOf(img *image.Gray, x0, y0, x1, y1 float64) (s shape, ok bool) {
 	return s, true
 }
 
-// between gives the brightness between pixels.
-func between(img *image.Gray, x, y float64) float64 {
+// bilinearGray returns the brightness at a fractional position, by bilinear interpolation.
+func bilinearGray(img *image.Gray, x, y float64) float64 {
 	x, y = math.Max(x, 0), math.Max(y, 0)
 	i, j := int(x), int(y)
 	fx, fy := x-float64(i), y-float64(j)
@@ -95,61 +96,61 @@ func between(img *image.Gray, x, y float64) float64 {
 	return (at(i, j)*(1-fx)+at(i2, j)*fx)*(1-fy) + (at(i, j2)*(1-fx)+at(i2, j2)*fx)*fy
 }
 
-// far gives how different a shape is from a digit, 0 to 1, in the typeface nearest to it.
-func (s shape) far(digit int) float64 {
+// distanceTo returns the distance, from 0 to 1, between s and digit in the closest reference typeface.
+func (s digitShape) distanceTo(digit int) float64 {
 	least := 1.0
-	for _, t := range usualDigits()[digit] {
+	for _, t := range referenceDigits()[digit] {
 		sum := 0
 		for i, v := range s.ink {
 			sum += max(int(v)-int(t.ink[i]), int(t.ink[i])-int(v))
 		}
-		least = math.Min(least, float64(sum)/float64(len(s.ink))/255+widthCounts*math.Abs(s.wide-t.wide))
+		least = math.Min(least, float64(sum)/float64(len(s.ink))/255+widthWeight*math.Abs(s.aspect-t.aspect))
 	}
 	return least
 }
 
-// other says whether a shape that should be a digit looks clearly like another one.
-func (s shape) other(digit int) bool {
-	own := s.far(digit)
-	if own <= alike {
+// resemblesOtherDigit reports whether s, which should show digit, clearly looks like a different digit.
+func (s digitShape) resemblesOtherDigit(digit int) bool {
+	own := s.distanceTo(digit)
+	if own <= maxMatchDistance {
 		return false
 	}
 	for d := range 10 {
 		if d == digit {
 			continue
 		}
-		if far := s.far(d); far <= alike && far < clearly*own {
+		if far := s.distanceTo(d); far <= maxMatchDistance && far < maxDistanceRatio*own {
 			return true
 		}
 	}
 	return false
 }
 
-// doubts gives the words of which a digit looks clearly like another one than the text
-// says, and blanks where something is painted.
-func (v *view) doubts(words []PDFWord, blanks []PDFRect) (out []PDFRect) {
+// suspectRegions returns the regions where the text layer may be wrong: words with a digit that clearly looks like
+// a different digit, and blanks that contain ink.
+func (v *view) suspectRegions(words []PDFWord, blanks []PDFRect) (out []PDFRect) {
 	if v.fine == nil {
 		return nil
 	}
 	scale := 2 * v.scale
 	for _, w := range words {
 		for _, d := range w.Digits {
-			s, ok := shapeOf(v.fine, d.Box.X0*scale, d.Box.Y0*scale, d.Box.X1*scale, d.Box.Y1*scale)
-			if ok && s.other(int(d.Says-'0')) {
+			s, ok := sampleShape(v.fine, d.Box.X0*scale, d.Box.Y0*scale, d.Box.X1*scale, d.Box.Y1*scale)
+			if ok && s.resemblesOtherDigit(int(d.Says-'0')) {
 				out = append(out, w.Box)
 				break
 			}
 		}
 	}
 	for _, b := range blanks {
-		if _, ok := v.painted(b); ok {
+		if _, ok := v.inkBounds(b); ok {
 			out = append(out, withNeighbours(b, words))
 		}
 	}
 	return out
 }
 
-// withNeighbours gives the place of a blank with the words on both sides of it.
+// withNeighbours returns the rectangle of blank b, extended to cover the adjacent words.
 func withNeighbours(b PDFRect, words []PDFWord) PDFRect {
 	out, middle := b, (b.Y0+b.Y1)/2
 	for _, w := range words {
@@ -161,8 +162,8 @@ func withNeighbours(b PDFRect, words []PDFWord) PDFRect {
 	return out
 }
 
-// painted gives the part of a rectangle, in points, in which something is painted.
-func (v *view) painted(r PDFRect) (ink PDFRect, ok bool) {
+// inkBounds returns the bounding box, in points, of the ink within r. ok is false if r contains no ink.
+func (v *view) inkBounds(r PDFRect) (ink PDFRect, ok bool) {
 	b := v.box(r, 0)
 	if b.Empty() {
 		return ink, false

@@ -55,11 +55,11 @@ func TestDigitShapes(t *testing.T) {
 		}
 		for _, ttf := range faces {
 			for c := '0'; c <= '9'; c++ {
-				s, ok := shapeOf(drawn(t, ttf, 24, c))
+				s, ok := sampleShape(drawn(t, ttf, 24, c))
 				if !ok {
 					t.Fatalf("no shape of %c", c)
 				}
-				fmt.Fprintf(&out, "%c %d ", c, int(math.Round(100*s.wide)))
+				fmt.Fprintf(&out, "%c %d ", c, int(math.Round(100*s.aspect)))
 				for _, v := range s.ink {
 					fmt.Fprintf(&out, "%x", v/17)
 				}
@@ -74,13 +74,13 @@ func TestDigitShapes(t *testing.T) {
 	for name, ttf := range typefaces {
 		for is := '0'; is <= '9'; is++ {
 			for _, size := range []float64{14, 17, 24} {
-				s, ok := shapeOf(drawn(t, ttf, size, is))
+				s, ok := sampleShape(drawn(t, ttf, size, is))
 				if !ok {
 					t.Fatalf("%s %v: no shape of %c", name, size, is)
 				}
 				for says := '0'; says <= '9'; says++ {
-					if s.other(int(says-'0')) != (says != is) {
-						t.Errorf("%s, size %v: %c that is said to be %c: %.2f from it, %.2f from itself", name, size, is, says, s.far(int(says-'0')), s.far(int(is-'0')))
+					if s.resemblesOtherDigit(int(says-'0')) != (says != is) {
+						t.Errorf("%s, size %v: %c that is said to be %c: %.2f from it, %.2f from itself", name, size, is, says, s.distanceTo(int(says-'0')), s.distanceTo(int(is-'0')))
 					}
 				}
 			}

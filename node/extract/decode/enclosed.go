@@ -9,10 +9,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// enclose makes a part of a file that a PDF encloses, if it is a document of its own.
-// Data belongs to the pages that it comes with, and so does the text that they were made
-// from.
-func (f *File) enclose(a Attachment) {
+// addAttachment adds a file embedded in a PDF to f.Parts if the file is a document of its own. Structured data and
+// the source text of the pages belong to the PDF and are skipped. Other unreadable files cause a warning.
+func (f *File) addAttachment(a Attachment) {
 	name := clean(a.Name)
 	kind := kindOf(a.Data[:min(len(a.Data), 4096)])
 	switch {
@@ -29,13 +28,13 @@ func (f *File) enclose(a Attachment) {
 	}})
 }
 
-// coverWords is how many words the page has at most that programs put before a
-// portfolio, for readers that cannot open one.
-const coverWords = 80
+// maxCoverWords is the maximum number of words on the cover page that programs add to a PDF portfolio for viewers
+// that cannot open portfolios.
+const maxCoverWords = 80
 
-// Cover says whether pages are no document but the cover of a portfolio.
+// Cover reports whether pages are only the cover page of a PDF portfolio.
 func Cover(pages []doc.Page) bool {
-	if len(pages) != 1 || len(pages[0].Words) > coverWords {
+	if len(pages) != 1 || len(pages[0].Words) > maxCoverWords {
 		return false
 	}
 	portfolio, program := false, false

@@ -55,7 +55,7 @@ func explain(ctx context.Context, err error) error {
 		return doc.Unreadable(doc.DetailPassword, "the file is encrypted; give its password and retry", err)
 	case reason == "memory":
 		return doc.Unreadable(doc.DetailDamaged, "reading needs more memory than one file may use; save it as a simpler file, or scan it", err)
-	case reason == "timeout" || errors.Is(context.Cause(ctx), tooMuchWork{}):
+	case reason == "timeout" || errors.Is(context.Cause(ctx), cpuLimitError{}):
 		return doc.Unreadable(doc.DetailTimeout, "reading takes more work than one file may cost; save it as a simpler file, or raise limits.page_timeout and retry", err)
 	case ctx.Err() != nil:
 		return context.Cause(ctx)

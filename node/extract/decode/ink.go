@@ -26,7 +26,7 @@ func (v *view) uncovered(words []PDFWord, pictures []PDFPicture) (share float64,
 	for _, w := range words {
 		wipe(v.box(w.Box, 2))
 	}
-	lines := withoutLogo(writing(ink), v.img.Rect.Dy())
+	lines := withoutLogo(findTextLines(ink), v.img.Rect.Dy())
 	for i := range lines {
 		for _, p := range pictures { // of faint writing on a picture only parts are found
 			if b := v.box(p.Box, 0); b.Overlaps(lines[i]) && 2*b.Dx()*b.Dy() < v.img.Rect.Dx()*v.img.Rect.Dy() {
@@ -34,7 +34,7 @@ func (v *view) uncovered(words []PDFWord, pictures []PDFPicture) (share float64,
 			}
 		}
 	}
-	for _, b := range together(lines) {
+	for _, b := range mergeNearbyBoxes(lines) {
 		s := v.scale
 		rest = append(rest, PDFRect{float64(b.Min.X) / s, float64(b.Min.Y) / s, float64(b.Max.X) / s, float64(b.Max.Y) / s})
 	}

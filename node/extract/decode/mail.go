@@ -130,9 +130,9 @@ func (u *unpacker) leaf(h textproto.MIMEHeader, kind string, params map[string]s
 	case "message/rfc822":
 		return u.nested(b, KindMail, name, depth)
 	case "application/pkcs7-mime", "application/x-pkcs7-mime":
-		return u.signed(b, name, folder, depth, level)
+		return u.unpackSMIME(b, name, folder, depth, level)
 	case "application/ms-tnef", "application/vnd.ms-tnef":
-		return u.outlook(b, folder, depth)
+		return u.unpackTNEF(b, folder, depth)
 	}
 	return u.attached(b, name, depth)
 }
@@ -141,7 +141,7 @@ func (u *unpacker) leaf(h textproto.MIMEHeader, kind string, params map[string]s
 func decoded(s string) string {
 	d := &mime.WordDecoder{CharsetReader: func(charset string, r io.Reader) (io.Reader, error) {
 		b, err := io.ReadAll(r)
-		return bytes.NewReader(inUTF8(b, charset)), err
+		return bytes.NewReader(toUTF8(b, charset)), err
 	}}
 	if out, err := d.DecodeHeader(s); err == nil {
 		return out
@@ -223,7 +223,7 @@ func (u *unpacker) written(b []byte, kind, charset, folder string, depth int) er
 	if kind == "text/html" {
 		to = &u.letter.html
 	}
-	*to = slices.Concat(*to, inUTF8(b, charset), []byte("\n"))
+	*to = slices.Concat(*to, toUTF8(b, charset), []byte("\n"))
 	return nil
 }
 

@@ -15,25 +15,25 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// enclosed is a file found in the text of a message or in a container of Outlook.
-type enclosed struct {
+// embeddedFile is a file extracted from uuencoded message text or from winmail.dat.
+type embeddedFile struct {
 	name string
 	body []byte
 }
 
-// uudecode takes the files out of a text that begin with "begin 644 NAME".
-func uudecode(b []byte) (rest []byte, files []enclosed) {
+// uudecode extracts the uuencoded files ("begin 644 NAME") from b and returns the remaining text and the files.
+func uudecode(b []byte) (rest []byte, files []embeddedFile) {
 	if !bytes.Contains(b, []byte("begin ")) {
 		return b, nil
 	}
-	var file *enclosed
+	var file *embeddedFile
 	for line := range bytes.Lines(b) {
 		row := bytes.TrimRight(line, "\r\n")
 		switch {
 		case file == nil:
 			f := strings.SplitN(string(row), " ", 3)
 			if _, err := strconv.ParseUint(f[min(1, len(f)-1)], 8, 16); len(f) == 3 && f[0] == "begin" && err == nil {
-				file = &enclosed{name: f[2]}
+				file = &embeddedFile{name: f[2]}
 				continue
 			}
 			rest = append(rest, line...)
@@ -41,18 +41,19 @@ func uudecode(b []byte) (rest []byte, files []enclosed) {
 			files = append(files, *file)
 			file = nil
 		case len(row) > 0:
-			file.body = append(file.body, uuline(row)...)
+			file.body = append(file.body, uudecodeLine(row)...)
 		}
 	}
-	if file != nil { // the message is cut off
+	if file != nil { // the message is truncated
 		files = append(files, *file)
 	}
 	return rest, files
 }
 
-func uuline(row []byte) []byte {
+// uudecodeLine decodes one non-empty uuencoded line.
+func uudecodeLine(row []byte) []byte {
 	n := int(row[0]-' ') & 63
-	row = append(bytes.Clone(row[1:]), "    "...) // blanks at the end are lost on the way
+	row = append(bytes.Clone(row[1:]), "    "...) // trailing spaces get lost in transit
 	var out []byte
 	for ; len(out) < n && len(row) >= 4; row = row[4:] {
 		a, b, c, d := (row[0]-' ')&63, (row[1]-' ')&63, (row[2]-' ')&63, (row[3]-' ')&63
@@ -61,8 +62,9 @@ func uuline(row []byte) []byte {
 	return out[:min(n, len(out))]
 }
 
-// signed looks into a message that is packed into its signature (S/MIME).
-func (u *unpacker) signed(b []byte, name, folder string, depth, level int) error {
+// unpackSMIME unpacks a message that is wrapped in its S/MIME signature. Encryption is an error at the top level;
+// a nested encrypted or damaged part is omitted with a warning.
+func (u *unpacker) unpackSMIME(b []byte, name, folder string, depth, level int) error {
 	content, encrypted := signedContent(b)
 	switch {
 	case encrypted && level == 0:
@@ -79,14 +81,14 @@ func (u *unpacker) signed(b []byte, name, folder string, depth, level int) error
 	return u.entity(textproto.MIMEHeader(m.Header), m.Body, folder, depth, level+1)
 }
 
-// Tags of ASN.1 that lead to what a CMS message holds.
+// ASN.1 tags needed to locate the content of a CMS message.
 const (
-	asnOctets   = 0x04
-	asnObject   = 0x06
-	asnSequence = 0x30
-	asnSet      = 0x31
-	asnTagged   = 0xa0
-	asnPieces   = 0x24 // octets in several pieces
+	asnOctets            = 0x04
+	asnObject            = 0x06
+	asnSequence          = 0x30
+	asnSet               = 0x31
+	asnTagged            = 0xa0
+	asnConstructedOctets = 0x24 // constructed OCTET STRING
 )
 
 var (
@@ -94,72 +96,73 @@ var (
 	cmsEnveloped = []byte{0x2a, 0x86, 0x48, 0x86, 0xf7, 0x0d, 0x01, 0x07, 0x03}
 )
 
-// signedContent gives what is signed in a CMS message; nil when nothing is in it.
+// signedContent returns the content of a CMS SignedData message, or nil if there is none. encrypted is true for
+// EnvelopedData. The signature is not verified.
 func signedContent(b []byte) (content []byte, encrypted bool) {
-	message, _ := asn(b)
-	kind, rest := asn(message.body)
+	message, _ := parseASN(b)
+	kind, rest := parseASN(message.body)
 	if message.tag != asnSequence || kind.tag != asnObject {
 		return nil, false
 	}
 	if !bytes.Equal(kind.body, cmsSigned) {
 		return nil, bytes.Equal(kind.body, cmsEnveloped)
 	}
-	explicit, _ := asn(rest)
-	data, _ := asn(explicit.body)
+	explicit, _ := parseASN(rest)
+	data, _ := parseASN(explicit.body)
 	for rest = data.body; len(rest) > 0; { // version, digests, content, …
-		var part element
-		if part, rest = asn(rest); part.tag != asnSequence {
+		var part asnElement
+		if part, rest = parseASN(rest); part.tag != asnSequence {
 			continue
 		}
-		_, inner := asn(part.body) // the kind of content
-		wrapped, _ := asn(inner)
-		octets, _ := asn(wrapped.body)
+		_, inner := parseASN(part.body) // skip the content type
+		wrapped, _ := parseASN(inner)
+		octets, _ := parseASN(wrapped.body)
 		return octets.octets(), false
 	}
 	return nil, false
 }
 
-// element is one value of ASN.1.
-type element struct {
+// asnElement is one ASN.1 value.
+type asnElement struct {
 	tag  byte
 	body []byte
 }
 
-// octets gives the bytes of a string, which may come in pieces.
-func (e element) octets() (out []byte) {
+// octets returns the bytes of a primitive or constructed OCTET STRING, or nil for other types.
+func (e asnElement) octets() (out []byte) {
 	if e.tag == asnOctets {
 		return e.body
 	}
-	if e.tag != asnPieces {
+	if e.tag != asnConstructedOctets {
 		return nil
 	}
 	for rest := e.body; len(rest) > 0; {
-		var piece element
-		if piece, rest = asn(rest); piece.tag == asnOctets {
+		var piece asnElement
+		if piece, rest = parseASN(rest); piece.tag == asnOctets {
 			out = append(out, piece.body...)
 		}
 	}
 	return out
 }
 
-// asn reads the first element of b.
-func asn(b []byte) (e element, rest []byte) { return asnWithin(b, 0) }
+// parseASN parses the first ASN.1 element of b. It returns a zero element and nil if b is malformed.
+func parseASN(b []byte) (e asnElement, rest []byte) { return parseASNAtDepth(b, 0) }
 
-// maxASN is how deep elements without a length may be nested.
-const maxASN = 20
+// maxASNDepth limits the nesting of indefinite-length elements.
+const maxASNDepth = 20
 
-// asnWithin reads the first element of b, whose length may be given by what ends it.
-func asnWithin(b []byte, depth int) (e element, rest []byte) {
-	if len(b) < 2 || depth > maxASN {
+// parseASNAtDepth is parseASN at a given nesting depth. It supports definite and indefinite lengths.
+func parseASNAtDepth(b []byte, depth int) (e asnElement, rest []byte) {
+	if len(b) < 2 || depth > maxASNDepth {
 		return e, nil
 	}
 	e.tag = b[0]
 	n, at := int(b[1]), 2
 	switch {
-	case n == 0x80: // until two zeros
+	case n == 0x80: // indefinite length: ends with two zero bytes
 		for rest = b[2:]; len(rest) >= 2 && (rest[0] != 0 || rest[1] != 0); {
-			if _, rest = asnWithin(rest, depth+1); rest == nil {
-				return element{}, nil
+			if _, rest = parseASNAtDepth(rest, depth+1); rest == nil {
+				return asnElement{}, nil
 			}
 		}
 		e.body = b[2 : len(b)-len(rest)]
@@ -167,7 +170,7 @@ func asnWithin(b []byte, depth int) (e element, rest []byte) {
 	case n > 0x80:
 		size := n & 0x7f
 		if size > 4 || len(b) < 2+size {
-			return element{}, nil
+			return asnElement{}, nil
 		}
 		n = 0
 		for _, c := range b[2 : 2+size] {
@@ -176,13 +179,13 @@ func asnWithin(b []byte, depth int) (e element, rest []byte) {
 		at += size
 	}
 	if n < 0 || n > len(b)-at {
-		return element{}, nil
+		return asnElement{}, nil
 	}
 	e.body = b[at : at+n]
 	return e, b[at+n:]
 }
 
-// Attributes of Outlook's own container, winmail.dat.
+// Signature and attribute IDs of TNEF, Outlook's winmail.dat format.
 const (
 	tnefSignature = 0x223e9f78
 	tnefRender    = 0x00069002 // a new attachment begins
@@ -190,13 +193,13 @@ const (
 	tnefData      = 0x0006800f
 )
 
-// outlook takes the files out of winmail.dat, which Outlook sends to strangers.
-func (u *unpacker) outlook(b []byte, folder string, depth int) error {
+// unpackTNEF extracts the attachments from a winmail.dat file, which Outlook sends to external recipients.
+func (u *unpacker) unpackTNEF(b []byte, folder string, depth int) error {
 	if len(b) < 6 || binary.LittleEndian.Uint32(b) != tnefSignature {
 		u.omit("winmail.dat was left out: it is damaged")
 		return nil
 	}
-	var files []enclosed
+	var files []embeddedFile
 	for b = b[6:]; len(b) >= 11; {
 		id, n := binary.LittleEndian.Uint32(b[1:]), int64(binary.LittleEndian.Uint32(b[5:]))
 		b = b[9:]
@@ -206,14 +209,14 @@ func (u *unpacker) outlook(b []byte, folder string, depth int) error {
 		body := b[:n]
 		b = b[min(int64(len(b)), n+2):]
 		if id == tnefRender {
-			files = append(files, enclosed{name: "unnamed"})
+			files = append(files, embeddedFile{name: "unnamed"})
 		}
 		if len(files) == 0 {
 			continue
 		}
 		switch file := &files[len(files)-1]; id {
 		case tnefTitle:
-			file.name = string(inUTF8(bytes.TrimRight(body, "\x00"), ""))
+			file.name = string(toUTF8(bytes.TrimRight(body, "\x00"), ""))
 		case tnefData:
 			file.body = body
 		}
@@ -232,9 +235,9 @@ func (u *unpacker) outlook(b []byte, folder string, depth int) error {
 	return nil
 }
 
-// inUTF8 turns text of a named character set into UTF-8. Without a name, or with a
-// wrong one, it is UTF-8 if it can be, and else what Windows writes in the West.
-func inUTF8(b []byte, charset string) []byte {
+// toUTF8 converts b from the named character set to UTF-8. If charset is empty or wrong, valid UTF-8 is returned
+// unchanged and anything else is decoded as Windows-1252.
+func toUTF8(b []byte, charset string) []byte {
 	if e, err := htmlindex.Get(charset); charset != "" && err == nil {
 		if out, err := e.NewDecoder().Bytes(b); err == nil && !strings.EqualFold(charset, "us-ascii") {
 			return out

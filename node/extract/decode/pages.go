@@ -24,7 +24,7 @@ type PageCopier interface {
 func PagesOf(in Input, kind Kind, limits Limits, engine PDF, name string, pages []int) Part {
 	limits = limits.withDefaults()
 	return Part{Name: name, Kind: KindPDF, open: func() (io.ReadCloser, error) {
-		ctx, budget := bound(context.Background(), limits.FileTimeout)
+		ctx, budget := withCPULimit(context.Background(), limits.FileTimeout)
 		defer budget.stop()
 		var b []byte
 		err := guard("take pages of "+in.Name, func() (err error) {

@@ -58,7 +58,7 @@ func (f *File) openPDF(ctx context.Context, in Input, engine PDF) error {
 	}
 	f.Attachments, f.Incomplete = files, err != nil || omitted > 0
 	for _, a := range files {
-		f.enclose(a)
+		f.addAttachment(a)
 	}
 	return nil
 }
@@ -83,7 +83,7 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 	pg.DPI = dpi
 	turned := 0
 	pg.render = func(ctx context.Context, plain bool) (image.Image, error) {
-		ctx, budget := bound(ctx, p.limits.PageTimeout)
+		ctx, budget := withCPULimit(ctx, p.limits.PageTimeout)
 		defer budget.stop()
 		img, err := p.d.Render(ctx, n-1, width, height, gray || plain)
 		if err != nil {
@@ -134,7 +134,7 @@ func (p *pdfPages) page(ctx context.Context, n int) (*Page, error) {
 				pg.Ticks = append(pg.Ticks, one)
 			}
 		}
-		pg.Ticks = append(pg.Ticks, ticks.Apart(drawn, pg.Words, true)...)
+		pg.Ticks = append(pg.Ticks, ticks.DropLetters(drawn, pg.Words, true)...)
 		for _, r := range layer.doubts {
 			pg.Doubts = append(pg.Doubts, place.box(r))
 		}

@@ -16,15 +16,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// maxMendedPDF bounds the damaged files that are put in order, in bytes.
-const maxMendedPDF = 64 << 20
+// maxRepairPDFBytes is the size of the largest damaged PDF for which a repair is attempted.
+const maxRepairPDFBytes = 64 << 20
 
-// openDocument opens a PDF. One that PDFium refuses because its end, its list of
-// pages or its beginning is lost is put together anew from what is whole; mended
-// says so.
+// openDocument opens a PDF. If PDFium rejects the file because its header, page tree or trailer is missing, the
+// PDF is rebuilt from its intact objects and mended is true.
 func openDocument(ctx context.Context, in Input, engine PDF) (d PDFDocument, mended bool, err error) {
 	d, err = engine.Open(ctx, in.R, in.Size, in.Password)
-	if err == nil && d.NumPages() > 0 || ctx.Err() != nil || in.Size > maxMendedPDF {
+	if err == nil && d.NumPages() > 0 || ctx.Err() != nil || in.Size > maxRepairPDFBytes {
 		return d, false, err
 	}
 	if reason := doc.DetailOf(explain(ctx, err)); err != nil && reason != doc.DetailDamaged {
@@ -34,7 +33,7 @@ func openDocument(ctx context.Context, in Input, engine PDF) (d PDFDocument, men
 	if n, readErr := in.R.ReadAt(b, 0); n < len(b) {
 		return d, false, errors.Join(err, readErr)
 	}
-	whole, found := mendPDF(b)
+	whole, found := repairPDF(b)
 	if !found {
 		return d, false, err
 	}
@@ -42,7 +41,7 @@ func openDocument(ctx context.Context, in Input, engine PDF) (d PDFDocument, men
 	if failed != nil {
 		return d, false, cmp.Or(err, failed)
 	}
-	if err == nil { // it had opened, without pages
+	if err == nil { // the original opened, but had no pages
 		err = d.Close()
 		return again, true, err
 	}
@@ -61,17 +60,17 @@ var (
 	identifier  = regexp.MustCompile(`/ID\s*\[\s*(?:<[0-9A-Fa-f]*>\s*){2}\]`)
 )
 
-// object is one numbered object of a damaged PDF, without what is around it.
-type object struct {
+// pdfObject is an indirect object of a damaged PDF, without its "obj" and "endobj" markers.
+type pdfObject struct {
 	number int
 	body   []byte
 }
 
-// mendPDF makes a PDF of all pages whose objects are still there. It reads the file
-// from front to back and believes no table.
-func mendPDF(b []byte) (whole []byte, found bool) {
-	objects := map[int]object{}
-	room := int64(maxMendedPDF) // for what is unpacked, all together
+// repairPDF rebuilds a PDF from the page objects that remain in b. It scans the file sequentially and ignores the
+// cross-reference tables. found is false if no page remains.
+func repairPDF(b []byte) (whole []byte, found bool) {
+	objects := map[int]pdfObject{}
+	room := int64(maxRepairPDFBytes) // total budget for decompressed bytes
 	heads := objectHead.FindAllSubmatchIndex(b, -1)
 	for i, h := range heads {
 		end := len(b)
@@ -86,22 +85,23 @@ func mendPDF(b []byte) (whole []byte, found bool) {
 			body = append(bytes.Clone(body), "\nendstream"...)
 		}
 		if dict := beforeStream(body); isObjects.Match(dict) {
-			for _, o := range packedObjects(dict, body, &room) {
+			for _, o := range parseObjectStream(dict, body, &room) {
 				if _, known := objects[o.number]; !known {
 					objects[o.number] = o
 				}
 			}
 		} else if !isTable.Match(dict) {
-			objects[number] = object{number, body}
+			objects[number] = pdfObject{number, body}
 		}
 	}
-	pages := pagesIn(objects)
+	pages := findPageObjects(objects)
 	if len(pages) == 0 {
 		return nil, false
 	}
-	return written(objects, pages, b), true
+	return serializePDF(objects, pages, b), true
 }
 
+// beforeStream returns the part of an object's body before the "stream" keyword, that is, its dictionary.
 func beforeStream(body []byte) []byte {
 	if i := bytes.Index(body, []byte("stream")); i >= 0 {
 		return body[:i]
@@ -109,8 +109,9 @@ func beforeStream(body []byte) []byte {
 	return body
 }
 
-// packedObjects gives what an object stream holds, as far as it can be unpacked.
-func packedObjects(dict, body []byte, room *int64) (out []object) {
+// parseObjectStream returns the objects in a compressed object stream, as far as the stream can be decompressed.
+// It reads at most *room bytes and subtracts them from *room.
+func parseObjectStream(dict, body []byte, room *int64) (out []pdfObject) {
 	m := firstObject.FindSubmatch(dict)
 	start := bytes.Index(body, []byte("stream"))
 	if m == nil || start < 0 {
@@ -120,7 +121,7 @@ func packedObjects(dict, body []byte, room *int64) (out []object) {
 	if err != nil {
 		return nil
 	}
-	raw, _ := io.ReadAll(io.LimitReader(z, *room)) // what can be had
+	raw, _ := io.ReadAll(io.LimitReader(z, *room)) // partial data is still useful
 	*room -= int64(len(raw))
 	first, _ := strconv.Atoi(string(m[1]))
 	if first > len(raw) {
@@ -140,17 +141,17 @@ func packedObjects(dict, body []byte, room *int64) (out []object) {
 			to = min(to, first+table[i+3])
 		}
 		if from < to {
-			out = append(out, object{table[i], raw[from:to]})
+			out = append(out, pdfObject{table[i], raw[from:to]})
 		}
 	}
 	return out
 }
 
-// pagesIn gives the numbers of the pages, in the order of the lists that are left and
-// then as they are numbered.
-func pagesIn(objects map[int]object) (pages []int) {
+// findPageObjects returns the object numbers of the pages, ordered by the remaining /Kids arrays and then by
+// object number.
+func findPageObjects(objects map[int]pdfObject) (pages []int) {
 	place := map[int]int{}
-	var lists []object
+	var lists []pdfObject
 	for _, o := range objects {
 		dict := beforeStream(o.body)
 		if isPage.Match(dict) {
@@ -159,7 +160,7 @@ func pagesIn(objects map[int]object) (pages []int) {
 			lists = append(lists, o)
 		}
 	}
-	slices.SortFunc(lists, func(a, b object) int { return cmp.Compare(a.number, b.number) })
+	slices.SortFunc(lists, func(a, b pdfObject) int { return cmp.Compare(a.number, b.number) })
 	for _, o := range lists {
 		for _, r := range reference.FindAllSubmatch(kidsOf.FindSubmatch(o.body)[1], -1) {
 			n, _ := strconv.Atoi(string(r[1]))
@@ -171,8 +172,9 @@ func pagesIn(objects map[int]object) (pages []int) {
 	return pages
 }
 
-// written writes objects as a PDF with these pages.
-func written(objects map[int]object, pages []int, old []byte) []byte {
+// serializePDF returns a PDF that consists of objects and a new page tree for pages. The encryption entry and file
+// ID are copied from old, the damaged file.
+func serializePDF(objects map[int]pdfObject, pages []int, old []byte) []byte {
 	var out bytes.Buffer
 	out.WriteString("%PDF-1.7\n")
 	numbers := make([]int, 0, len(objects))

@@ -42,7 +42,7 @@ func (p *picture) page(ctx context.Context, _ int) (*Page, error) {
 		}
 	}
 	if err != nil && p.kind == KindPNG && doc.DetailOf(err) == "" && ctx.Err() == nil {
-		whole, missing, again := mendPNG(within{ctx, io.NewSectionReader(p.in.R, 0, p.in.Size)}, p.limits)
+		whole, missing, again := repairPNG(within{ctx, io.NewSectionReader(p.in.R, 0, p.in.Size)}, p.limits)
 		if again != nil {
 			return nil, errors.Join(err, again)
 		}

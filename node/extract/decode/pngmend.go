@@ -11,9 +11,9 @@ import (
 	"io"
 )
 
-// mendPNG decodes a PNG whose checksums are wrong or that ends too early. What is
-// missing of the picture is white; missing says whether something is.
-func mendPNG(r io.Reader, l Limits) (img image.Image, missing bool, err error) {
+// repairPNG decodes a PNG that is truncated or has wrong checksums. Missing rows are filled with white, and
+// missing reports whether there were any.
+func repairPNG(r io.Reader, l Limits) (img image.Image, missing bool, err error) {
 	b, err := io.ReadAll(r)
 	if len(b) < 8 || err != nil {
 		return nil, false, errors.Join(io.ErrUnexpectedEOF, err)
@@ -29,14 +29,14 @@ func mendPNG(r io.Reader, l Limits) (img image.Image, missing bool, err error) {
 		switch kind {
 		case "IHDR":
 			header = body
-			chunk(out, kind, body)
+			writePNGChunk(out, kind, body)
 		case "PLTE", "tRNS":
-			chunk(out, kind, body)
+			writePNGChunk(out, kind, body)
 		case "IDAT":
 			pixels.Write(body)
 		}
 	}
-	size, err := pixelBytes(header, l)
+	size, err := pngDataBytes(header, l)
 	if err != nil {
 		return nil, false, err
 	}
@@ -50,7 +50,7 @@ func mendPNG(r io.Reader, l Limits) (img image.Image, missing bool, err error) {
 		if got == 0 {
 			return nil, true, err
 		}
-		blankLines(lines, got, header)
+		blankMissingRows(lines, got, header)
 	}
 	var packed bytes.Buffer
 	w, _ := zlib.NewWriterLevel(&packed, zlib.NoCompression)
@@ -58,47 +58,50 @@ func mendPNG(r io.Reader, l Limits) (img image.Image, missing bool, err error) {
 	if err = errors.Join(err, w.Close()); err != nil {
 		return nil, missing, err
 	}
-	chunk(out, "IDAT", packed.Bytes())
-	chunk(out, "IEND", nil)
+	writePNGChunk(out, "IDAT", packed.Bytes())
+	writePNGChunk(out, "IEND", nil)
 	img, err = png.Decode(out)
 	return img, missing, err
 }
 
-// maxMended bounds the memory that mending takes, which is twice as much.
-const maxMended = 96 << 20
+// maxRepairPNGBytes limits the decompressed size of a PNG to repair. The repair needs twice that much memory.
+const maxRepairPNGBytes = 96 << 20
 
-func chunk(out *bytes.Buffer, kind string, body []byte) {
+// writePNGChunk writes a PNG chunk with its length and CRC to out.
+func writePNGChunk(out *bytes.Buffer, kind string, body []byte) {
 	whole := append([]byte(kind), body...)
-	_ = binary.Write(out, binary.BigEndian, uint32(len(body))) // a buffer takes all
+	_ = binary.Write(out, binary.BigEndian, uint32(len(body))) // writing to a buffer cannot fail
 	out.Write(whole)
 	_ = binary.Write(out, binary.BigEndian, crc32.ChecksumIEEE(whole))
 }
 
-// lineBytes gives the bytes of a row of pixels without the one that names its filter.
-func lineBytes(header []byte) int {
+// pngRowBytes returns the size of a row of pixels, excluding the filter byte, for an IHDR header.
+func pngRowBytes(header []byte) int {
 	channels := map[byte]int{0: 1, 2: 3, 3: 1, 4: 2, 6: 4}[header[9]]
 	return (int(binary.BigEndian.Uint32(header))*channels*int(header[8]) + 7) / 8
 }
 
-// pixelBytes gives how many bytes the unpacked rows have.
-func pixelBytes(header []byte, l Limits) (int, error) {
-	if len(header) < 13 || header[12] != 0 { // of interlaced pictures only the whole can be read
+// pngDataBytes returns the decompressed size of the image data for an IHDR header. It fails if the image is
+// interlaced or exceeds the limits.
+func pngDataBytes(header []byte, l Limits) (int, error) {
+	if len(header) < 13 || header[12] != 0 { // interlaced images can only be read when complete
 		return 0, errors.New("no usable png header")
 	}
 	w, h := int(binary.BigEndian.Uint32(header)), int(binary.BigEndian.Uint32(header[4:]))
 	if err := l.checkPixels(w, h); err != nil {
 		return 0, err
 	}
-	n := h * (1 + lineBytes(header))
-	if n > maxMended {
+	n := h * (1 + pngRowBytes(header))
+	if n > maxRepairPNGBytes {
 		return 0, errors.New("the png is too large to be mended")
 	}
 	return n, nil
 }
 
-// blankLines makes rows white from the first that is not whole.
-func blankLines(lines []byte, got int, header []byte) {
-	row, white := 1+lineBytes(header), byte(0xff)
+// blankMissingRows fills the first incomplete row and all later rows with white. got is the number of bytes that
+// were decoded.
+func blankMissingRows(lines []byte, got int, header []byte) {
+	row, white := 1+pngRowBytes(header), byte(0xff)
 	if header[9] == 3 {
 		white = 0 // the first colour of a palette
 	}

@@ -6,26 +6,27 @@ import (
 	"slices"
 )
 
-// What is painted and not in the text layer is found where ink stands that no word
-// explains: a letterhead or totals that are a picture or curves, notes typed on. Only
-// what may be writing counts: runs of marks as high as a line and longer than that.
+// Visible text that is missing from the text layer shows up as ink that no word covers: a letterhead or totals
+// drawn as an image or as curves, or typed annotations. Only ink that may be text counts: runs of marks that are
+// as high as a line and wider than high.
 const (
-	markGap     = 5   // pixels of the small picture between letters of a line
-	lineLow     = 4   // how high a line of writing may be
-	lineHigh    = 34  //
-	lineLong    = 14  // how long it has to be at least
-	linesApart  = 10  // lines that are no further apart are read together
-	wordsApart  = 30  // and so are words of a line
-	mostLines   = 600 // beyond, a picture is no writing
-	leastFilled = 0.10
-	mostFilled  = 0.80
+	markGap          = 5   // maximum gap between characters, in low-resolution pixels
+	minInkLineHeight = 4   // minimum height of a text line
+	maxInkLineHeight = 34  // maximum height of a text line
+	minInkLineWidth  = 14  // minimum width of a text line
+	linesApart       = 10  // lines up to this far apart are read together
+	wordsApart       = 30  // the same for words on a line
+	maxInkLines      = 600 // an image with more lines is not text
+	minInkDensity    = 0.10
+	maxInkDensity    = 0.80
 )
 
-// strip is a run of ink in a row of the picture, and the line it belongs to.
-type strip struct{ x0, x1, ink, of int }
+// inkRun is a horizontal run of ink in one row of pixels, with the connected component that it belongs to.
+type inkRun struct{ x0, x1, ink, component int }
 
-// writing gives the ink that looks like lines of writing, in pixels of the small picture.
-func writing(ink *image.Gray) []image.Rectangle {
+// findTextLines returns the bounding boxes of the ink that looks like lines of text, in pixels of the
+// low-resolution image. It returns nil if there are more than maxInkLines.
+func findTextLines(ink *image.Gray) []image.Rectangle {
 	var boxes []image.Rectangle
 	var filled, parent []int
 	find := func(i int) int {
@@ -35,59 +36,59 @@ func writing(ink *image.Gray) []image.Rectangle {
 		}
 		return i
 	}
-	var above []strip
+	var above []inkRun
 	for y := range ink.Rect.Dy() {
-		row := strips(ink.Pix[y*ink.Stride:][:ink.Rect.Dx()])
+		row := findInkRuns(ink.Pix[y*ink.Stride:][:ink.Rect.Dx()])
 		for i := range row {
 			s := &row[i]
-			s.of = -1
+			s.component = -1
 			for _, a := range above {
 				if a.x0 > s.x1 || a.x1 < s.x0 {
 					continue
 				}
-				if a := find(a.of); s.of < 0 {
-					s.of = a
-				} else if a != find(s.of) {
-					to := find(s.of)
+				if a := find(a.component); s.component < 0 {
+					s.component = a
+				} else if a != find(s.component) {
+					to := find(s.component)
 					parent[a] = to
 					boxes[to], filled[to] = boxes[to].Union(boxes[a]), filled[to]+filled[a]
 				}
 			}
-			if s.of < 0 {
-				s.of = len(parent)
-				parent, boxes, filled = append(parent, s.of), append(boxes, image.Rectangle{}), append(filled, 0)
+			if s.component < 0 {
+				s.component = len(parent)
+				parent, boxes, filled = append(parent, s.component), append(boxes, image.Rectangle{}), append(filled, 0)
 			}
-			s.of = find(s.of)
-			boxes[s.of] = boxes[s.of].Union(image.Rect(s.x0, y, s.x1, y+1))
-			filled[s.of] += s.ink
+			s.component = find(s.component)
+			boxes[s.component] = boxes[s.component].Union(image.Rect(s.x0, y, s.x1, y+1))
+			filled[s.component] += s.ink
 		}
 		above = row
 	}
 	var out []image.Rectangle
 	for i, b := range boxes {
 		share := float64(filled[i]) / float64(max(1, b.Dx()*b.Dy()))
-		if parent[i] == i && b.Dy() >= lineLow && b.Dy() <= lineHigh && b.Dx() >= lineLong && 2*b.Dx() >= 3*b.Dy() && share >= leastFilled && share <= mostFilled {
+		if parent[i] == i && b.Dy() >= minInkLineHeight && b.Dy() <= maxInkLineHeight && b.Dx() >= minInkLineWidth && 2*b.Dx() >= 3*b.Dy() && share >= minInkDensity && share <= maxInkDensity {
 			out = append(out, b)
 		}
 	}
-	if len(out) > mostLines {
+	if len(out) > maxInkLines {
 		return nil
 	}
 	return out
 }
 
-// A word in large letters at the head of a page is a logo: reading it costs more than it
-// tells. Something longer may be the full name of the sender, which stands nowhere else.
+// A word in large type at the top of a page is a logo, which is not worth the cost of OCR. Longer text may be the
+// sender's full name, which may appear nowhere else.
 const (
-	logoHigh = 14 // pixels of the small picture, from which letters are large
-	logoHead = 4  // it stands in this part of the page: the first fourth
-	logoWide = 6  // and is at most so many times as wide as high
+	logoHigh = 14 // minimum height, in low-resolution pixels
+	logoHead = 4  // a logo lies in the top 1/logoHead of the page
+	logoWide = 6  // maximum ratio of width to height
 )
 
-// withoutLogo gives lines of writing without the one that is a logo: alone, and large.
+// withoutLogo removes from lines the large, isolated text that is probably a logo. high is the page height.
 func withoutLogo(lines []image.Rectangle, high int) []image.Rectangle {
-	for _, place := range together(slices.Clone(lines)) {
-		if logoHead*place.Max.Y > high || place.Dy() < logoHigh || place.Dy() > lineHigh || place.Dx() > logoWide*place.Dy() {
+	for _, place := range mergeNearbyBoxes(slices.Clone(lines)) {
+		if logoHead*place.Max.Y > high || place.Dy() < logoHigh || place.Dy() > maxInkLineHeight || place.Dx() > logoWide*place.Dy() {
 			continue
 		}
 		in := func(l image.Rectangle) bool { return l.In(place) }
@@ -98,8 +99,8 @@ func withoutLogo(lines []image.Rectangle, high int) []image.Rectangle {
 	return lines
 }
 
-// strips gives the runs of ink in a row, with small gaps closed.
-func strips(row []uint8) (out []strip) {
+// findInkRuns returns the runs of ink in a row of pixels, bridging gaps of up to markGap.
+func findInkRuns(row []uint8) (out []inkRun) {
 	last := -markGap - 1
 	for x := 0; ; x++ {
 		next := bytes.IndexByte(row[x:], 1)
@@ -108,7 +109,7 @@ func strips(row []uint8) (out []strip) {
 		}
 		x += next
 		if x-last > markGap {
-			out = append(out, strip{x0: x})
+			out = append(out, inkRun{x0: x})
 		}
 		s := &out[len(out)-1]
 		s.x1, last = x+1, x
@@ -116,8 +117,8 @@ func strips(row []uint8) (out []strip) {
 	}
 }
 
-// together joins boxes that are near each other.
-func together(boxes []image.Rectangle) []image.Rectangle {
+// mergeNearbyBoxes merges boxes that are close to each other. It modifies boxes in place.
+func mergeNearbyBoxes(boxes []image.Rectangle) []image.Rectangle {
 	for joined := true; joined; {
 		joined = false
 		for i := 0; i < len(boxes); i++ {

@@ -13,17 +13,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/flow"
 )
 
-// textPages are the pages of a text that had none. Their words are what the file says.
+// textPages are pages laid out from unpaginated text. Their words come from the file, without OCR.
 type textPages struct {
 	all []flow.Page
 	dpi float64
 }
 
-// lay gives the file the pages of a text.
-func (f *File) lay(blocks []flow.Block) error {
+// paginate lays out text blocks as pages and makes them the pages of f.
+func (f *File) paginate(blocks []flow.Block) error {
 	pages, err := flow.Pages(blocks)
 	if err != nil {
-		return officeFault(err)
+		return officeError(err)
 	}
 	if flow.Empty(blocks) {
 		return noPages()
@@ -54,20 +54,21 @@ func (p *textPages) page(_ context.Context, n int) (*Page, error) {
 	}, nil
 }
 
-// openOffice reads an Office document. Of those without a reader it says what they are.
+// openOffice reads an Office document. For an unsupported format it returns an error that names the format.
 func (f *File) openOffice(z *zip.Reader, kind flow.Format) error {
 	if !kind.Readable() {
 		return unsupported("this is a " + string(kind) + ": save it as PDF")
 	}
 	blocks, err := flow.Office(z, kind)
 	if err != nil {
-		return officeFault(err)
+		return officeError(err)
 	}
 	f.Kind = KindOffice
-	return f.lay(blocks)
+	return f.paginate(blocks)
 }
 
-func officeFault(err error) error {
+// officeError maps an error from package flow to a doc.Error.
+func officeError(err error) error {
 	if limit, ok := errors.AsType[*flow.LimitError](err); ok {
 		return &doc.Error{Code: doc.TooLarge, Message: limit.Error(), Err: err}
 	}
@@ -80,32 +81,32 @@ func officeFault(err error) error {
 	return doc.Unreadable(doc.DetailDamaged, "the Office document is damaged and cannot be read: open and save it again, or save it as PDF", err)
 }
 
-// amount is what every invoice has, and few other messages.
-var amount = regexp.MustCompile(`\d[.,]\d{2}(?:\D|$)`)
+// amountPattern matches an amount with two decimals, which every invoice contains and few other messages do.
+var amountPattern = regexp.MustCompile(`\d[.,]\d{2}(?:\D|$)`)
 
-// openLetter makes pages of what is written in a message, if that may be a document.
-func (f *File) openLetter(l letter) (is bool, err error) {
-	if !amount.Match(l.plain) && !amount.Match(l.html) {
+// openMailBody lays out the body of an e-mail as the pages of f if the body contains an amount, and reports
+// whether it does.
+func (f *File) openMailBody(l letter) (is bool, err error) {
+	if !amountPattern.Match(l.plain) && !amountPattern.Match(l.html) {
 		return false, nil
 	}
 	said, err := flow.HTML(string(l.html))
-	if errors.Is(err, flow.ErrLarge) && !amount.Match(l.plain) {
-		return true, officeFault(err)
+	if errors.Is(err, flow.ErrLarge) && !amountPattern.Match(l.plain) {
+		return true, officeError(err)
 	}
-	if err != nil || flow.Empty(said) || !amount.Match(l.html) {
+	if err != nil || flow.Empty(said) || !amountPattern.Match(l.html) {
 		said = flow.Plain(string(bytes.TrimSpace(l.plain)))
 	}
 	said = append(said, flow.Block{})
-	for _, name := range []string{"From", "Date", "Subject"} { // below, since a letter begins with its own head
+	for _, name := range []string{"From", "Date", "Subject"} { // appended, because the body has its own letterhead
 		if v := decoded(l.header.Get(name)); v != "" {
 			said = append(said, flow.Block{Text: name + ": " + v})
 		}
 	}
-	return true, f.lay(said)
+	return true, f.paginate(said)
 }
 
-// openContainer opens what holds files: an archive, a message, or an Office document,
-// which is an archive for those who know it only.
+// openContainer opens an archive, an e-mail or an Office document (which is a ZIP archive).
 func (f *File) openContainer(ctx context.Context, in Input) error {
 	if f.Kind == KindArchive {
 		if z, err := zip.NewReader(in.R, in.Size); err == nil {
@@ -128,10 +129,10 @@ func (f *File) openContainer(ctx context.Context, in Input) error {
 	if len(f.Parts) > 0 {
 		return nil
 	}
-	if is, err := f.openLetter(u.letter); is || err != nil {
+	if is, err := f.openMailBody(u.letter); is || err != nil {
 		return err
 	}
-	if f.Parts = u.ornaments; len(f.Parts) > 0 { // small as they are, there is nothing else
+	if f.Parts = u.ornaments; len(f.Parts) > 0 { // fall back to the small decorative images
 		return nil
 	}
 	says := "there is no file in it that Recto reads"

@@ -6,21 +6,21 @@ import (
 	"github.com/recto-edge/recto/node/extract/ticks"
 )
 
-// tick is a box to tick, in points.
-type tick struct {
+// checkbox is a checkbox on a page. Its position is in points.
+type checkbox struct {
 	at PDFRect
 	on bool
-	// drawn is set for one that was found on the picture: it may be a letter.
+	// drawn is true if the checkbox was detected in the image, in which case it may really be a character.
 	drawn bool
 }
 
-// ticks gives the boxes to tick on a page: those of its form, which say themselves whether they
-// are ticked, and those that are drawn.
-func (v *view) ticks(words []PDFWord, fields []PDFField) (out []tick) {
+// findCheckboxes returns the checkboxes on a page: form fields, which carry their state, and boxes detected in the
+// rendered image.
+func (v *view) findCheckboxes(words []PDFWord, fields []PDFField) (out []checkbox) {
 	var form []image.Rectangle
 	for _, f := range fields {
 		if f.Ticks {
-			out = append(out, tick{at: f.Box, on: f.On})
+			out = append(out, checkbox{at: f.Box, on: f.On})
 			form = append(form, v.box(f.Box, 2))
 		}
 	}
@@ -34,11 +34,11 @@ func (v *view) ticks(words []PDFWord, fields []PDFField) (out []tick) {
 			heights = append(heights, int((w.Box.Y1-w.Box.Y0)*scale))
 		}
 	}
-	for _, t := range ticks.Find(img, ticks.Middle(heights)) {
+	for _, t := range ticks.Find(img, ticks.Median(heights)) {
 		b := t.Box
 		at := PDFRect{float64(b[0]) / scale, float64(b[1]) / scale, float64(b[2]) / scale, float64(b[3]) / scale}
 		if place := v.box(at, 0); !overlapsAny(place, form) {
-			out = append(out, tick{at, t.On, true})
+			out = append(out, checkbox{at, t.On, true})
 		}
 	}
 	return out

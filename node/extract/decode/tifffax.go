@@ -8,9 +8,9 @@ import (
 	"math/bits"
 )
 
-// fax reads a page as fax machines send it where each line may be told by the one above it (Group 3, two-dimensional).
-// x/image/tiff does not know that; a PDF engine does.
-func (p *tiffPages) fax(ctx context.Context, d directory, w, h int) (image.Image, error) {
+// decodeFax decodes a page with two-dimensional CCITT Group 3 compression. It uses the PDF engine, because
+// x/image/tiff does not support that compression.
+func (p *tiffPages) decodeFax(ctx context.Context, d directory, w, h int) (image.Image, error) {
 	offsets, counts := d.uints(tagStripOffsets), d.uints(tagStripCounts)
 	if len(offsets) == 0 || len(counts) < len(offsets) {
 		return nil, fmt.Errorf("%w: %d strips with %d lengths", errTIFF, len(offsets), len(counts))

@@ -60,13 +60,13 @@ func (p *tiffPages) page(ctx context.Context, n int) (*Page, error) {
 		img, err = p.jpegPage(ctx, d, w, h)
 	case compressionFax3:
 		if d.uint(tagT4Options)&1 == 1 {
-			img, err = p.fax(ctx, d, w, h)
+			img, err = p.decodeFax(ctx, d, w, h)
 			break
 		}
 		fallthrough
 	default:
 		if d.uint(tagPlanar) == 2 && d.uint(tagSamples) > 1 || d.uint(tagPhotometric) == photometricCMYK {
-			img, err = p.planes(ctx, d, w, h)
+			img, err = p.decodePlanarOrCMYK(ctx, d, w, h)
 			break
 		}
 		img, err = tiff.Decode(&overlay{within: ctx, t: p.t, first: p.dirs[n-1]})

@@ -11,24 +11,23 @@ import (
 	"golang.org/x/image/tiff"
 )
 
-// What a TIFF may say of its colours.
+// Values of the TIFF PhotometricInterpretation tag.
 const (
 	photometricBlack = 1
 	photometricRGB   = 2
 	photometricCMYK  = 5
 )
 
-// planes reads a page that x/image/tiff does not know: one whose colours are stored
-// one after the other, or that is made of printing inks. It is shown each colour as a
-// grey page of its own, or inks as if they were light.
-func (p *tiffPages) planes(ctx context.Context, d directory, w, h int) (image.Image, error) {
+// decodePlanarOrCMYK decodes a planar or CMYK page, which x/image/tiff does not support. Each plane is decoded as
+// a separate greyscale page, and interleaved CMYK is decoded as if it were RGBA.
+func (p *tiffPages) decodePlanarOrCMYK(ctx context.Context, d directory, w, h int) (image.Image, error) {
 	samples, bits := int(d.uint(tagSamples)), d.uints(tagBits)
 	inks := d.uint(tagPhotometric) == photometricCMYK
 	if samples < 1 || samples > 8 || len(bits) == 0 || inks && samples != 4 {
 		return nil, tiff.UnsupportedError(fmt.Sprintf("%d colours", samples))
 	}
-	if d.uint(tagPlanar) != 2 { // inks
-		img, err := p.as(ctx, d, map[uint16][]uint32{tagPhotometric: {photometricRGB}, tagExtraSamples: {2}})
+	if d.uint(tagPlanar) != 2 { // interleaved CMYK
+		img, err := p.decodeWithTags(ctx, d, map[uint16][]uint32{tagPhotometric: {photometricRGB}, tagExtraSamples: {2}})
 		if err != nil {
 			return nil, err
 		}
@@ -36,7 +35,7 @@ func (p *tiffPages) planes(ctx context.Context, d directory, w, h int) (image.Im
 		if !ok {
 			return nil, tiff.UnsupportedError("inks of more than 8 bits")
 		}
-		return fromInks(w, h, func(x, y int) color.CMYK { c := raw.NRGBAAt(x, y); return color.CMYK{C: c.R, M: c.G, Y: c.B, K: c.A} }), nil
+		return imageFromCMYK(w, h, func(x, y int) color.CMYK { c := raw.NRGBAAt(x, y); return color.CMYK{C: c.R, M: c.G, Y: c.B, K: c.A} }), nil
 	}
 	shown := make([]*image.Gray, min(samples, 4))
 	for i := range shown {
@@ -47,7 +46,7 @@ func (p *tiffPages) planes(ctx context.Context, d directory, w, h int) (image.Im
 				of[tag] = all[i*part : (i+1)*part]
 			}
 		}
-		img, err := p.as(ctx, d, of)
+		img, err := p.decodeWithTags(ctx, d, of)
 		if err != nil {
 			return nil, err
 		}
@@ -57,7 +56,7 @@ func (p *tiffPages) planes(ctx context.Context, d directory, w, h int) (image.Im
 	case len(shown) < 3:
 		return shown[0], nil
 	case inks:
-		return fromInks(w, h, func(x, y int) color.CMYK {
+		return imageFromCMYK(w, h, func(x, y int) color.CMYK {
 			return color.CMYK{C: shown[0].GrayAt(x, y).Y, M: shown[1].GrayAt(x, y).Y, Y: shown[2].GrayAt(x, y).Y, K: shown[3].GrayAt(x, y).Y}
 		}), nil
 	}
@@ -70,7 +69,8 @@ func (p *tiffPages) planes(ctx context.Context, d directory, w, h int) (image.Im
 	return out, nil
 }
 
-func fromInks(w, h int, at func(x, y int) color.CMYK) image.Image {
+// imageFromCMYK returns a w×h RGBA image of the CMYK pixels that at returns.
+func imageFromCMYK(w, h int, at func(x, y int) color.CMYK) image.Image {
 	out := image.NewRGBA(image.Rect(0, 0, w, h))
 	for y := range h {
 		for x := range w {
@@ -82,8 +82,8 @@ func fromInks(w, h int, at func(x, y int) color.CMYK) image.Image {
 	return out
 }
 
-// as decodes a page as if its directory said what changes say; nil takes a tag away.
-func (p *tiffPages) as(ctx context.Context, d directory, changes map[uint16][]uint32) (image.Image, error) {
+// decodeWithTags decodes a page with the tags of its directory overridden by changes. A nil value removes a tag.
+func (p *tiffPages) decodeWithTags(ctx context.Context, d directory, changes map[uint16][]uint32) (image.Image, error) {
 	tags := map[uint16][]uint32{}
 	for _, tag := range []uint16{
 		tagWidth, tagLength, tagBits, tagCompression, tagPhotometric, tagStripOffsets, tagSamples, tagRowsPerStrip, tagStripCounts,

@@ -5,23 +5,23 @@ import (
 	"unicode/utf8"
 )
 
-// highLine is how many points high the ink of one typed line may be.
-const highLine = 20
+// maxFormLineHeight is the maximum height, in points, of the ink of one line in a form field.
+const maxFormLineHeight = 20
 
-// typed gives what was filled into a form as words where it is seen. A field whose text
-// was broken into lines by the program that shows it is left to be read from the picture.
-func (v *view) typed(fields []PDFField) (words []PDFWord) {
+// formFieldWords returns the values of form fields as words, positioned where they are rendered. A field whose
+// text the viewer has wrapped is skipped and left to OCR.
+func (v *view) formFieldWords(fields []PDFField) (words []PDFWord) {
 	for _, f := range fields {
 		value := strings.TrimSpace(strings.ReplaceAll(f.Value, "\r", "\n"))
 		if value == "" || f.Ticks {
 			continue
 		}
 		inner := f.Box
-		inner.X0, inner.Y0, inner.X1, inner.Y1 = inner.X0+1, inner.Y0+1, inner.X1-1, inner.Y1-1 // without its frame
-		ink, ok := v.painted(inner)
+		inner.X0, inner.Y0, inner.X1, inner.Y1 = inner.X0+1, inner.Y0+1, inner.X1-1, inner.Y1-1 // exclude the border
+		ink, ok := v.inkBounds(inner)
 		rows := strings.Split(value, "\n")
 		high := (ink.Y1 - ink.Y0) / float64(len(rows))
-		if !ok || high > highLine {
+		if !ok || high > maxFormLineHeight {
 			continue
 		}
 		for i, row := range rows {
@@ -29,19 +29,20 @@ func (v *view) typed(fields []PDFField) (words []PDFWord) {
 				continue
 			}
 			at := PDFRect{ink.X0, ink.Y0 + float64(i)*high, ink.X1, ink.Y0 + float64(i+1)*high}
-			if len(rows) > 1 { // each has its own length
-				if own, ok := v.painted(at); ok {
+			if len(rows) > 1 { // each line has its own width
+				if own, ok := v.inkBounds(at); ok {
 					at.X0, at.X1 = own.X0, own.X1
 				}
 			}
-			words = append(words, along(row, at)...)
+			words = append(words, spreadWords(row, at)...)
 		}
 	}
 	return words
 }
 
-// along spreads the words of a line over the place that it takes.
-func along(line string, at PDFRect) (words []PDFWord) {
+// spreadWords splits line into words and distributes them across the rectangle at, assuming equal character
+// widths.
+func spreadWords(line string, at PDFRect) (words []PDFWord) {
 	letter := (at.X1 - at.X0) / float64(utf8.RuneCountInString(line))
 	x := at.X0
 	for i, text := range strings.Split(line, " ") {

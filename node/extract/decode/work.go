@@ -7,23 +7,23 @@ import (
 	"time"
 )
 
-// patience is by how much the clock may run ahead of the work: a machine with much to
-// do makes every page slow, and no page is refused for that.
-const patience = 10
+// wallClockFactor is the wall-clock limit as a multiple of the CPU time limit. It is generous so that a busy node,
+// on which every page is slow, does not reject pages.
+const wallClockFactor = 10
 
-// tooMuchWork ends what takes more work than it may.
-type tooMuchWork struct{}
+// cpuLimitError is the cancellation cause when a cpuBudget is exhausted.
+type cpuLimitError struct{}
 
-func (tooMuchWork) Error() string { return "it takes more work than it may" }
+func (cpuLimitError) Error() string { return "it takes more work than it may" }
 
-// Reason tells it apart like the faults of an engine.
-func (tooMuchWork) Reason() string { return "timeout" }
+// Reason classifies the error in the same way as engine errors.
+func (cpuLimitError) Reason() string { return "timeout" }
 
-// budget bounds what one goroutine does, by the processor time that it takes.
-type budget struct {
+// cpuBudget limits the CPU time of one goroutine.
+type cpuBudget struct {
 	limit  time.Duration
 	began  time.Time
-	spent  func() time.Duration // by the goroutine, so far
+	spent  func() time.Duration // CPU time used so far
 	cancel context.CancelCauseFunc
 
 	mu    sync.Mutex
@@ -31,34 +31,34 @@ type budget struct {
 	over  bool
 }
 
-// bound gives a context that ends when the calling goroutine has worked for limit, or
-// long after that by the clock. The same goroutine calls stop.
-func bound(ctx context.Context, limit time.Duration) (context.Context, *budget) {
-	runtime.LockOSThread() // processor time is counted by thread
-	b := &budget{limit: limit, began: time.Now(), spent: threadTime()}
+// withCPULimit returns a context that is cancelled when the calling goroutine has used limit of CPU time, or after
+// wallClockFactor times limit of wall-clock time. The same goroutine must call stop on the returned budget.
+func withCPULimit(ctx context.Context, limit time.Duration) (context.Context, *cpuBudget) {
+	runtime.LockOSThread() // CPU time is measured per thread
+	b := &cpuBudget{limit: limit, began: time.Now(), spent: threadTime()}
 	ctx, b.cancel = context.WithCancelCause(ctx)
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.timer = time.AfterFunc(limit, b.look)
+	b.timer = time.AfterFunc(limit, b.checkLimit)
 	return ctx, b
 }
 
-// look ends the context, or looks again when it may be time.
-func (b *budget) look() {
+// checkLimit cancels the context if the budget is exhausted, and otherwise schedules the next check.
+func (b *cpuBudget) checkLimit() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	left := min(b.limit-b.spent(), patience*b.limit-time.Since(b.began))
+	left := min(b.limit-b.spent(), wallClockFactor*b.limit-time.Since(b.began))
 	switch {
 	case b.over:
 	case left <= 0:
-		b.cancel(tooMuchWork{})
+		b.cancel(cpuLimitError{})
 	default:
 		b.timer.Reset(max(left, time.Millisecond))
 	}
 }
 
-// stop ends the bound and says how much work it was.
-func (b *budget) stop() time.Duration {
+// stop cancels the context, unlocks the thread and returns the CPU time used.
+func (b *cpuBudget) stop() time.Duration {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.over = true

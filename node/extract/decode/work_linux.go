@@ -6,15 +6,15 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// threadTime gives a function that says, on any thread, how much processor time the
-// calling one has spent since now.
+// threadTime returns a function that reports the CPU time used by the calling thread since this call. The function
+// may be called from any thread.
 func threadTime() func() time.Duration {
-	const perThread, scheduled = 4, 2 // as the kernel makes the number of a thread's clock
+	const perThread, scheduled = 4, 2 // bits of the kernel's per-thread clock ID
 	clock := int32(^unix.Gettid()<<3 | perThread | scheduled)
 	now := func() time.Duration {
 		var t unix.Timespec
 		if unix.ClockGettime(clock, &t) != nil {
-			return 0 // the bound by the clock holds
+			return 0 // the wall-clock limit still applies
 		}
 		return time.Duration(t.Nano())
 	}

@@ -4,7 +4,7 @@ package decode
 
 import "time"
 
-// threadTime counts by the clock where threads have none of their own.
+// threadTime returns a function that reports elapsed wall-clock time, for platforms without per-thread CPU clocks.
 func threadTime() func() time.Duration {
 	start := time.Now()
 	return func() time.Duration { return time.Since(start) }

@@ -74,7 +74,7 @@ func (f *Finder) place(page int, box doc.Box, raw string) Place {
 
 // choices gives the candidates of a field by its name.
 func (f *Finder) choices(name string) []page.Scored {
-	if i := f.r.fieldNamed(name); i >= 0 {
+	if i := f.r.fieldIndex(name); i >= 0 {
 		return f.r.choices.Of(i)
 	}
 	return nil

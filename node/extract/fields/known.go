@@ -14,62 +14,66 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// What the site knows of itself and its suppliers proves who sent a document, and fills in what the page leaves out.
+// The organisation's master data (its companies and suppliers) confirms the sender of a document and supplies
+// values that the page omits.
 
-// BySupplier is the method of a name that the site's list gives to the sender.
+// BySupplier is the extraction method of a sender name taken from the supplier list.
 const BySupplier = "supplier"
 
-// knownName is the confidence in the name of a sender whom a number on the page proves.
-const knownName = 0.99
+// knownSenderConfidence is the confidence in the name of a sender that an identifier on the page confirms.
+const knownSenderConfidence = 0.99
 
-// PickAt is PickWith for a document that came to a site. It says who sent it, too, where the site knows them.
+// PickAt is like PickWith but also uses the organisation's master data s. It additionally returns the sender, if s
+// identifies one.
 func PickAt(reading doc.Reading, t doc.Type, k lesson.Knowledge, s *site.Site) ([]doc.Field, party.Sender) {
 	reading, turned := layout.Straight(reading)
 	r := newReader(lesson.NewTaught(reading, t, k.WordingOf, k.Model != nil).At(s))
 	if vendor := k.Memory.VendorOf(r.lesson); vendor != nil {
-		if !r.page.Wide { // memory knows places that no label leads to
+		if !r.page.Wide { // vendor memory also covers positions without a label
 			r = newReader(r.lesson.Widened())
 		}
 		r = newReader(r.lesson.As(vendor))
 	}
 	r = newReader(r.lesson.AsKnown())
-	fs := r.prove(t, r.known(t, r.pick(t, k)))
+	fs := r.confirmFields(t, r.applyMasterData(t, r.pick(t, k)))
 	k.Memory.AsConfirmed(r.page.Layout, fs)
 	return turned.Back(k.AtSite(fs)), r.party.Sender()
 }
 
-// known gives the fields with what the site says of the sender, and of itself where the page says nothing.
-func (r *reader) known(t doc.Type, fs []doc.Field) []doc.Field {
+// applyMasterData returns fs with the sender's name taken from the supplier list and, if the page has no seller
+// country, with the country from senderCountry.
+func (r *reader) applyMasterData(t doc.Type, fs []doc.Field) []doc.Field {
 	if r.page.Site == nil {
 		return fs
 	}
 	s := r.party.Sender()
 	for _, spec := range t.Fields {
-		named, missing := isSender(spec) && !spec.Repeated && s.Supplier != nil, !check.HasField(fs, spec.Name)
+		named, missing := isSenderName(spec) && !spec.Repeated && s.Supplier != nil, !check.HasField(fs, spec.Name)
 		switch {
 		case named && s.Proven:
-			fs = put(t, fs, r.senderName(spec, fs, s))
+			fs = setField(t, fs, r.senderNameField(spec, fs, s))
 		case named && missing:
-			f := r.senderName(spec, fs, s) // better than nothing to look at
+			f := r.senderNameField(spec, fs, s) // an unconfirmed suggestion for the reviewer
 			f.Confidence, f.Checks = page.MinScore, []string{page.Derived}
-			fs = put(t, fs, f)
-		case spec.Hint == "seller country" && missing && r.homeOf(s) != "":
-			fs = put(t, fs, doc.Field{Name: spec.Name, Value: r.homeOf(s), Type: spec.Type, Confidence: page.MinScore, Source: doc.FromOCR, Method: party.Domestic, Checks: []string{page.Derived}})
+			fs = setField(t, fs, f)
+		case spec.Hint == "seller country" && missing && r.senderCountry(s) != "":
+			fs = setField(t, fs, doc.Field{Name: spec.Name, Value: r.senderCountry(s), Type: spec.Type, Confidence: page.MinScore, Source: doc.FromOCR, Method: party.Domestic, Checks: []string{page.Derived}})
 		}
 	}
 	return fs
 }
 
-// isSender says whether a field names who sent a document.
-func isSender(spec doc.FieldSpec) bool {
+// isSenderName reports whether spec is the field for the sender's name.
+func isSenderName(spec doc.FieldSpec) bool {
 	return spec.Type == doc.Name && (spec.Hint == "seller name" || spec.Hint == "top")
 }
 
-// senderName gives the supplier's own name at the place where the page has it, or else where what proves him stands.
-func (r *reader) senderName(spec doc.FieldSpec, fs []doc.Field, s party.Sender) doc.Field {
+// senderNameField returns a field with the supplier's listed name, located where the name or the identifier that
+// confirms the supplier is printed. A previously extracted name becomes an alternative.
+func (r *reader) senderNameField(spec doc.FieldSpec, fs []doc.Field, s party.Sender) doc.Field {
 	at := s.At
 	p, box := r.page.Layout.Pages[at.Row.Page], at.Row.BoxOf(at.At)
-	f := doc.Field{Name: spec.Name, Value: s.Name, Raw: at.Text, Type: spec.Type, Confidence: knownName, Page: r.page.PageNumber(at.Row.Page), Box: &box,
+	f := doc.Field{Name: spec.Name, Value: s.Name, Raw: at.Text, Type: spec.Type, Confidence: knownSenderConfidence, Page: r.page.PageNumber(at.Row.Page), Box: &box,
 		Source: layout.SourceOf(p), Method: BySupplier, Checks: []string{page.Derived, page.Proven}}
 	if value.Squash(at.Text) == value.Squash(s.Name) {
 		f.Checks[0] = page.FoundOnPage
@@ -81,14 +85,15 @@ func (r *reader) senderName(spec doc.FieldSpec, fs []doc.Field, s party.Sender) 
 	return f
 }
 
-// put sets a field in its place.
-func put(t doc.Type, fs []doc.Field, f doc.Field) []doc.Field {
+// setField returns a copy of fs in which f replaces any field of the same name, in the field order of t.
+func setField(t doc.Type, fs []doc.Field, f doc.Field) []doc.Field {
 	fs = slices.DeleteFunc(slices.Clone(fs), func(o doc.Field) bool { return o.Name == f.Name })
 	return inOrder(t, append(fs, f))
 }
 
-// homeOf gives the country of the sender; that of the site where nobody knows them, for letters within a country don't name it.
-func (r *reader) homeOf(s party.Sender) string {
+// senderCountry returns the country of a confirmed supplier. Otherwise it returns the country of the
+// organisation's first company, because domestic documents do not state a country.
+func (r *reader) senderCountry(s party.Sender) string {
 	if s.Supplier != nil && s.Proven {
 		return s.Country
 	}
@@ -98,8 +103,9 @@ func (r *reader) homeOf(s party.Sender) string {
 	return ""
 }
 
-// moneyKnown says whether a currency is the usual one of the sender or the site, on a page that nobody abroad wrote.
-func (r *reader) moneyKnown(currency string) bool {
+// isUsualCurrency reports whether currency is the usual currency of the sender or the organisation, and nothing on
+// the page points to a country with another currency.
+func (r *reader) isUsualCurrency(currency string) bool {
 	return r.page.Hints.Money == value.Known && r.page.Hints.Currency == currency && !slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
 		return slices.ContainsFunc(slices.Concat(r.page.Shown(rw), locale.Reached(rw.Text), value.TaxedIn(rw.Text)), func(e *locale.Entry) bool {
 			return len(e.Currencies) > 0 && e.Currencies[0].Code != currency
@@ -107,9 +113,9 @@ func (r *reader) moneyKnown(currency string) bool {
 	})
 }
 
-// accountProven says whether an account is the one to pay: the site trusts it for the sender, or no other one is printed.
-// One of the buyer's never is, nor one that the sender did not have before.
-func (r *reader) accountProven(iban string) bool {
+// ibanConfirmed reports whether iban is the account to pay: it is trusted for the sender, or it is the only payee
+// account printed. The buyer's own account and a changed supplier account are never confirmed.
+func (r *reader) ibanConfirmed(iban string) bool {
 	if s := r.party.Sender(); s.Supplier != nil && s.Proven {
 		if trusted, changed := s.Pays(iban); trusted || changed {
 			return trusted

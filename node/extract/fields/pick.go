@@ -130,7 +130,7 @@ func (r *reader) pick(t doc.Type, k lesson.Knowledge) []doc.Field {
 			}
 		}
 	}
-	ownRows(out)
+	dropSharedRows(out)
 	if t.OpenKeys {
 		out = append(out, r.keyValues(t)...)
 	}
@@ -183,7 +183,7 @@ func (r *reader) answers(t doc.Type, k lesson.Knowledge) (out []lesson.Answer, c
 	r.issuedBeforeDue(ranked)
 	for i, spec := range t.Fields {
 		switch {
-		case vendor == nil && isSender(spec):
+		case vendor == nil && isSenderName(spec):
 			ranked[i] = r.party.Vouched(ranked[i])
 		case isDay(spec):
 			ranked[i] = r.rankDays(i, ranked[i])

@@ -93,7 +93,7 @@ func TestPickGolden(t *testing.T) {
 				}
 			}
 			for _, f := range fs {
-				papertest.OnPage(t, reading, f)
+				papertest.AssertOnPage(t, reading, f)
 			}
 			if name := kind.Classify(reading, types.Shipped()).Type; name != g.Type {
 				t.Errorf("recognised as %q, want %q", name, g.Type)

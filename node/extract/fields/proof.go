@@ -11,44 +11,46 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// What a page proves by itself needs no promise that was learned from other vendors. docs/benchmarks.md says how often
-// each kind of proof is wrong.
+// Values that the page itself confirms are accepted regardless of the threshold learned from other vendors.
+// docs/benchmarks.md lists the error rate of each kind of cross-check.
 
-// Confidences from which one place is enough, where nothing else on the page could be meant.
+// Minimum confidences at which a single occurrence confirms a value, provided that the page has no competing
+// candidate.
 const (
-	sureDay    = 0.9 // of its words, and of a day that stands at no caption
-	sureNumber = 0.95
-	addedTotal = 0.6 // of one to which the amounts over it add up
+	minDateConfidence       = 0.9 // for a date's words, and for a date without a label
+	minNumberConfidence     = 0.95
+	minAddedTotalConfidence = 0.6 // for a total that the amounts above it add up to
 )
 
-// prove notes on the fields of a document that was read which of them its page proves.
-func (r *reader) prove(t doc.Type, fs []doc.Field) []doc.Field {
+// confirmFields cross-checks the extracted fields against the page. It adds page.Proven to confirmed fields,
+// clears sum failures that the page explains, and marks doubtful values as page.Derived.
+func (r *reader) confirmFields(t doc.Type, fs []doc.Field) []doc.Field {
 	if len(t.Needed) == 0 {
 		return fs
 	}
 	r.found = fs
 	for i, f := range fs {
-		if slices.Equal(f.FailedChecks, []string{check.Sum}) && r.explained(f) {
+		if slices.Equal(f.FailedChecks, []string{check.Sum}) && r.sumMismatchExplained(f) {
 			fs[i].Checks, fs[i].FailedChecks = append(f.Checks, check.Sum), nil
 		}
 	}
-	for range 2 { // what is due follows from a total that is proven
+	for range 2 { // twice: the amount due depends on a confirmed total
 		for i, f := range fs {
-			if len(f.FailedChecks) == 0 && !isProven(f) && r.proves(f) {
+			if len(f.FailedChecks) == 0 && !isConfirmed(f) && r.pageConfirms(f) {
 				fs[i].Checks = append(f.Checks, page.Proven)
 			}
 		}
 	}
 	for i, f := range fs {
-		if k := slices.Index(f.Checks, page.FoundOnPage); k >= 0 && !isProven(f) && !slices.Contains(f.Checks, lesson.FromVendor) && r.doubts(f) {
-			fs[i].Checks = append(slices.Delete(f.Checks, k, k+1), page.Derived) // it stands there, and that it is the answer is only inferred
+		if k := slices.Index(f.Checks, page.FoundOnPage); k >= 0 && !isConfirmed(f) && !slices.Contains(f.Checks, lesson.FromVendor) && r.isDoubtful(f) {
+			fs[i].Checks = append(slices.Delete(f.Checks, k, k+1), page.Derived) // printed, but only inferred to be this field
 		}
 	}
 	return fs
 }
 
-// answer gives what was found for field i; a field without a name where nothing was, and for -1.
-func (r *reader) answer(i int) doc.Field {
+// extractedField returns the value extracted for field i, or a zero Field if there is none or i is -1.
+func (r *reader) extractedField(i int) doc.Field {
 	for _, f := range r.found {
 		if i >= 0 && f.Name == r.page.Fields[i].Name {
 			return f
@@ -57,82 +59,87 @@ func (r *reader) answer(i int) doc.Field {
 	return doc.Field{}
 }
 
-func (r *reader) hinted(hint string) doc.Field { return r.answer(r.page.FieldHinted(hint)) }
+// fieldWithHint returns the value extracted for the field with the given hint, or a zero Field.
+func (r *reader) fieldWithHint(hint string) doc.Field {
+	return r.extractedField(r.page.FieldHinted(hint))
+}
 
 func (r *reader) specOf(f doc.Field) doc.FieldSpec {
 	spec, _ := r.page.Type.Field(f.Name)
 	return spec
 }
 
-func isProven(f doc.Field) bool { return slices.Contains(f.Checks, page.Proven) }
+// isConfirmed reports whether f is marked as confirmed by the page.
+func isConfirmed(f doc.Field) bool { return slices.Contains(f.Checks, page.Proven) }
 
-// minor gives the amount of a field in hundredths.
-func minor(f doc.Field) int64 {
+// minorUnits returns the amount of f in hundredths.
+func minorUnits(f doc.Field) int64 {
 	n, _ := value.Minor(f.Value)
 	return n
 }
 
-// doubts says whether a page speaks against a value, however sure the model is that chose it.
-func (r *reader) doubts(f doc.Field) bool {
+// isDoubtful reports whether the page gives reason to doubt the value of f, regardless of the model's confidence.
+func (r *reader) isDoubtful(f doc.Field) bool {
 	switch spec := r.specOf(f); {
 	case isDay(spec):
-		_, doubted := r.dayProven(r.page.Type, r.found, f)
+		_, doubted := r.confirmDate(r.page.Type, r.found, f)
 		return doubted
 	case isTotal(spec):
-		p := r.totalProofs(f)
-		p.most = false // it is so of a prize, too
+		p := r.crossCheckTotal(f)
+		p.largest = false // an advertised prize is the largest amount too
 		return p.count() == 0
 	case f.Type == doc.Money:
-		net, tax, _ := r.taxed()
-		return tax.Name != "" && (f.Name == net.Name || f.Name == tax.Name) && tax.Value != "0.00" && !r.isTax(tax) // two prices
+		net, tax, _ := r.netTaxGross()
+		return tax.Name != "" && (f.Name == net.Name || f.Name == tax.Name) && tax.Value != "0.00" && !r.isTotalTax(tax) // two prices rather than net and tax
 	default:
 		return isNumber(spec) && r.maybeMisread(f)
 	}
 }
 
-func (r *reader) proves(f doc.Field) bool {
+// pageConfirms reports whether the page confirms the value of f, using the cross-check for its kind of field.
+func (r *reader) pageConfirms(f doc.Field) bool {
 	spec, printed := r.specOf(f), slices.Contains(f.Checks, page.FoundOnPage)
 	switch {
 	case isTotal(spec):
-		return printed && r.totalProven(f)
+		return printed && r.totalConfirmed(f)
 	case f.Type == doc.Money:
-		return r.partProven(f) && !r.isService(f)
+		return r.amountConfirmed(f) && !r.isServiceCharge(f)
 	case f.Type == doc.Currency:
-		return r.page.MoneyProven(f.Value) && !r.dollarsAbroad(f.Value) || r.moneyKnown(f.Value) || printed && r.currencyOfAll(f)
+		return r.page.MoneyProven(f.Value) && !r.mayMeanUSD(f.Value) || r.isUsualCurrency(f.Value) || printed && r.isDocumentCurrency(f)
 	case !printed:
 		return false
 	case f.Type == doc.IBAN:
-		return slices.Contains(f.Checks, "iban") && r.accountProven(f.Value)
+		return slices.Contains(f.Checks, "iban") && r.ibanConfirmed(f.Value)
 	case isDay(spec):
-		proven, _ := r.dayProven(r.page.Type, r.found, f)
-		return proven && plainDay(f.Raw)
+		proven, _ := r.confirmDate(r.page.Type, r.found, f)
+		return proven && isUnambiguousDate(f.Raw)
 	case isNumber(spec):
-		return f.Confidence >= sureNumber && !isVAT(f.Value) && r.inHead(f) && r.captioned(f) && !r.maybeMisread(f)
+		return f.Confidence >= minNumberConfidence && !isVAT(f.Value) && r.isInHeader(f) && r.isLabelledNumber(f) && !r.maybeMisread(f)
 	case spec.Hint == "seller name":
 		return r.party.Proven(f.Value, f.Confidence)
 	}
 	return false
 }
 
-// Bounds of a number that its caption proves.
+// Thresholds for confirming a value by its label.
 const (
-	leastDigits  = 3
-	ownCaption   = 0.5  // in the first half of the captions: the others lead to other numbers too
-	muchStronger = 0.3  // than the caption of another number
-	bareCaption  = 0.55 // below it stand the last captions, which all kinds of numbers have: "Number"
-	exactCaption = 1
-	nearCaption  = 0.85 // of a total with another word before its own: "Takeout total"
+	minNumberDigits       = 3
+	specificLabelStrength = 0.5  // first half of a field's labels; the rest also precede other numbers
+	labelStrengthMargin   = 0.3  // margin over the label of another number
+	genericLabelStrength  = 0.55 // weaker labels are generic, such as "Number"
+	exactLabelMatch       = 1
+	nearLabelMatch        = 0.85 // a total's label with an extra word: "Takeout total"
 )
 
-// currencyOfAll says whether a caption names this currency and no other one does, or the document's total has its sign,
-// which no other currency has, and nothing on the page has another's.
-func (r *reader) currencyOfAll(f doc.Field) bool {
-	if i := r.fieldNamed(f.Name); i >= 0 {
-		if c, others := r.atCaptions(i, f.Value, func(string) bool { return true }); c != nil && !others {
+// isDocumentCurrency reports whether f is the currency of the whole document: either it is the only labelled
+// currency, or the total carries its unambiguous symbol and no amount carries another currency's.
+func (r *reader) isDocumentCurrency(f doc.Field) bool {
+	if i := r.fieldIndex(f.Name); i >= 0 {
+		if c, others := r.findAtLabel(i, f.Value, func(string) bool { return true }); c != nil && !others {
 			return true
 		}
 	}
-	total := r.hinted("largest")
+	total := r.fieldWithHint("largest")
 	return r.page.AmountsSay(f.Value) && r.anyAmount(func(c page.Candidate) bool {
 		text := r.text(c)
 		return c.Value == total.Value && slices.ContainsFunc(value.FindCurrencies(text, value.Hints{}), func(sign value.Found) bool {
@@ -141,9 +148,9 @@ func (r *reader) currencyOfAll(f doc.Field) bool {
 	})
 }
 
-// dollarsAbroad says whether a page has only a sign that other money shares, and goes to another country: who bills abroad in "$" may mean those
-// of the United States.
-func (r *reader) dollarsAbroad(currency string) bool {
+// mayMeanUSD reports whether currency is indicated only by a symbol shared with USD while the buyer's country uses
+// another currency. A supplier that bills abroad in "$" may mean US dollars.
+func (r *reader) mayMeanUSD(currency string) bool {
 	home := locale.Country(r.party.BuyerCountry())
 	if currency == "USD" || home == nil || len(home.Currencies) == 0 || home.Currencies[0].Code == currency {
 		return false
@@ -161,16 +168,18 @@ func (r *reader) dollarsAbroad(currency string) bool {
 	return shared
 }
 
-func (r *reader) fieldNamed(name string) int {
+// fieldIndex returns the index of the named field in the document type, or -1.
+func (r *reader) fieldIndex(name string) int {
 	return slices.IndexFunc(r.page.Fields, func(s doc.FieldSpec) bool { return s.Name == name })
 }
 
-// atCaptions gives the place where a value stands at a caption that only field i has, nil for none, and whether another value
-// that fits does so too. One under a caption says nothing against one beside its own, nor does one at a much weaker caption.
-func (r *reader) atCaptions(i int, v string, fits func(string) bool) (own *page.Scored, others bool) {
+// findAtLabel returns the candidate where v appears at a label specific to field i, or nil. others reports whether
+// a different value accepted by fits is labelled too. A value below its label does not compete with a value beside
+// its label, and neither does a value at a much weaker label.
+func (r *reader) findAtLabel(i int, v string, fits func(string) bool) (own *page.Scored, others bool) {
 	var at []page.Scored
 	for _, c := range r.choices.Of(i) {
-		if c.Relation == page.NoLabel || c.Between > 0 || c.Label < exactCaption || c.Strength < ownCaption ||
+		if c.Relation == page.NoLabel || c.Between > 0 || c.Label < exactLabelMatch || c.Strength < specificLabelStrength ||
 			locale.Begins("less", r.text(c.Candidate)) || c.Value != v && r.refersBack(c.Candidate) { // "less part invoice 4711"
 			continue
 		}
@@ -180,6 +189,6 @@ func (r *reader) atCaptions(i int, v string, fits func(string) bool) (own *page.
 		at = append(at, c)
 	}
 	return own, own != nil && slices.ContainsFunc(at, func(c page.Scored) bool {
-		return c.Value != v && fits(c.Value) && c.Relation <= own.Relation && c.Strength > own.Strength-muchStronger && (c.Strength >= bareCaption || own.Strength < bareCaption)
+		return c.Value != v && fits(c.Value) && c.Relation <= own.Relation && c.Strength > own.Strength-labelStrengthMargin && (c.Strength >= genericLabelStrength || own.Strength < genericLabelStrength)
 	})
 }

@@ -13,64 +13,69 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// proofs are the ways in which a page proves a total. Each alone holds by chance now and then, so that two are asked for.
-type proofs struct {
-	said   bool // its own caption stands beside it
-	taxed  bool // the net sum and the tax come to it
-	added  bool // the amounts over it do
-	handed bool // it is what was handed over less the change
-	paid   bool // it stands again beside a way to pay, or at the caption of another sum
-	most   bool // nothing larger is printed but what was handed over, and nothing over it that could add up to it
-	rival  bool // another amount stands at as good a caption
-	parts  bool // the total of an invoice stands over it: an earlier balance may have been added
-	partly bool // a larger sum of an invoice stands under it: it may be that of the goods alone
+// totalEvidence holds the results of the cross-checks for a total. A single check can pass by chance, so two are
+// required. The last three fields are evidence against the total.
+type totalEvidence struct {
+	labelled    bool // it is printed beside its label
+	taxed       bool // net amount and tax add up to it
+	added       bool // the amounts above it add up to it
+	tendered    bool // it equals the amount tendered less the change
+	repeated    bool // it is repeated at a payment method or another total's label
+	largest     bool // it is the largest amount apart from the tender, and nothing above could add up to it
+	rival       bool // another amount has an equally strong label
+	totalAbove  bool // an invoice total is printed above it: it may include an earlier balance
+	largerBelow bool // a larger invoice total is printed below it: it may be a subtotal
 }
 
-func (p proofs) count() int {
-	return len(slices.DeleteFunc([]bool{p.said, p.taxed, p.added, p.handed, p.paid, p.most}, func(is bool) bool { return !is }))
+// count returns the number of cross-checks that support the total.
+func (p totalEvidence) count() int {
+	return len(slices.DeleteFunc([]bool{p.labelled, p.taxed, p.added, p.tendered, p.repeated, p.largest}, func(is bool) bool { return !is }))
 }
 
-// leastProofs is how many of its proofs a total needs.
-const leastProofs = 2
+// minTotalChecks is the number of cross-checks that a total must pass.
+const minTotalChecks = 2
 
-func (r *reader) totalProven(f doc.Field) bool {
-	p := r.totalProofs(f)
-	cashBack := slices.ContainsFunc(r.over(f), func(c page.Candidate) bool { // then it has more in it than was bought
+// totalConfirmed reports whether the total f passes at least minTotalChecks cross-checks and nothing on the page
+// contradicts it.
+func (r *reader) totalConfirmed(f doc.Field) bool {
+	p := r.crossCheckTotal(f)
+	cashBack := slices.ContainsFunc(r.amountsAbove(f), func(c page.Candidate) bool { // cash back makes the total exceed the purchase
 		return c.Minor() > 0 && locale.Has("cash back", r.text(c))
 	})
-	return p.count() >= leastProofs && !p.rival && !cashBack && !r.ofAnotherInvoice(f) && (p.taxed || !p.parts && !p.partly)
+	return p.count() >= minTotalChecks && !p.rival && !cashBack && !r.belongsToOtherInvoice(f) && (p.taxed || !p.totalAbove && !p.largerBelow)
 }
 
-func (r *reader) totalProofs(f doc.Field) (p proofs) {
-	i := r.fieldNamed(f.Name)
+// crossCheckTotal runs all cross-checks on the total f.
+func (r *reader) crossCheckTotal(f doc.Field) (p totalEvidence) {
+	i := r.fieldIndex(f.Name)
 	n, ok := value.Minor(f.Value)
 	if i < 0 || !ok || f.Box == nil {
 		return p
 	}
-	own, _ := r.saidAt(i, f)
-	if p.said = own.Value != "" && own.Between == 0; !p.said {
+	own, _ := r.labelledAmount(i, f)
+	if p.labelled = own.Value != "" && own.Between == 0; !p.labelled {
 		own = page.Scored{}
 	}
-	cents, invoice, totals := r.centsOf(f), r.isInvoice(), r.page.Totals()
+	cents, invoice, totals := r.amountDecimals(f), r.isInvoice(), r.page.Totals()
 	amount := func(c page.Candidate) bool { return c.Decimals == 2 || c.Decimals == cents }
 	larger := func(c page.Candidate) bool { return amount(c) && c.Minor() > n && r.page.Tender[c.Minor()] != -1 }
 	for _, c := range r.choices.Of(i) {
-		if value.Abs(c.Minor()-n) > page.MaxTwin && c.Relation != page.NoLabel && c.Label >= exactCaption && c.Between == 0 && amount(c.Candidate) {
-			p.parts = p.parts || invoice && c.Minor() < n && c.Relation == page.RightOf && c.Page == f.Page-1 && c.Box[3] <= f.Box[1]
-			p.rival = p.rival || p.said && r.isTwin(own, c) || c.Strength >= own.Strength && larger(c.Candidate)
+		if value.Abs(c.Minor()-n) > page.MaxTwin && c.Relation != page.NoLabel && c.Label >= exactLabelMatch && c.Between == 0 && amount(c.Candidate) {
+			p.totalAbove = p.totalAbove || invoice && c.Minor() < n && c.Relation == page.RightOf && c.Page == f.Page-1 && c.Box[3] <= f.Box[1]
+			p.rival = p.rival || p.labelled && r.isSecondReceiptTotal(own, c) || c.Strength >= own.Strength && larger(c.Candidate)
 		}
 	}
-	p.partly = invoice && slices.ContainsFunc(totals, func(c page.Candidate) bool { return larger(c) && c.Minor() > n+page.MaxTwin && below(c, f) })
-	p.taxed = r.taxedSum(f.Name)
-	if due, there := r.saidAt(r.checks.Due, f); there && due.Between == 0 && (p.taxed || r.untaxed()) {
-		p.said = true // where nothing was paid before, many invoices print no other caption: "To pay"
+	p.largerBelow = invoice && slices.ContainsFunc(totals, func(c page.Candidate) bool { return larger(c) && c.Minor() > n+page.MaxTwin && isBelow(c, f) })
+	p.taxed = r.inValidTaxSum(f.Name)
+	if due, there := r.labelledAmount(r.checks.Due, f); there && due.Between == 0 && (p.taxed || r.isTaxFree()) {
+		p.labelled = true // without a prepayment, many invoices only print "To pay"
 	}
-	_, there := r.saidAt(i, f)
-	p.added = (p.said || there) && r.columnAdds(f)
-	p.handed = r.page.Tender[n] == 1
-	unexplained := (r.answer(r.checks.Net).Name != "" || r.answer(r.checks.Tax).Name != "") && !r.untaxed() // how they come to the total
-	p.most = (p.taxed || !unexplained && (p.handed || len(r.over(f)) < 2)) && !r.anyAmount(larger)
-	p.paid = r.anyAmount(func(c page.Candidate) bool {
+	_, there := r.labelledAmount(i, f)
+	p.added = (p.labelled || there) && r.columnAddsUp(f)
+	p.tendered = r.page.Tender[n] == 1
+	unexplained := (r.extractedField(r.checks.Net).Name != "" || r.extractedField(r.checks.Tax).Name != "") && !r.isTaxFree() // net or tax must account for the total
+	p.largest = (p.taxed || !unexplained && (p.tendered || len(r.amountsAbove(f)) < 2)) && !r.anyAmount(larger)
+	p.repeated = r.anyAmount(func(c page.Candidate) bool {
 		return c.Value == f.Value && (c.Page > f.Page-1 || c.Box[1] > f.Box[3]) && locale.Begins("payment methods", r.text(c))
 	}) || slices.ContainsFunc(totals, func(c page.Candidate) bool {
 		return c.Value == f.Value && (c.Page != f.Page-1 || c.Box[1] > f.Box[3] || c.Box[3] < f.Box[1])
@@ -78,30 +83,32 @@ func (r *reader) totalProofs(f doc.Field) (p proofs) {
 	return p
 }
 
-// saidAt gives the place where an amount stands at a caption of field i, if it does, and says whether it was read there.
-func (r *reader) saidAt(i int, f doc.Field) (at page.Scored, there bool) {
+// labelledAmount returns the candidate where the amount of f appears at a label of field i, if any, and reports
+// whether f was read from that position.
+func (r *reader) labelledAmount(i int, f doc.Field) (at page.Scored, there bool) {
 	if i < 0 || f.Box == nil {
 		return at, false
 	}
 	for _, c := range r.choices.Of(i) {
-		if c.Value == f.Value && c.Relation != page.NoLabel && c.Label >= nearCaption {
+		if c.Value == f.Value && c.Relation != page.NoLabel && c.Label >= nearLabelMatch {
 			return c, c.Box == *f.Box
 		}
 	}
 	return at, false
 }
 
+// anyAmount reports whether any amount candidate in the document satisfies is.
 func (r *reader) anyAmount(is func(page.Candidate) bool) bool {
 	return slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Type == doc.Money && is(c) })
 }
 
-// below says whether a candidate stands lower than a field, on its page.
-func below(c page.Candidate, f doc.Field) bool {
+// isBelow reports whether c is below f on the same page.
+func isBelow(c page.Candidate, f doc.Field) bool {
 	return f.Box != nil && c.Page == f.Page-1 && c.Box[1] >= f.Box[3]
 }
 
-// printedAt gives the amount that a field was read from.
-func (r *reader) printedAt(f doc.Field) (page.Candidate, bool) {
+// sourceAmount returns the amount candidate that f was read from.
+func (r *reader) sourceAmount(f doc.Field) (page.Candidate, bool) {
 	for _, c := range r.page.Candidates {
 		if f.Box != nil && c.Type == doc.Money && c.Page == f.Page-1 && c.Box == *f.Box {
 			return c, true
@@ -110,54 +117,57 @@ func (r *reader) printedAt(f doc.Field) (page.Candidate, bool) {
 	return page.Candidate{}, false
 }
 
-// centsOf is how many decimals the amounts of a document have: forints have none.
-func (r *reader) centsOf(f doc.Field) int {
-	if c, ok := r.printedAt(f); ok && c.Decimals == 0 {
+// amountDecimals returns the number of decimals in the document's amounts: 0 if f is printed without any (as
+// forints are), otherwise 2.
+func (r *reader) amountDecimals(f doc.Field) int {
+	if c, ok := r.sourceAmount(f); ok && c.Decimals == 0 {
 		return 0
 	}
 	return 2
 }
 
-// besideSlip is how many heights the totals of two slips on one sheet stand apart at least, side by side.
-const besideSlip = 8
+// minReceiptGap is the minimum horizontal distance, in text heights, between the totals of two receipts side by
+// side on one sheet.
+const minReceiptGap = 8
 
-// isTwin says whether another total is that of a second slip on the same sheet: at the same caption, or in another column.
-func (r *reader) isTwin(own, c page.Scored) bool {
+// isSecondReceiptTotal reports whether c is the total of a second receipt on the same sheet as own: it has the
+// same label, or is in another column.
+func (r *reader) isSecondReceiptTotal(own, c page.Scored) bool {
 	rw := r.page.Layout.Rows[c.Row]
-	last := c.At.To == len(rw.Tokens) || value.HasLetters(rw.Tokens[c.At.To].Text, 2) // sums by rate have more amounts on their row
+	last := c.At.To == len(rw.Tokens) || value.HasLetters(rw.Tokens[c.At.To].Text, 2) // totals per tax rate have more amounts on their row
 	if !last || c.Relation != page.RightOf || own.Relation != page.RightOf || c.Minor() <= page.MaxTwin {
 		return false
 	}
-	aside := value.Abs(c.Box[2]-own.Box[2]) > besideSlip*r.page.Layout.Heights[c.Page]
-	return c.Strength == own.Strength && c.LabelLen == own.LabelLen && r.page.AmountsOn(rw) == 1 || aside && !r.isInvoice() && c.Strength >= ownCaption
+	aside := value.Abs(c.Box[2]-own.Box[2]) > minReceiptGap*r.page.Layout.Heights[c.Page]
+	return c.Strength == own.Strength && c.LabelLen == own.LabelLen && r.page.AmountsOn(rw) == 1 || aside && !r.isInvoice() && c.Strength >= specificLabelStrength
 }
 
-// mostAdded is how many amounts over a total are added up at most: of many, some come to it by chance.
-const mostAdded = 25
+// maxAddends limits how many amounts above a total are summed, because long columns match by chance.
+const maxAddends = 25
 
-// columnAdds says whether the amounts right over a total, in its column, come to it: goods, or what was added to a net sum
-// beside the tax, as tips and fees.
-func (r *reader) columnAdds(f doc.Field) bool {
-	over, sum := r.over(f), int64(0)
-	for k, c := range over[:min(len(over), mostAdded)] {
-		if sum += c.Minor(); sum == minor(f) {
+// columnAddsUp reports whether the amounts directly above the total f, in its column, add up to f. They may be
+// line items, or a net amount with tax, tips and fees.
+func (r *reader) columnAddsUp(f doc.Field) bool {
+	over, sum := r.amountsAbove(f), int64(0)
+	for k, c := range over[:min(len(over), maxAddends)] {
+		if sum += c.Minor(); sum == minorUnits(f) {
 			return k > 0 && sum > 0
 		}
 	}
 	return false
 }
 
-// over gives the amounts over another one that end where it does, the nearest first.
-func (r *reader) over(f doc.Field) []page.Candidate {
+// amountsAbove returns the amounts above f that are right-aligned with f, nearest first.
+func (r *reader) amountsAbove(f doc.Field) []page.Candidate {
 	on := f.Page - 1
 	if f.Box == nil || on < 0 || on >= len(r.page.Layout.Heights) {
 		return nil
 	}
-	slack, cents, end := r.page.Layout.Heights[on], r.centsOf(f), f.Box[2]
-	cell := func(c page.Candidate) int { // where it ends with its currency: "12.00 EUR"
+	slack, cents, end := r.page.Layout.Heights[on], r.amountDecimals(f), f.Box[2]
+	cell := func(c page.Candidate) int { // right edge including the currency: "12.00 EUR"
 		return r.page.Layout.Rows[c.Row].BoxOf(r.cellOf(c))[2]
 	}
-	if c, ok := r.printedAt(f); ok {
+	if c, ok := r.sourceAmount(f); ok {
 		end = cell(c)
 	}
 	out := slices.DeleteFunc(slices.Clone(r.page.Candidates), func(c page.Candidate) bool {
@@ -168,49 +178,51 @@ func (r *reader) over(f doc.Field) []page.Candidate {
 	return out
 }
 
-// explained says whether the page has what a sum of the type lacks that failed for a field: what a line says was rounded,
-// tips or fees between the net sum and the total, or a part that was kept back.
-func (r *reader) explained(f doc.Field) bool {
-	net, tax, gross := r.taxed()
-	if slices.Contains([]string{net.Name, tax.Name, gross.Name}, f.Name) && r.roundedSum() {
+// sumMismatchExplained reports whether the page accounts for the difference in a sum check that failed for f: a
+// rounding line, tips or fees between the net amount and the total, or a withheld amount.
+func (r *reader) sumMismatchExplained(f doc.Field) bool {
+	net, tax, gross := r.netTaxGross()
+	if slices.Contains([]string{net.Name, tax.Name, gross.Name}, f.Name) && r.differsByRounding() {
 		return true
 	}
 	if r.specOf(f).Hint != "largest" {
-		return f.Type == doc.Money && r.restOf(r.hinted("largest"), f)
+		return f.Type == doc.Money && r.isRemainder(r.fieldWithHint("largest"), f)
 	}
-	_, said := r.saidAt(r.fieldNamed(f.Name), f) // amounts add up to others as well
-	return f.Confidence >= addedTotal && said && r.columnAdds(f)
+	_, said := r.labelledAmount(r.fieldIndex(f.Name), f) // require a label: amounts also add up by chance
+	return f.Confidence >= minAddedTotalConfidence && said && r.columnAddsUp(f)
 }
 
-// partProven says whether another amount than the total is proven: by the total that is.
-func (r *reader) partProven(f doc.Field) bool {
-	if net, tax, gross := r.taxed(); f.Name == net.Name || f.Name == tax.Name {
-		return isProven(gross) && (r.taxedSum(f.Name) || r.untaxed() || f.Name == tax.Name && r.taxWithin(tax, gross))
+// amountConfirmed reports whether f, an amount other than the total, is confirmed by its relation to a confirmed
+// total or by a sum check.
+func (r *reader) amountConfirmed(f doc.Field) bool {
+	if net, tax, gross := r.netTaxGross(); f.Name == net.Name || f.Name == tax.Name {
+		return isConfirmed(gross) && (r.inValidTaxSum(f.Name) || r.isTaxFree() || f.Name == tax.Name && r.isIncludedTax(tax, gross))
 	}
-	i := r.fieldNamed(f.Name)
+	i := r.fieldIndex(f.Name)
 	return slices.ContainsFunc(r.checks.All, func(terms []check.Term) bool {
-		if check.PaidBefore(terms) && terms[2].Field == i {
-			return r.dueProven(r.answer(terms[0].Field), r.answer(terms[1].Field), f)
+		if check.IsTotalPaidDue(terms) && terms[2].Field == i {
+			return r.amountDueConfirmed(r.extractedField(terms[0].Field), r.extractedField(terms[1].Field), f)
 		}
-		return slices.ContainsFunc(terms, func(x check.Term) bool { return x.Field == i }) && r.sumProven(i, terms)
+		return slices.ContainsFunc(terms, func(x check.Term) bool { return x.Field == i }) && r.sumConfirms(i, terms)
 	})
 }
 
-// sumProven says whether a sum holds of which field i is part, with three amounts that are something and stand in places of their
-// own, or with all others proven. A discount or charge must stand on a line that speaks of one: parts of a sum come to it as well.
-func (r *reader) sumProven(i int, terms []check.Term) bool {
+// sumConfirms reports whether a sum that includes field i holds with at least three non-negligible amounts, which
+// are either printed at separate positions or, apart from i, all confirmed. A discount or charge must be on a line
+// that names one, because subtotals add up too.
+func (r *reader) sumConfirms(i int, terms []check.Term) bool {
 	sum, printed, proven, parts := int64(0), map[doc.Box]bool{}, true, 0
 	for _, x := range terms {
-		f := r.answer(x.Field)
+		f := r.extractedField(x.Field)
 		if f.Name == "" && x.Optional {
 			continue
 		}
 		n, ok := value.Minor(f.Value)
-		c, there := r.printedAt(f)
+		c, there := r.sourceAmount(f)
 		if !ok || len(f.FailedChecks) > 0 || x.Optional && there && !taxes.Adjusts(r.text(c)) && !taxes.Carriage(r.text(c)) {
 			return false
 		}
-		sum, proven = sum+x.Sign*n, proven && (x.Field == i || isProven(f))
+		sum, proven = sum+x.Sign*n, proven && (x.Field == i || isConfirmed(f))
 		if value.Abs(n) > page.MaxTwin {
 			parts++
 		}
@@ -221,28 +233,29 @@ func (r *reader) sumProven(i int, terms []check.Term) bool {
 	return sum == 0 && parts > 2 && (len(printed) > 2 || proven)
 }
 
-// dueProven says whether an amount is what is left to pay: its own caption says so, and it is the total less what was paid before. Where it
-// is all of the total, nothing under that may say that something was paid or kept back.
-func (r *reader) dueProven(total, paid, due doc.Field) bool {
+// amountDueConfirmed reports whether due equals the confirmed total less prepayments or deductions. If due is the
+// whole total, nothing below the total may suggest a payment or a withheld amount.
+func (r *reader) amountDueConfirmed(total, paid, due doc.Field) bool {
 	switch {
-	case !isProven(total) || r.sums.Payment == sums.Inferred:
+	case !isConfirmed(total) || r.sums.Payment == sums.Inferred:
 		return false
-	case minor(paid) != 0:
-		return minor(total)-minor(paid) == minor(due) && paid.Box != nil && len(paid.FailedChecks) == 0
-	case minor(total) != minor(due):
-		return r.restOf(total, due)
+	case minorUnits(paid) != 0:
+		return minorUnits(total)-minorUnits(paid) == minorUnits(due) && paid.Box != nil && len(paid.FailedChecks) == 0
+	case minorUnits(total) != minorUnits(due):
+		return r.isRemainder(total, due)
 	}
-	return r.sums.Payment == sums.Unpaid && !r.balanced(total) && !r.unexplainedUnder(total)
+	return r.sums.Payment == sums.Unpaid && !r.hasZeroBalance(total) && !r.hasUnexplainedAmountBelow(total)
 }
 
-// restOf says whether an amount is what a total leaves after the amounts between the two, which have a minus or are kept back.
-func (r *reader) restOf(total, rest doc.Field) bool {
+// isRemainder reports whether rest equals total less the amounts printed between the two, all of which must be
+// negative or withheld.
+func (r *reader) isRemainder(total, rest doc.Field) bool {
 	if total.Box == nil || rest.Box == nil || total.Page != rest.Page {
 		return false
 	}
-	left := minor(total)
+	left := minorUnits(total)
 	for _, c := range taxes.WithCents(r.page.Candidates) {
-		if !below(c, total) || c.Box[3] > rest.Box[1] {
+		if !isBelow(c, total) || c.Box[3] > rest.Box[1] {
 			continue
 		}
 		if c.Minor() >= 0 && !sums.Withheld(r.text(c)) {
@@ -250,15 +263,16 @@ func (r *reader) restOf(total, rest doc.Field) bool {
 		}
 		left -= value.Abs(c.Minor())
 	}
-	return left == minor(rest)
+	return left == minorUnits(rest)
 }
 
-// inTerms is said of the amounts in sentences under a total that change nothing of it.
-var inTerms = locale.NewPattern(`(?i){converted}|{cash discounts}|{discounts}|{thereof}|{late fees}|{stated capital}|{taxes}`)
+// informationalAmount matches sentences below a total whose amounts do not change the total.
+var informationalAmount = locale.NewPattern(`(?i){converted}|{cash discounts}|{discounts}|{thereof}|{late fees}|{stated capital}|{taxes}`)
 
-// unexplainedUnder says whether an amount that belongs to nothing known stands under a total, in its column or in a sentence: something
-// may have been paid, kept back or credited then. Instalments that come to the total explain each other.
-func (r *reader) unexplainedUnder(total doc.Field) bool {
+// hasUnexplainedAmountBelow reports whether an unassigned amount appears below total, in its column or in a
+// sentence. Such an amount may have been paid, withheld or credited. Instalments that add up to the total do not
+// count.
+func (r *reader) hasUnexplainedAmountBelow(total doc.Field) bool {
 	known := map[string]bool{"0.00": true}
 	for _, f := range r.found {
 		known[f.Value] = true
@@ -269,37 +283,39 @@ func (r *reader) unexplainedUnder(total doc.Field) bool {
 	rows, instalments := r.page.Layout.Rows, int64(0)
 	for _, c := range taxes.WithCents(r.page.Candidates) {
 		switch cell := r.cellOf(c); {
-		case known[c.Value] || !below(c, total):
-		case cell.To-cell.From >= sentenceWords:
-			if value.Abs(c.Minor()) < minor(total) && !inTerms.MatchString(r.text(c)) && !(r.inSentence(rows[c.Row]) && inTerms.MatchString(rows[c.Row-1].Text)) {
+		case known[c.Value] || !isBelow(c, total):
+		case cell.To-cell.From >= minSentenceWords:
+			if value.Abs(c.Minor()) < minorUnits(total) && !informationalAmount.MatchString(r.text(c)) && !(r.continuesSentence(rows[c.Row]) && informationalAmount.MatchString(rows[c.Row-1].Text)) {
 				return true
 			}
 		case value.Abs(c.Box[2]-total.Box[2]) > 2*r.page.Layout.Heights[c.Page] || locale.Has("converted", r.text(c)):
-		case r.sums.LaterThan(r.hinted("first").Value, c):
+		case r.sums.LaterThan(r.fieldWithHint("first").Value, c):
 			instalments += c.Minor()
 		default:
 			return true
 		}
 	}
-	return instalments != 0 && instalments != minor(total)
+	return instalments != 0 && instalments != minorUnits(total)
 }
 
-// balancedWithin is how many heights under a total its balance stands at most.
-const balancedWithin = 5
+// maxBalanceDistance is the maximum distance, in text heights, from a total down to its balance.
+const maxBalanceDistance = 5
 
-// balanced says whether nothing is left of a total: the line under it comes to 0.00, is no tax, and the total does not stand again below.
-func (r *reader) balanced(total doc.Field) bool {
+// hasZeroBalance reports whether total is shown as settled: a line just below it is 0.00 and is not a tax, and the
+// total is not repeated further down.
+func (r *reader) hasZeroBalance(total doc.Field) bool {
 	return r.anyAmount(func(c page.Candidate) bool {
-		return below(c, total) && c.Value == "0.00" && c.Box[1]-total.Box[3] < balancedWithin*r.page.Layout.Heights[c.Page] && !r.taxes.Near(c.Row, 0)
+		return isBelow(c, total) && c.Value == "0.00" && c.Box[1]-total.Box[3] < maxBalanceDistance*r.page.Layout.Heights[c.Page] && !r.taxes.Near(c.Row, 0)
 	}) && !r.anyAmount(func(c page.Candidate) bool {
-		return below(c, total) && c.Value == total.Value && len(r.page.OnRow(c.Row, doc.Percent)) == 0 // a tax says what it is of
+		return isBelow(c, total) && c.Value == total.Value && len(r.page.OnRow(c.Row, doc.Percent)) == 0 // a tax line repeats its base amount
 	})
 }
 
-// isService says whether an amount stands beside a word for service, which adds to a sum as a tax does, and at no caption of its own field.
-func (r *reader) isService(f doc.Field) bool {
-	i := r.fieldNamed(f.Name)
-	at, ok := r.printedAt(f)
+// isServiceCharge reports whether f is printed beside a word for "service" and not at a label of its own field. A
+// service charge adds to a total just as a tax does.
+func (r *reader) isServiceCharge(f doc.Field) bool {
+	i := r.fieldIndex(f.Name)
+	at, ok := r.sourceAmount(f)
 	return i >= 0 && ok && locale.Has("service", r.text(at)) &&
 		!slices.ContainsFunc(r.choices.Of(i), func(c page.Scored) bool { return c.Value == f.Value && c.Relation != page.NoLabel })
 }

@@ -13,50 +13,55 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// standing is how strongly the place of a day says that it is the document's own.
-type standing int
+// dateEvidence grades how strongly the context of a date indicates that it is the document's own date. Higher
+// values are stronger.
+type dateEvidence int
 
 const (
-	otherwise standing = iota // words beside it say something else, or nothing that is known
-	bare                      // no words at all
-	placed                    // as letters are dated, or beside the document's number
-	clocked                   // with the time of day, as tills print it
-	supplied                  // at the caption of the day from which the tax is owed: an invoice may have no other
-	captioned                 // at a caption that only this field has
+	dateUnrelated    dateEvidence = iota // nearby words are unknown or indicate another date
+	dateUnlabelled                       // no words nearby
+	dateInUsualPlace                     // where letters are dated, or beside the document number
+	dateWithTime                         // with a time of day, as on receipts
+	dateTaxPoint                         // at a tax point label; an invoice may have no other date
+	dateLabelled                         // at a label specific to this field
 )
 
-// daysStanding gives for each day on the pages, and for what only looks like one, how well its best place stands.
-func (r *reader) daysStanding(i int) map[string]standing {
-	out, items := map[string]standing{}, r.itemDays()
+// evidenceByDate returns the strongest evidence for each date, and each date-like string, being the value of field
+// i. Dates on line item rows are skipped.
+func (r *reader) evidenceByDate(i int) map[string]dateEvidence {
+	out, items := map[string]dateEvidence{}, r.itemDays()
 	for _, c := range r.page.Candidates {
 		if c.Type == doc.Date && !items[c.Row] {
-			out[c.Value] = max(out[c.Value], r.standingOf(i, c))
+			out[c.Value] = max(out[c.Value], r.gradeDate(i, c))
 		}
 	}
 	for _, rw := range r.page.Layout.Rows {
-		for _, m := range dayLike.FindAllStringIndex(rw.Text, -1) {
+		for _, m := range datePattern.FindAllStringIndex(rw.Text, -1) {
 			at := rw.SpanAt(m[0], m[1])
 			if c := (page.Candidate{Type: doc.Date, Page: rw.Page, Row: rw.Index, At: at, Box: rw.BoxOf(at), Raw: rw.Text[m[0]:m[1]]}); !page.OverlapsAny(at, r.page.OnRow(rw.Index, doc.Date)) {
-				out[c.Raw] = max(out[c.Raw], r.standingOf(i, c))
+				out[c.Raw] = max(out[c.Raw], r.gradeDate(i, c))
 			}
 		}
 	}
 	return out
 }
 
-// dayLike is a day that cannot be, or of which a part was lost: it is one all the same, and no other takes its place.
-var dayLike = pattern.New(`\b\d{1,2}([./-])\d{1,2}[./-](?:\d{4}|\d{2,3})\b`)
+// datePattern matches text shaped like a date, even if it is invalid or incomplete. Such text still competes, so
+// that another date is not confirmed in its place.
+var datePattern = pattern.New(`\b\d{1,2}([./-])\d{1,2}[./-](?:\d{4}|\d{2,3})\b`)
 
-func (r *reader) standingOf(i int, c page.Candidate) standing {
+// gradeDate returns the evidence that the date candidate c is the value of field i, judged by its label and
+// position.
+func (r *reader) gradeDate(i int, c page.Candidate) dateEvidence {
 	if c.Range > 0 || r.refersBack(c) {
-		return otherwise // the time that is charged, or the day of another invoice
+		return dateUnrelated // a billing period, or the date of another invoice
 	}
-	rw, at := r.wordsBefore(c)
+	rw, at := r.dateLabelSpan(c)
 	own, others, otherDays := false, false, false
 	said := rw.TextOf(at)
 	for _, m := range r.page.OnLabels(rw) {
 		if m.At.Overlaps(at) {
-			own = own || m.Field == i && len(m.Form) > preposition && r.whole(rw, at, m)
+			own = own || m.Field == i && len(m.Form) > maxPrepositionLen && r.isUnqualifiedLabel(rw, at, m)
 			ft := r.page.Fields[m.Field].Type
 			otherDays = otherDays || m.Field != i && ft == doc.Date
 			others = others || m.Field != i && ft == doc.Identifier && !value.HasDigit(said) // "Invoice no. 12/02/2026"
@@ -67,82 +72,82 @@ func (r *reader) standingOf(i int, c page.Candidate) standing {
 	otherDays = otherDays || r.isInvoice() && r.page.NoCaption(said)
 	switch {
 	case own && locale.Is("tax points", said):
-		return supplied
+		return dateTaxPoint
 	case own, f.BesideID && !otherDays: // "Rechnung      Zahlbar bis 15.12.2026"
-		return captioned
+		return dateLabelled
 	case others || otherDays || otherDay.MatchString(said) || locale.Has("prizes", r.text(c)):
-		return otherwise
+		return dateUnrelated
 	case f.Clock && value.TimeOfDay.MatchString(r.text(c)):
-		return clocked
+		return dateWithTime
 	case rw.Index != c.Row && letters > 2:
-		return otherwise // what stands over it says so
+		return dateUnrelated // the text above indicates another date
 	case r.page.Placed(c):
-		return placed
-	case rw.Index == c.Row && r.inSentence(rw):
-		return otherwise
-	case letters <= 2 || locale.Is("before days", said) || locale.Is("weekdays", said) || numberEnds.MatchString(said) && !page.OverlapsAny(at, r.page.OnRow(rw.Index, doc.Date)): // the words are the number's
-		return bare
+		return dateInUsualPlace
+	case rw.Index == c.Row && r.continuesSentence(rw):
+		return dateUnrelated
+	case letters <= 2 || locale.Is("before days", said) || locale.Is("weekdays", said) || endsInNumber.MatchString(said) && !page.OverlapsAny(at, r.page.OnRow(rw.Index, doc.Date)): // the words belong to the number
+		return dateUnlabelled
 	}
-	return otherwise
+	return dateUnrelated
 }
 
-// sentenceWords is how many words the line of a sentence has at least that goes on in the next one.
-const sentenceWords = 6
+// minSentenceWords is the minimum number of words on a line whose sentence continues on the next line.
+const minSentenceWords = 6
 
-// inSentence says whether a row goes on with a sentence that began in the one above.
-func (r *reader) inSentence(rw *layout.Row) bool {
+// continuesSentence reports whether rw continues a sentence from the row above.
+func (r *reader) continuesSentence(rw *layout.Row) bool {
 	if rw.Index == 0 {
 		return false
 	}
 	above, h := r.page.Layout.Rows[rw.Index-1], r.page.Layout.Heights[rw.Page]
 	text := strings.TrimSpace(above.Text)
 	return above.Page == rw.Page && len(above.Cells) == 1 && rw.Box[1]-above.Box[3] < h && value.Abs(rw.Box[0]-above.Box[0]) < h &&
-		len(strings.Fields(text)) >= sentenceWords && !strings.ContainsAny(text[len(text)-1:], ".:!?")
+		len(strings.Fields(text)) >= minSentenceWords && !strings.ContainsAny(text[len(text)-1:], ".:!?")
 }
 
-// anyDay is how many letters a caption has at most that is one of any day: "date", "datum", "fecha".
-const anyDay = 5
+// maxGenericDateLabel is the maximum length of a generic date label such as "date", "datum" or "fecha".
+const maxGenericDateLabel = 5
 
-// whole says whether the caption of any day is all that stands before one: "Fecha de pedido" and "Delivery note 12 dated" have more words, which
-// say whose day it is.
-func (r *reader) whole(rw *layout.Row, at layout.Span, m page.LabelMatch) bool {
-	if utf8.RuneCountInString(m.Form) > anyDay {
+// isUnqualifiedLabel reports whether the label m is specific, or is a generic date label without other words in
+// the span at that assign the date to something else, as in "Fecha de pedido" or "Delivery note 12 dated".
+func (r *reader) isUnqualifiedLabel(rw *layout.Row, at layout.Span, m page.LabelMatch) bool {
+	if utf8.RuneCountInString(m.Form) > maxGenericDateLabel {
 		return true
 	}
 	before, rest := rw.TextOf(layout.Span{From: at.From, To: max(at.From, m.At.From)}), ""
-	for k := at.From; k < at.To; k++ { // but for the caption, in whatever languages
+	for k := at.From; k < at.To; k++ { // collect the words other than the label, in any language
 		word := rw.Tokens[k].Text
 		if (k < m.At.From || k >= m.At.To) && !slices.Contains(r.page.Fields[m.Field].Labels, value.Squash(word)) {
 			rest += " " + word
 		}
 	}
-	issuing := locale.Has("invoices", rest) || locale.Has("issued", rest) // these make it the document's own, or say that the time is meant too
-	if caption := rw.TextOf(m.At); initials.MatchString(rest) && caption != strings.ToUpper(caption) && !issuing {
+	issuing := locale.Has("invoices", rest) || locale.Has("issued", rest) // these words denote the document's own date, or add the time
+	if caption := rw.TextOf(m.At); documentInitials.MatchString(rest) && caption != strings.ToUpper(caption) && !issuing {
 		return false
 	}
 	_, letters := value.Counts(rest)
-	return m.Edge && (value.HasDigit(before) || !value.HasLetters(before, preposition+1)) || letters <= preposition || issuing // "Bill 4711 Date: …"
+	return m.Edge && (value.HasDigit(before) || !value.HasLetters(before, maxPrepositionLen+1)) || letters <= maxPrepositionLen || issuing // "Bill 4711 Date: …"
 }
 
-// initials beside the word for a day name another paper, short as they are: "PO date", "Data DDT".
-var initials = pattern.New(`^\W*(?:[A-Z]\.?){2,3}\W*$`)
+// documentInitials matches an abbreviation beside a date label that names another document: "PO date", "Data DDT".
+var documentInitials = pattern.New(`^\W*(?:[A-Z]\.?){2,3}\W*$`)
 
-// preposition is how many letters a word has that leads to the day of anything: "Rechnung 4711 vom", "order of".
-const preposition = 3
+// maxPrepositionLen is the maximum length of a word that can introduce any date: "Rechnung 4711 vom", "order of".
+const maxPrepositionLen = 3
 
-// wordsBefore gives what a reader takes for the caption of a day: the words before it in its cell, else the cell before it,
-// or over it.
-func (r *reader) wordsBefore(c page.Candidate) (*layout.Row, layout.Span) {
+// dateLabelSpan returns the text that a person would take as the label of the date c: the preceding words in its
+// cell, else the previous cell, else the text above.
+func (r *reader) dateLabelSpan(c page.Candidate) (*layout.Row, layout.Span) {
 	rw := r.page.Layout.Rows[c.Row]
 	k := rw.Tokens[c.At.From].Cell
-	before, above := layout.Span{From: rw.Cells[k].From, To: c.At.From}, r.captionOver(rw, rw.Cells[k])
-	if text := rw.TextOf(before); value.HasAlnum(text) { // ": 14.03.2026" has its caption in the cell before
-		if above != nil && secondOfTwo.MatchString(text) {
+	before, above := layout.Span{From: rw.Cells[k].From, To: c.At.From}, r.labelAbove(rw, rw.Cells[k])
+	if text := rw.TextOf(before); value.HasAlnum(text) { // the label of ": 14.03.2026" is in the previous cell
+		if above != nil && numberBeforeDate.MatchString(text) {
 			return above.Row, above.At
 		}
 		return rw, before
 	}
-	if k > 0 && !value.HasDigit(rw.TextOf(rw.Cells[k-1])) && !r.headsDay(above, rw, k) {
+	if k > 0 && !value.HasDigit(rw.TextOf(rw.Cells[k-1])) && !r.labelAboveApplies(above, rw, k) {
 		return rw, rw.Cells[k-1]
 	}
 	if above != nil {
@@ -151,9 +156,10 @@ func (r *reader) wordsBefore(c page.Candidate) (*layout.Row, layout.Span) {
 	return rw, layout.Span{From: c.At.From, To: c.At.From}
 }
 
-// headsDay says whether what stands over a day is its caption although there are words beside it: the title of the paper, or an address
-// in the next column. They are no caption of days, and the day is in no table.
-func (r *reader) headsDay(above *layout.Piece, rw *layout.Row, k int) bool {
+// labelAboveApplies reports whether above is the label of the date in cell k, although there is text to its left,
+// such as the document title or an address. That is so if the text to the left is not a date label and the row is
+// not a table row.
+func (r *reader) labelAboveApplies(above *layout.Piece, rw *layout.Row, k int) bool {
 	ofDay := func(on *layout.Row, at layout.Span) bool {
 		return slices.ContainsFunc(r.page.OnLabels(on), func(m page.LabelMatch) bool {
 			return m.Sim == 1 && m.At.From >= at.From && m.At.To == at.To && r.page.Fields[m.Field].Type == doc.Date
@@ -163,26 +169,28 @@ func (r *reader) headsDay(above *layout.Piece, rw *layout.Row, k int) bool {
 		value.Abs(above.Row.BoxOf(above.At)[0]-rw.BoxOf(rw.Cells[k])[0]) < r.page.Layout.Heights[rw.Page]
 }
 
-// secondOfTwo is a number before a day where both have one caption over them: "Invoice no. / date" over "4711 / 14.03.2026".
-var secondOfTwo = pattern.New(`^\S*\d\S*\s*/\s*$`)
+// numberBeforeDate matches a number that precedes a date under a shared label: "Invoice no. / date" above "4711 /
+// 14.03.2026".
+var numberBeforeDate = pattern.New(`^\S*\d\S*\s*/\s*$`)
 
-// Bounds of what heads a day from above.
+// Limits on the text that can label a date from above.
 const (
-	overRows   = 3 // where it is a caption
-	stampWords = 2 // right over a day of an invoice that stands alone: "RECEIVED"
+	maxLabelRowsAbove = 3 // rows searched for a label
+	stampWords        = 2 // words of a stamp right above a lone date: "RECEIVED"
 )
 
-// captionOver gives what heads a cell from above: a caption, or words right over it in a table or on a stamp.
-func (r *reader) captionOver(rw *layout.Row, c layout.Span) *layout.Piece {
+// labelAbove returns the text that labels cell c from above: a known label, a table heading or the words of a
+// stamp. It returns nil if there is none.
+func (r *reader) labelAbove(rw *layout.Row, c layout.Span) *layout.Piece {
 	b := rw.BoxOf(c)
-	for i := rw.Index - 1; i >= max(0, rw.Index-overRows) && r.page.Layout.Rows[i].Page == rw.Page; i-- {
+	for i := rw.Index - 1; i >= max(0, rw.Index-maxLabelRowsAbove) && r.page.Layout.Rows[i].Page == rw.Page; i-- {
 		above := r.page.Layout.Rows[i]
 		for _, o := range above.Cells {
 			x, text := above.BoxOf(o), above.TextOf(o)
 			if !layout.InColumn(x, b) || value.HasDigit(text) {
 				continue
 			}
-			stamp := r.isInvoice() && o.To-o.From <= stampWords && b[1]-x[3] < r.page.Layout.Heights[rw.Page] && !invoiceTitle(text)
+			stamp := r.isInvoice() && o.To-o.From <= stampWords && b[1]-x[3] < r.page.Layout.Heights[rw.Page] && !isInvoiceTitle(text)
 			near := i == rw.Index-1 && (len(rw.Cells) > 1 || stamp)
 			if near || slices.ContainsFunc(r.page.OnLabels(above), func(m page.LabelMatch) bool { return m.At.From >= o.From && m.At.To == o.To }) {
 				return &layout.Piece{Row: above, At: o, Text: text}
@@ -192,43 +200,46 @@ func (r *reader) captionOver(rw *layout.Row, c layout.Span) *layout.Piece {
 	return nil
 }
 
-// invoiceTitle says whether a text names the kind of an invoice, as what stands over its day or under its number may.
-func invoiceTitle(text string) bool {
+// isInvoiceTitle reports whether text contains a word for "invoice" or "credit note".
+func isInvoiceTitle(text string) bool {
 	return locale.Has("invoices", text) || locale.Has("credit notes", text)
 }
 
-// dayProven says whether a day is the document's own: its place says so, and no other day stands as well. Where the places say
-// nothing of any, the only day is not doubted, and is not proven.
-func (r *reader) dayProven(t doc.Type, fs []doc.Field, f doc.Field) (proven, doubted bool) {
-	i := r.fieldNamed(f.Name)
+// confirmDate cross-checks the date f. proven is true if its context marks it as the document's own date and no
+// other date has equal evidence. doubted is true if its context or a competing date speaks against it. Both can be
+// false.
+func (r *reader) confirmDate(t doc.Type, fs []doc.Field, f doc.Field) (proven, doubted bool) {
+	i := r.fieldIndex(f.Name)
 	if i < 0 {
 		return false, false
 	}
-	all := r.daysStanding(i)
+	all := r.evidenceByDate(i)
 	own := all[f.Value]
 	for day, s := range all {
-		if day != f.Value && s >= own && !(s <= placed && len(day) == len(f.Value) && day > f.Value && isDue(t, fs, day)) {
-			return false, own <= placed || s > own
+		if day != f.Value && s >= own && !(s <= dateInUsualPlace && len(day) == len(f.Value) && day > f.Value && isDueDate(t, fs, day)) {
+			return false, own <= dateInUsualPlace || s > own
 		}
 	}
-	readClearly := slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool { return c.Type == doc.Date && c.Value == f.Value && c.Conf >= sureDay })
-	return own > otherwise && readClearly && (own >= clocked || f.Confidence >= sureDay), own == otherwise
+	readClearly := slices.ContainsFunc(r.page.Candidates, func(c page.Candidate) bool {
+		return c.Type == doc.Date && c.Value == f.Value && c.Conf >= minDateConfidence
+	})
+	return own > dateUnrelated && readClearly && (own >= dateWithTime || f.Confidence >= minDateConfidence), own == dateUnrelated
 }
 
-// numberEnds is of what stands before the day of a slip: "Bon 4711".
-var numberEnds = pattern.New(`\d{2,}\W*$`)
+// endsInNumber matches text that ends in a number, as before the date on a receipt: "Bon 4711".
+var endsInNumber = pattern.New(`\d{2,}\W*$`)
 
-// plainDay says whether a text can be nothing but a day: its month is named, or its parts have the same mark between them.
+// isUnambiguousDate reports whether raw can only be a date: it names the month, or uses the same separator twice.
 // "1 -2.99" is a quantity and a price.
-func plainDay(raw string) bool {
+func isUnambiguousDate(raw string) bool {
 	raw = strings.TrimRight(raw, "./- ")
 	marks := []int{strings.Count(raw, "."), strings.Count(raw, "/"), strings.Count(raw, "-")}
 	slices.Sort(marks)
 	return value.HasLetters(raw, 3) || slices.Equal(marks, []int{0, 0, 2})
 }
 
-// isDue says whether a day is the one on which the document is to be paid.
-func isDue(t doc.Type, fs []doc.Field, day string) bool {
+// isDueDate reports whether day is the due date extracted in fs.
+func isDueDate(t doc.Type, fs []doc.Field, day string) bool {
 	return slices.ContainsFunc(fs, func(f doc.Field) bool {
 		spec, _ := t.Field(f.Name)
 		return spec.Hint == "payable" && f.Value == day

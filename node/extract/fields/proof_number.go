@@ -11,17 +11,19 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// inHead says whether a number stands above the document's total, wherever that is printed first. Below it come the numbers of
-// card slips, deposits and earlier documents, under the same captions. One that was read off a payment slip or the next page
-// may stand above as a word, too.
-func (r *reader) inHead(f doc.Field) bool {
+// isInHeader reports whether the number f appears above the first occurrence of the document's total. Numbers of
+// card slips, deposits and earlier documents appear below it under the same labels. A number read from a payment
+// slip or a later page also qualifies if it is repeated above the total.
+func (r *reader) isInHeader(f doc.Field) bool {
 	number := value.Compact(f.Value)
-	return f.Box != nil && r.overTotal(f.Page-1, *f.Box) || slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
-		return slices.ContainsFunc(rw.Tokens, func(w layout.Token) bool { return value.Compact(w.Text) == number && r.overTotal(rw.Page, w.Box) })
+	return f.Box != nil && r.isAboveTotal(f.Page-1, *f.Box) || slices.ContainsFunc(r.page.Layout.Rows, func(rw *layout.Row) bool {
+		return slices.ContainsFunc(rw.Tokens, func(w layout.Token) bool { return value.Compact(w.Text) == number && r.isAboveTotal(rw.Page, w.Box) })
 	})
 }
 
-func (r *reader) overTotal(on int, box doc.Box) bool {
+// isAboveTotal reports whether box, on the zero-based page on, precedes the document's total. A total that opens
+// the document and is repeated later is ignored.
+func (r *reader) isAboveTotal(on int, box doc.Box) bool {
 	return !slices.ContainsFunc(r.found, func(o doc.Field) bool {
 		if r.specOf(o).Hint != "largest" {
 			return false
@@ -33,22 +35,23 @@ func (r *reader) overTotal(on int, box doc.Box) bool {
 				above, below, others = above || is && over, below || is && !over, others || !is && over && c.Decimals == 2
 			}
 		}
-		return above && (others || !below) // many bills begin with what they come to
+		return above && (others || !below) // many bills begin with their total
 	})
 }
 
-// ofAnotherInvoice says whether a value belongs to a second invoice in the same file: a page up to its own has another number at the
-// caption of the invoice's, which is not printed from there on.
-func (r *reader) ofAnotherInvoice(f doc.Field) bool {
+// belongsToOtherInvoice reports whether f belongs to a second invoice in the same file: a different number appears
+// at the invoice number's label after the last page with the invoice's own number, and no later than the page of
+// f.
+func (r *reader) belongsToOtherInvoice(f doc.Field) bool {
 	i := slices.IndexFunc(r.page.Fields, isNumber)
 	if i < 0 || !r.isInvoice() {
 		return false
 	}
-	own, _ := r.atCaptions(i, r.answer(i).Value, hasDigits)
+	own, _ := r.findAtLabel(i, r.extractedField(i).Value, hasEnoughDigits)
 	if own == nil {
 		return false
 	}
-	last, number := -1, value.Compact(own.Value) // of the pages up to that of the value that have the invoice's number
+	last, number := -1, value.Compact(own.Value) // last page, up to that of f, with the invoice number
 	for _, rw := range slices.Backward(r.page.Layout.Rows) {
 		if rw.Page < f.Page && strings.Contains(value.Compact(rw.Text), number) {
 			last = rw.Page
@@ -56,36 +59,36 @@ func (r *reader) ofAnotherInvoice(f doc.Field) bool {
 		}
 	}
 	return slices.ContainsFunc(r.choices.Of(i), func(c page.Scored) bool {
-		return c.Strength == own.Strength && c.Relation == own.Relation && hasDigits(c.Value) && last < c.Page && c.Page < f.Page
+		return c.Strength == own.Strength && c.Relation == own.Relation && hasEnoughDigits(c.Value) && last < c.Page && c.Page < f.Page
 	})
 }
 
-// isVAT says whether a number is one for the tax on sales, with the letters of its country and check digits that hold.
+// isVAT reports whether number is a VAT ID with a country prefix and valid check digits.
 func isVAT(number string) bool {
 	holds, known := value.CheckVAT(value.Compact(number))
 	return holds && known && value.HasLetters(number[:min(2, len(number))], 2)
 }
 
-// captioned says whether a number stands right beside or under a caption that only its field has, as no other does, and is
-// whole.
-func (r *reader) captioned(f doc.Field) bool {
-	i := r.fieldNamed(f.Name)
-	if i < 0 || !hasDigits(f.Value) || strings.Contains(f.Value, ":") {
+// isLabelledNumber reports whether f is a complete number, and the only one, directly beside or below a label
+// specific to its field.
+func (r *reader) isLabelledNumber(f doc.Field) bool {
+	i := r.fieldIndex(f.Name)
+	if i < 0 || !hasEnoughDigits(f.Value) || strings.Contains(f.Value, ":") {
 		return false
 	}
-	c, others := r.atCaptions(i, f.Value, hasDigits)
-	return c != nil && !others && endsAt(r.page.Layout.Rows[c.Row], c.At) && !r.otherwiseCaptioned(i, *c)
+	c, others := r.findAtLabel(i, f.Value, hasEnoughDigits)
+	return c != nil && !others && isCompleteNumber(r.page.Layout.Rows[c.Row], c.At) && !r.hasInterveningLabel(i, *c)
 }
 
-// hasDigits says whether a text has enough of them for the number of a document.
-func hasDigits(s string) bool {
+// hasEnoughDigits reports whether s has enough digits to be a document number.
+func hasEnoughDigits(s string) bool {
 	digits, _ := value.Counts(s)
-	return digits >= leastDigits
+	return digits >= minNumberDigits
 }
 
-// otherwiseCaptioned says whether words between a caption and its value make it the caption of something else: "Number KSeF: …",
-// or "Cust. No.: 4711" under "Invoice 08.26".
-func (r *reader) otherwiseCaptioned(i int, c page.Scored) bool {
+// hasInterveningLabel reports whether words between the label of field i and the value c make c the value of
+// something else: "Number KSeF: …", or "Cust. No.: 4711" below "Invoice 08.26".
+func (r *reader) hasInterveningLabel(i int, c page.Scored) bool {
 	if c.Relation != page.RightOf {
 		return c.Relation == page.Below && c.At.From > r.cellOf(c.Candidate).From
 	}
@@ -102,25 +105,28 @@ func (r *reader) otherwiseCaptioned(i int, c page.Scored) bool {
 	return value.HasLetters(between, 3) && strings.Contains(between, ":")
 }
 
-// Print does not tell 0 from O, and 1 from I, where letters and digits mix: nor does who reads it.
+// confusableRuns match the parts of a number where letters and digits mix, so that neither print nor OCR reliably
+// distinguishes 0 from O or 1 from I.
 
-// runs are parts of a number in which such a letter may be a digit, or a digit a letter.
-var runs = []*pattern.Pattern{
+// confusableRuns are parts of a number in which such a letter may be a digit, or a digit a letter.
+var confusableRuns = []*pattern.Pattern{
 	pattern.New(`(?i)[a-z]\d+[a-z]|\d[a-z]+\d`),            // 0B8, A1B
 	pattern.New(`(?i)[a-z][oil]\d|\d[oi]$|\d[oi][^a-z\d]`), // RO12, 12O
 	pattern.New(`(?i)[a-z]{5,}`),                           // OCBPPIHO, unless it is a word
 }
 
-// maybeMisread says whether a number that was recognised may be spelled otherwise, and is not printed twice.
+// maybeMisread reports whether the number f came from OCR, contains easily confused characters and is printed only
+// once.
 func (r *reader) maybeMisread(f doc.Field) bool {
 	doubtful := func(run string) bool {
 		return strings.ContainsAny(run, "0oO1iIlL") && !value.Spelled(value.Squash(run))
 	}
-	return f.Source == doc.FromOCR && slices.ContainsFunc(runs, func(re *pattern.Pattern) bool { return slices.ContainsFunc(re.FindAllString(f.Value, -1), doubtful) }) &&
+	return f.Source == doc.FromOCR && slices.ContainsFunc(confusableRuns, func(re *pattern.Pattern) bool { return slices.ContainsFunc(re.FindAllString(f.Value, -1), doubtful) }) &&
 		r.timesPrinted(f.Value) < 2
 }
 
-// timesPrinted counts where a number stands, also within a longer word: in a reference for the payment, or a web address.
+// timesPrinted counts the occurrences of number, including those inside a longer word such as a payment reference
+// or URL.
 func (r *reader) timesPrinted(number string) int {
 	n := 0
 	for _, rw := range r.page.Layout.Rows {
@@ -129,25 +135,27 @@ func (r *reader) timesPrinted(number string) int {
 	return n
 }
 
-// endsAt says whether a number ends where it was thought to: digits, a single letter or a code behind it may belong to it.
-func endsAt(rw *layout.Row, at layout.Span) bool {
+// isCompleteNumber reports whether the number in the span at really ends there. It is false if digits, a single
+// letter or a suffix code follow in the same cell.
+func isCompleteNumber(rw *layout.Row, at layout.Span) bool {
 	if at.To == len(rw.Tokens) || rw.Tokens[at.To].Cell != rw.Tokens[at.To-1].Cell {
 		return true
 	}
 	next := at.To
 	if !value.HasAlnum(rw.Tokens[next].Text) && next+1 < len(rw.Tokens) {
-		next++ // a dash between two things: "4711 - Page 1"
+		next++ // skip a separating dash: "4711 - Page 1"
 		if page.BeginsWithDay(rw.TextOf(layout.Span{From: next, To: len(rw.Tokens)})) {
 			return true
 		}
 	}
 	digits, letters := value.Counts(rw.Tokens[next].Text)
-	return digits == 0 && letters > 1 && !suffix.MatchString(restOfCell(rw, at))
+	return digits == 0 && letters > 1 && !numberSuffix.MatchString(restOfCell(rw, at))
 }
 
-// suffix is the code of a branch or series behind a number, with nothing more in its cell: "0418 A", "12/2026 / KR".
-var suffix = pattern.New(`^(?:[/-] ?)?[A-Z]{1,3}\d?$`)
+// numberSuffix matches a branch or series code that follows a number and ends the cell: "0418 A", "12/2026 / KR".
+var numberSuffix = pattern.New(`^(?:[/-] ?)?[A-Z]{1,3}\d?$`)
 
+// restOfCell returns the text from the end of the span at to the end of its cell.
 func restOfCell(rw *layout.Row, at layout.Span) string {
 	return rw.TextOf(layout.Span{From: at.To, To: rw.CellOf(at.To - 1).To})
 }

@@ -10,39 +10,39 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// taxed gives the net sum, its tax and the total, as far as they were found.
-func (r *reader) taxed() (net, tax, gross doc.Field) {
-	return r.answer(r.checks.Net), r.answer(r.checks.Tax), r.answer(r.checks.Gross)
+// netTaxGross returns the extracted net amount, tax and total. A field that was not found is zero.
+func (r *reader) netTaxGross() (net, tax, gross doc.Field) {
+	return r.extractedField(r.checks.Net), r.extractedField(r.checks.Tax), r.extractedField(r.checks.Gross)
 }
 
-// taxedSum says whether a field is part of a net sum and its tax that come to the total, but for what a line says was rounded, all
-// printed in places of their own. The tax has to be one: said to be so on its row, and all of it. Two prices come to a total as well,
-// and so does any sum and nothing.
-func (r *reader) taxedSum(name string) bool {
-	net, tax, gross := r.taxed()
+// inValidTaxSum reports whether the named field is the net amount, tax or total, and net plus tax equals the
+// total, allowing for a rounding line. All three must be printed at separate positions. The tax must pass
+// isTotalTax and be non-zero, because two prices also add up to a total, as does any amount plus zero.
+func (r *reader) inValidTaxSum(name string) bool {
+	net, tax, gross := r.netTaxGross()
 	part, printed := false, map[doc.Box]bool{}
 	for _, f := range []doc.Field{net, tax, gross} {
-		if f.Box == nil || len(f.FailedChecks) > 0 || value.Abs(minor(f)) <= page.MaxTwin {
+		if f.Box == nil || len(f.FailedChecks) > 0 || value.Abs(minorUnits(f)) <= page.MaxTwin {
 			return false
 		}
 		part, printed[*f.Box] = part || f.Name == name, true
 	}
-	return part && len(printed) > 2 && (minor(net)+minor(tax) == minor(gross) || r.roundedSum()) && r.isTax(tax)
+	return part && len(printed) > 2 && (minorUnits(net)+minorUnits(tax) == minorUnits(gross) || r.differsByRounding()) && r.isTotalTax(tax)
 }
 
-// roundedSum says whether the net sum and its tax differ from the total by just what a line says was rounded.
-func (r *reader) roundedSum() bool {
-	net, tax, gross := r.taxed()
-	off := minor(net) + minor(tax) - minor(gross)
+// differsByRounding reports whether net plus tax differs from the total by exactly the amount of a rounding line.
+func (r *reader) differsByRounding() bool {
+	net, tax, gross := r.netTaxGross()
+	off := minorUnits(net) + minorUnits(tax) - minorUnits(gross)
 	return net.Name != "" && tax.Name != "" && gross.Name != "" && (slices.Contains(r.page.RoundedBy, off) || slices.Contains(r.page.RoundedBy, -off))
 }
 
-// isTax says whether an amount is the tax of the whole document: a row that speaks of a tax has it, and it is not that of one of
-// several rates.
-func (r *reader) isTax(f doc.Field) bool {
-	n, rows := minor(f), r.taxes.Find()
+// isTotalTax reports whether f is the tax of the whole document: it appears on a row that mentions a tax, and is
+// not just the tax for one of several rates.
+func (r *reader) isTotalTax(f doc.Field) bool {
+	n, rows := minorUnits(f), r.taxes.Find()
 	if slices.ContainsFunc(rows, func(x taxes.Row) bool { return x.Basis.Value == f.Value && x.Amount.Value != f.Value }) {
-		return false // it is what the tax is taken of
+		return false // f is the tax base
 	}
 	table := slices.DeleteFunc(taxes.Amounts(rows), func(c page.Candidate) bool { return c.Minor() == 0 })
 	for _, parts := range [][]page.Candidate{table, r.taxesByRate()} {
@@ -51,18 +51,20 @@ func (r *reader) isTax(f doc.Field) bool {
 		}
 	}
 	return r.anyAmount(func(c page.Candidate) bool {
-		if c.Value != f.Value || slices.ContainsFunc(r.page.OnRow(c.Row, doc.Money), func(o page.Candidate) bool { return smaller(o, n) }) {
-			return false // so it is here: "7 % VAT in 12.00  0.79"
+		if c.Value != f.Value || slices.ContainsFunc(r.page.OnRow(c.Row, doc.Money), func(o page.Candidate) bool { return isSmallerAmount(o, n) }) {
+			return false // f is the tax base here too: "7 % VAT in 12.00  0.79"
 		}
 		return r.taxes.Names(c) || r.endsTaxColumn(c)
 	})
 }
 
-func smaller(c page.Candidate, than int64) bool {
+// isSmallerAmount reports whether c is a positive amount with two decimals that is below than, in hundredths.
+func isSmallerAmount(c page.Candidate, than int64) bool {
 	return c.Decimals == 2 && c.Minor() > 0 && c.Minor() < than
 }
 
-// endsTaxColumn says whether an amount stands between a net sum and the total at the end of a table, in a column that is headed as a tax.
+// endsTaxColumn reports whether c lies between a net amount and a total in a table's totals row, in a column with
+// a tax heading.
 func (r *reader) endsTaxColumn(c page.Candidate) bool {
 	on := r.page.OnRow(c.Row, doc.Money)
 	return len(on) == 3 && on[1].At == c.At && taxes.Sum(on[:2]) == on[2].Minor() && slices.ContainsFunc(r.taxes.Lines(), func(l taxes.Line) bool {
@@ -72,9 +74,10 @@ func (r *reader) endsTaxColumn(c page.Candidate) bool {
 	})
 }
 
-// taxesByRate gives the taxes that stand one a row with their rates, where there are several.
+// taxesByRate returns the tax amounts that are printed one per row with their rates, or nil if there are fewer
+// than two.
 func (r *reader) taxesByRate() (out []page.Candidate) {
-	based := map[int]page.Candidate{} // by row: the first tax beside which stands what it is of
+	based := map[int]page.Candidate{} // by row: the first tax printed beside its base
 	for _, x := range slices.Backward(r.taxes.Find()) {
 		if x.Amount.Row == x.Basis.Row {
 			based[x.Amount.Row] = x.Amount
@@ -93,28 +96,32 @@ func (r *reader) taxesByRate() (out []page.Candidate) {
 	return out
 }
 
-// taxWithin says whether a line gives a tax with its rate, and it is that part of the total: "incl. 19 % VAT 1.90" under 11.90.
-func (r *reader) taxWithin(tax, total doc.Field) bool {
-	return minor(tax) > page.MaxTwin && r.anyAmount(func(c page.Candidate) bool {
+// isIncludedTax reports whether tax is printed with a rate that makes it the tax included in total: "incl. 19 %
+// VAT 1.90" below 11.90.
+func (r *reader) isIncludedTax(tax, total doc.Field) bool {
+	return minorUnits(tax) > page.MaxTwin && r.anyAmount(func(c page.Candidate) bool {
 		return c.Value == tax.Value && r.taxes.Near(c.Row, 0) &&
-			slices.ContainsFunc(r.page.OnRow(c.Row, doc.Percent), func(p page.Candidate) bool { return taxes.Within(minor(total), minor(tax), value.Hundredths(p.Value)) })
+			slices.ContainsFunc(r.page.OnRow(c.Row, doc.Percent), func(p page.Candidate) bool {
+				return taxes.Within(minorUnits(total), minorUnits(tax), value.Hundredths(p.Value))
+			})
 	})
 }
 
-// untaxed says whether there is no tax on a document: it says so, or prints a rate of nothing and no other.
-func (r *reader) untaxed() bool {
-	held := func(f doc.Field) string { // its value, where no check speaks against it
+// isTaxFree reports whether the document charges no tax: it states an exemption, prints only a zero rate or shows
+// no tax amount, and the net amount equals the total.
+func (r *reader) isTaxFree() bool {
+	held := func(f doc.Field) string { // the value, unless a check failed
 		if len(f.FailedChecks) > 0 {
 			return ""
 		}
 		return f.Value
 	}
-	net, tax, gross := r.taxed()
+	net, tax, gross := r.netTaxGross()
 	if r.checks.Tax < 0 || tax.Name != "" && tax.Value != "0.00" || held(net) != held(gross) {
 		return false
 	}
 	total, _ := value.Minor(held(gross))
-	none := held(tax) == "" // and no row speaks of one
+	none := held(tax) == "" // provided that no row charges a tax
 	for _, rw := range r.page.Layout.Rows {
 		named, exempt := r.taxes.Near(rw.Index, 0), taxes.Exempt.MatchString(rw.Text) && !taxes.Denied(rw.Text)
 		if !named && !exempt {
@@ -122,7 +129,7 @@ func (r *reader) untaxed() bool {
 		}
 		rates, amounts := r.page.OnRow(rw.Index, doc.Percent), r.page.AmountsOn(rw)
 		charges := amounts == 1 && !exempt && slices.ContainsFunc(r.page.OnRow(rw.Index, doc.Money), func(c page.Candidate) bool {
-			return c.At.To == len(rw.Tokens) && smaller(c, total*taxes.MaxRate/taxes.Whole)
+			return c.At.To == len(rw.Tokens) && isSmallerAmount(c, total*taxes.MaxRate/taxes.Whole)
 		})
 		if charges || named && amounts > 0 && held(tax) == "" || slices.ContainsFunc(rates, func(p page.Candidate) bool { return value.Hundredths(p.Value) != 0 }) {
 			return false

@@ -28,11 +28,11 @@ func (r *reader) rankDays(i int, list []page.Scored) []page.Scored {
 
 // beforeTaxPoint puts a day that has a caption of its own, and is not that of an item, before the tax point.
 func (r *reader) beforeTaxPoint(i int, list []page.Scored) []page.Scored {
-	if len(list) < 2 || list[0].Recalled || r.standingOf(i, list[0].Candidate) != supplied {
+	if len(list) < 2 || list[0].Recalled || r.gradeDate(i, list[0].Candidate) != dateTaxPoint {
 		return list
 	}
 	return inFront(list, max(0, slices.IndexFunc(list, func(c page.Scored) bool {
-		return r.standingOf(i, c.Candidate) == captioned && r.page.AmountsOn(r.page.Layout.Rows[c.Row]) == 0
+		return r.gradeDate(i, c.Candidate) == dateLabelled && r.page.AmountsOn(r.page.Layout.Rows[c.Row]) == 0
 	})))
 }
 
@@ -61,9 +61,9 @@ func (r *reader) preferPlaced(i int, list []page.Scored) []page.Scored {
 	if len(list) < 2 || list[0].Recalled {
 		return list
 	}
-	all, best := r.daysStanding(i), 0
+	all, best := r.evidenceByDate(i), 0
 	for k, c := range list {
-		if all[list[0].Value] == otherwise && c.Decimals == wholeYear && all[c.Value] > all[list[best].Value] && byRules(c) >= nearlyAsGood*byRules(list[0]) {
+		if all[list[0].Value] == dateUnrelated && c.Decimals == wholeYear && all[c.Value] > all[list[best].Value] && byRules(c) >= nearlyAsGood*byRules(list[0]) {
 			best = k
 		}
 	}
@@ -93,7 +93,7 @@ func (r *reader) longAgo(i int) func(page.Scored) bool {
 	}
 	last := 0
 	for _, c := range r.page.Candidates {
-		if c.Type == doc.Date && year(c) > last && r.standingOf(i, c) > otherwise {
+		if c.Type == doc.Date && year(c) > last && r.gradeDate(i, c) > dateUnrelated {
 			last = year(c)
 		}
 	}
@@ -133,7 +133,7 @@ func (r *reader) itemDays() map[int]bool {
 // row one of a table, though its only one.
 func (r *reader) datedAbove(row int) bool {
 	return slices.ContainsFunc(r.page.Matches, func(m page.LabelMatch) bool {
-		return m.Row.Index < row && m.Sim == 1 && len(m.Form) > anyDay && isDay(r.page.Fields[m.Field]) &&
+		return m.Row.Index < row && m.Sim == 1 && len(m.Form) > maxGenericDateLabel && isDay(r.page.Fields[m.Field]) &&
 			slices.ContainsFunc(r.page.OnRow(m.Row.Index, doc.Date), func(c page.Candidate) bool { return c.At.From >= m.At.To })
 	})
 }
@@ -154,7 +154,7 @@ func (r *reader) refersBack(at page.Candidate) bool {
 	}
 	sums := r.page.Places(doc.Money, r.choices.Of(total)[0].Value)
 	return len(sums) > 0 && sums[len(sums)-1].Row < at.Row && slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool {
-		return isNumber(r.page.Fields[m.Field]) && hasDigits(rw.TextOf(layout.Span{From: m.At.To, To: len(rw.Tokens)}))
+		return isNumber(r.page.Fields[m.Field]) && hasEnoughDigits(rw.TextOf(layout.Span{From: m.At.To, To: len(rw.Tokens)}))
 	})
 }
 
@@ -172,7 +172,7 @@ func (r *reader) rankNumbers(spec doc.FieldSpec, list []page.Scored) []page.Scor
 		return list
 	}
 	c, rw := &list[0], r.page.Layout.Rows[list[0].Row]
-	if rest := restOfCell(rw, c.At); suffix.MatchString(rest) && !slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool { return m.At.From == c.At.To }) {
+	if rest := restOfCell(rw, c.At); numberSuffix.MatchString(rest) && !slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool { return m.At.From == c.At.To }) {
 		c.At.To = rw.CellOf(c.At.To - 1).To
 		c.Raw, c.Value, c.Box = c.Raw+" "+rest, c.Value+" "+rest, rw.BoxOf(c.At)
 	}
@@ -189,9 +189,9 @@ func (r *reader) overTitle() []page.Scored {
 	for k := 0; k+1 < len(rows) && rows[k].Page == 0; k++ {
 		for _, c := range rows[k].Cells {
 			box, text := rows[k].BoxOf(c), rows[k].TextOf(c)
-			if c.To-c.From == 1 && hasDigits(text) && box.H() > r.page.Layout.Heights[0] && slices.ContainsFunc(rows[k+1].Cells, func(under layout.Span) bool {
+			if c.To-c.From == 1 && hasEnoughDigits(text) && box.H() > r.page.Layout.Heights[0] && slices.ContainsFunc(rows[k+1].Cells, func(under layout.Span) bool {
 				b, title := rows[k+1].BoxOf(under), rows[k+1].TextOf(under)
-				return layout.InColumn(b, box) && b[1]-box[3] < box.H() && !value.HasDigit(title) && invoiceTitle(title)
+				return layout.InColumn(b, box) && b[1]-box[3] < box.H() && !value.HasDigit(title) && isInvoiceTitle(title)
 			}) {
 				return []page.Scored{r.page.LineValue(doc.Identifier, rows[k], c, text, overTitleScore)}
 			}

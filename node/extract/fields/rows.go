@@ -6,9 +6,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// ownRows leaves each row to the table that has the most cells of it, where several tables of a type have heads in common:
-// earnings and deductions stand below each other on a payslip.
-func ownRows(fs []doc.Field) {
+// dropSharedRows removes each row from all tables except the one that recognised the most cells in it. Tables of
+// one document type can share headings, as earnings and deductions on a payslip do.
+func dropSharedRows(fs []doc.Field) {
 	type place struct {
 		page int
 		box  doc.Box

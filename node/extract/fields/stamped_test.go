@@ -28,7 +28,7 @@ func TestDayProven(t *testing.T) {
 		"one of which a digit is lost": {[2]string{"13/01/201", "14/03/2026"}, false, true},
 	} {
 		r := newReader(lesson.New(papertest.Lines(c.lines[:]...), receipt))
-		if proven, doubted := r.dayProven(receipt, nil, doc.Field{Name: "date", Value: "2026-03-14"}); proven != c.proven || doubted != c.doubted {
+		if proven, doubted := r.confirmDate(receipt, nil, doc.Field{Name: "date", Value: "2026-03-14"}); proven != c.proven || doubted != c.doubted {
 			t.Errorf("%s: proven %v, doubted %v", name, proven, doubted)
 		}
 	}
@@ -38,7 +38,7 @@ func TestDayProven(t *testing.T) {
 func TestPlainDay(t *testing.T) {
 	t.Parallel()
 	for raw, want := range map[string]bool{"14/03/2026": true, "2026-03-14": true, "14. 3. 2026": true, "02 Juillet 2015": true, "27Mar21": true, "1 -2.99": false, "14 03 2026": false, "3.99": false} {
-		if plainDay(raw) != want {
+		if isUnambiguousDate(raw) != want {
 			t.Errorf("%s: %v, want %v", raw, !want, want)
 		}
 	}

@@ -9,23 +9,23 @@ import (
 	"github.com/recto-edge/recto/node/extract/markup"
 )
 
-// docx reads a letter of Word: its heads first, then the text, then its feet.
-func docx(p *pack) ([]Block, error) {
-	body, links, err := p.open("word/document.xml")
+// readDocx reads a Word document: first the headers, then the body, then the footers.
+func readDocx(p *officePackage) ([]Block, error) {
+	body, links, err := p.readMainPart("word/document.xml")
 	if err != nil {
 		return nil, err
 	}
-	heads, err := wordParts(p, links, "header")
+	heads, err := readHeaderFooterParts(p, links, "header")
 	if err != nil {
 		return nil, err
 	}
-	feet, err := wordParts(p, links, "footer")
+	feet, err := readHeaderFooterParts(p, links, "footer")
 	return slices.Concat(heads, wordBlocks(body.First("document/body")), feet), err
 }
 
-// wordParts reads heads or feet. A document has one for the first page and one for the
-// others, which often say the same.
-func wordParts(p *pack, links []relation, kind string) (out []Block, err error) {
+// readHeaderFooterParts reads all Word parts of one kind, "header" or "footer". It skips duplicates, because the
+// first page often has its own part with the same text.
+func readHeaderFooterParts(p *officePackage, links []relation, kind string) (out []Block, err error) {
 	var names []string
 	for _, l := range links {
 		if l.kind == kind {
@@ -37,18 +37,18 @@ func wordParts(p *pack, links []relation, kind string) (out []Block, err error) 
 			names = append(names, partName(f))
 		}
 	}
-	if len(names) > mostParts {
+	if len(names) > maxHeaderParts {
 		return nil, errHeaders
 	}
 	seen := map[string]bool{}
 	for _, name := range names {
-		t, err := p.tree(name)
+		t, err := p.parsePart(name)
 		if err != nil {
 			return nil, err
 		}
 		blocks := wordBlocks(t.First("*"))
 		var all strings.Builder
-		text(blocks, func(s string) { all.WriteString(s) })
+		walkText(blocks, func(s string) { all.WriteString(s) })
 		if said := strings.TrimSpace(all.String()); said != "" && !seen[said] {
 			seen[said] = true
 			out = append(out, blocks...)
@@ -57,15 +57,15 @@ func wordParts(p *pack, links []relation, kind string) (out []Block, err error) 
 	return out, nil
 }
 
-// wordBlocks reads the paragraphs and tables in n.
+// wordBlocks converts the Word paragraphs and tables in n to blocks.
 func wordBlocks(n *markup.Node) (out []Block) {
 	for k := range n.At("*") {
 		switch k.Name {
 		case "p":
 			p := &wordParagraph{}
-			p.properties(k.First("pPr"))
-			p.runs(k)
-			p.Text = p.said.String()
+			p.applyProperties(k.First("pPr"))
+			p.appendRuns(k)
+			p.Text = p.buf.String()
 			out = append(append(out, p.boxes...), p.Block)
 		case "tbl":
 			out = append(out, wordTable(k))
@@ -76,15 +76,16 @@ func wordBlocks(n *markup.Node) (out []Block) {
 	return out
 }
 
+// wordTable converts a Word table element to a table block.
 func wordTable(n *markup.Node) (t Block) {
 	for c := range n.At("tblGrid/gridCol") {
 		if w, err := strconv.ParseFloat(c.Attr("w"), 64); err == nil && w > 0 {
 			t.Widths = append(t.Widths, w)
 		}
 	}
-	for _, r := range within(n, "tr", "sdt|sdtContent|ins") {
+	for _, r := range childrenNamed(n, "tr", "sdt|sdtContent|ins") {
 		var row Row
-		for _, c := range within(r, "tc", "sdt|sdtContent") {
+		for _, c := range childrenNamed(r, "tc", "sdt|sdtContent") {
 			row = append(row, Cell{Blocks: wordBlocks(c), Span: c.First("tcPr/gridSpan").Int("val")})
 		}
 		t.Rows = append(t.Rows, row)
@@ -92,29 +93,31 @@ func wordTable(n *markup.Node) (t Block) {
 	return t
 }
 
-// within gives the elements of a name in n, also those inside wrappers, whose names stand between bars.
-func within(n *markup.Node, name, wrappers string) (out []*markup.Node) {
+// childrenNamed returns the children of n with the given name, including those nested in wrapper elements.
+// wrappers is a "|"-separated list of element names.
+func childrenNamed(n *markup.Node, name, wrappers string) (out []*markup.Node) {
 	for k := range n.At(name + "|" + wrappers) {
 		if k.Name == name {
 			out = append(out, k)
 		} else {
-			out = append(out, within(k, name, wrappers)...)
+			out = append(out, childrenNamed(k, name, wrappers)...)
 		}
 	}
 	return out
 }
 
-// wordParagraph is a paragraph while it is read.
+// wordParagraph accumulates a Word paragraph during parsing.
 type wordParagraph struct {
 	Block
-	said  strings.Builder
-	boxes []Block // text boxes that hang on it
+	buf   strings.Builder
+	boxes []Block // text boxes anchored to the paragraph
 }
 
-// twip is the twentieth of a point in which Word measures.
+// twip is Word's unit of length, in points.
 const twip = 1. / 20
 
-func (p *wordParagraph) properties(n *markup.Node) {
+// applyProperties sets the alignment and tab stops from a pPr element.
+func (p *wordParagraph) applyProperties(n *markup.Node) {
 	switch n.First("jc").Attr("val") {
 	case "center":
 		p.Align = Centre
@@ -128,27 +131,29 @@ func (p *wordParagraph) properties(n *markup.Node) {
 	}
 }
 
-func (p *wordParagraph) runs(n *markup.Node) {
+// appendRuns appends the visible text of the runs in n to the paragraph, and collects their font size and text
+// boxes.
+func (p *wordParagraph) appendRuns(n *markup.Node) {
 	for _, k := range n.Kids {
 		switch k.Name {
 		case "t":
-			p.said.WriteString(k.Text)
+			p.buf.WriteString(k.Text)
 		case "tab", "ptab":
-			p.said.WriteByte('\t')
+			p.buf.WriteByte('\t')
 		case "br", "cr":
-			p.said.WriteByte('\n')
+			p.buf.WriteByte('\n')
 		case "noBreakHyphen":
-			p.said.WriteByte('-')
+			p.buf.WriteByte('-')
 		case "sz":
 			if half, err := strconv.ParseFloat(k.Attr("val"), 64); err == nil {
 				p.Size = max(p.Size, half/2)
 			}
 		case "txbxContent":
 			p.boxes = append(p.boxes, wordBlocks(k)...)
-		case "pPr", "del", "moveFrom", "instrText", "delText", "Fallback": // what is not seen, or comes again
+		case "pPr", "del", "moveFrom", "instrText", "delText", "Fallback": // invisible or duplicated content
 		default:
-			if hidden := k.First("rPr/vanish"); hidden == nil || hidden.Attr("val") != "" && !on(hidden.Attr("val")) {
-				p.runs(k)
+			if hidden := k.First("rPr/vanish"); hidden == nil || hidden.Attr("val") != "" && !isTrue(hidden.Attr("val")) {
+				p.appendRuns(k)
 			}
 		}
 	}

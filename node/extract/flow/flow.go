@@ -1,12 +1,9 @@
-// Package flow gives pages to texts that have none: letters of Word and LibreOffice,
-// sheets of Excel, and what is written in an e-mail. It reads them into paragraphs and
-// tables, lays these out on A4, and says where each word stands, so that a reader of
-// pages finds values in them as in any other document. It also paints the pages, for
-// whoever looks at them.
+// Package flow paginates documents that have no fixed pages: Word and LibreOffice documents, spreadsheets and
+// e-mail bodies. It parses them into paragraphs and tables, lays these out on A4 and reports the position of each
+// word, so that values can be extracted as from any other document. It also renders the pages for display.
 //
-// It guarantees that each word is exactly what the file says, that the same file gives
-// the same pages, and that no file costs more than its limits: so many bytes unpacked,
-// so many words. What the program that wrote the file would show is only resembled.
+// Each word is exactly as in the file, the layout is deterministic, and the unpacked bytes and the number of words
+// are limited. The layout only approximates that of the original application.
 package flow
 
 import (
@@ -16,25 +13,25 @@ import (
 
 // Block is a paragraph or a table.
 type Block struct {
-	Text  string  // of a paragraph; a tab leads to the next stop, a line feed to the next line
-	Stops []Stop  // of its tabs; none: one every half inch
-	Align Align   // of a paragraph
-	Size  float64 // of its letters in points; 0: 10
-	Fixed bool    // all letters are as wide, and blanks count
-	Rows  []Row   // of a table; then there is no text
-	// Widths of a table's columns, in any unit; none: what is in them decides.
+	Text  string  // paragraph text; may contain tabs and line feeds
+	Stops []Stop  // tab stops; the default is every half inch
+	Align Align   // paragraph alignment
+	Size  float64 // font size in points; 0 means 10
+	Fixed bool    // monospaced, with significant spaces
+	Rows  []Row   // table rows; a table has no Text
+	// Widths are the relative column widths of a table. If empty, the content determines the widths.
 	Widths []float64
 
 	exceeded *LimitError // set on a placeholder for content that is over a limit
 }
 
-// Stop is where a tab leads, in points from the paragraph's left edge.
+// Stop is a tab stop, in points from the paragraph's left edge.
 type Stop struct {
 	At    float64
-	Right bool // the text ends there
+	Right bool // right-aligned: the text ends at the stop
 }
 
-// Align says where the lines of a paragraph stand.
+// Align is the horizontal alignment of a paragraph.
 type Align int
 
 // The alignments.
@@ -50,24 +47,24 @@ type Row []Cell
 // Cell is a cell of a table.
 type Cell struct {
 	Blocks []Block
-	Span   int // columns it takes; 0: one
+	Span   int // number of columns; 0 means 1
 }
 
-// Errors of files that cannot be laid out.
+// Errors for files that cannot be laid out.
 var (
 	ErrDamaged = errors.New("the document is damaged")
 	ErrLarge   = errors.New("the document is too large to be laid out")
 	ErrLocked  = errors.New("the document is protected by a password")
 )
 
-// Limits of one document.
+// Limits per document.
 const (
-	maxText    = 4 << 20 // bytes of all its text
-	maxDepth   = 30      // tables in tables
-	mostParts  = 200     // heads or feet
-	maxRows    = 5_000   // of a table
-	maxColumns = 60
-	maxNesting = 400 // HTML elements in elements
+	maxText        = 4 << 20 // bytes of text
+	maxDepth       = 30      // nesting depth of tables
+	maxHeaderParts = 200     // number of headers or of footers
+	maxRows        = 5_000   // rows per table
+	maxColumns     = 60
+	maxNesting     = 400 // nesting depth of HTML elements
 )
 
 // LimitError reports which limit a document exceeds. It matches ErrLarge.
@@ -83,28 +80,28 @@ var (
 	errRows    = &LimitError{fmt.Sprintf("a sheet or table has more than %d rows: save the document as PDF, or split it", maxRows)}
 	errColumns = &LimitError{fmt.Sprintf("a sheet or table has content beyond column %d: remove these columns, or save the document as PDF", maxColumns)}
 	errNesting = &LimitError{"tables or other elements are nested too deeply: save the document as PDF"}
-	errHeaders = &LimitError{fmt.Sprintf("the document has more than %d headers or footers: save it as PDF", mostParts)}
+	errHeaders = &LimitError{fmt.Sprintf("the document has more than %d headers or footers: save it as PDF", maxHeaderParts)}
 	errText    = &LimitError{fmt.Sprintf("the message has more than %d MB of text: send the document as an attachment", maxText>>20)}
 )
 
 // overLimit returns the placeholder for content that is over a limit. Pages refuses a document that has a placeholder.
 func overLimit(err *LimitError) Block { return Block{Text: err.message, exceeded: err} }
 
-// text gives all that is written in blocks, in order.
-func text(blocks []Block, add func(string)) {
+// walkText calls add with the text of each block, in order, including the blocks in table cells.
+func walkText(blocks []Block, add func(string)) {
 	for _, b := range blocks {
 		add(b.Text)
 		for _, r := range b.Rows {
 			for _, c := range r {
-				text(c.Blocks, add)
+				walkText(c.Blocks, add)
 			}
 		}
 	}
 }
 
-// Empty says whether nothing is written in blocks.
+// Empty reports whether blocks contain no text.
 func Empty(blocks []Block) bool {
 	n := 0
-	text(blocks, func(s string) { n += len(s) })
+	walkText(blocks, func(s string) { n += len(s) })
 	return n == 0
 }

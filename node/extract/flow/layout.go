@@ -8,73 +8,74 @@ import (
 	"unicode/utf8"
 )
 
-// The paper, in points.
+// Page geometry, in points.
 const (
-	paperWidth  = 595.28
-	paperHeight = 841.89
-	margin      = 45
-	textSize    = 10
-	leading     = 1.25 // of the size, from line to line
-	gutter      = 6    // between columns
-	defaultTab  = 36
-	mostWords   = 200_000
-	stretch     = 1.6 // times as wide as it needs to be is a table at most: a narrow one stays narrow
+	paperWidth      = 595.28
+	paperHeight     = 841.89
+	margin          = 45
+	textSize        = 10
+	leading         = 1.25 // line spacing as a multiple of the font size
+	gutter          = 6    // between columns
+	defaultTab      = 36
+	maxWords        = 200_000
+	maxTableStretch = 1.6 // maximum factor by which a table is widened beyond its content
 )
 
-// Measures of letters, as shares of their size.
+// Font metrics, as fractions of the font size.
 const (
 	meanWidth = 0.55
 	ascent    = 0.75
 	descent   = 0.22
 )
 
-// Page is a page with its words, in points from its upper left corner.
+// Page is a laid-out page. Word positions are in points from the top left corner.
 type Page struct{ Words []Word }
 
-// Word is one word where it stands.
+// Word is a word and its position on the page.
 type Word struct {
 	Text           string
-	X, Y           float64 // of the left end of its baseline
+	X, Y           float64 // left end of the baseline
 	Width, Size    float64
 	Fixed          bool
 	Ascent, Bottom float64 // above and below the baseline
 }
 
-// Pages lays blocks out.
+// Pages lays out blocks on A4 pages. It returns an error that matches ErrLarge if the blocks exceed a limit.
 func Pages(blocks []Block) ([]Page, error) {
 	l := &layout{}
-	l.blocks(blocks, margin, paperWidth-margin, 0, 0)
+	l.placeBlocks(blocks, margin, paperWidth-margin, 0, 0)
 	if l.exceeded != nil {
 		return nil, l.exceeded
 	}
-	if len(l.words) >= mostWords {
+	if len(l.words) >= maxWords {
 		return nil, ErrLarge
 	}
-	return l.cut(), nil
+	return l.paginate(), nil
 }
 
-// layout is an endless sheet that is cut into pages in the end.
+// layout places words on one continuous page, which is split into pages at the end.
 type layout struct {
 	words  []Word
-	breaks []float64 // heights at which no line is cut through
+	breaks []float64 // y positions where a page break cuts no line
 
 	exceeded *LimitError
 }
 
-// blocks puts blocks between from and to, from the height y on, and gives where they end.
-func (l *layout) blocks(blocks []Block, from, to, y float64, depth int) float64 {
-	for _, b := range blocks {
+// placeBlocks lays out blocks between the x positions from and to, starting at y, and returns the y position below
+// them.
+func (l *layout) placeBlocks(placeBlocks []Block, from, to, y float64, depth int) float64 {
+	for _, b := range placeBlocks {
 		switch {
-		case len(l.words) >= mostWords || l.exceeded != nil:
+		case len(l.words) >= maxWords || l.exceeded != nil:
 			return y
 		case b.exceeded != nil:
 			l.exceeded = b.exceeded
 		case len(b.Rows) > 0 && depth >= maxDepth:
 			l.exceeded = errNesting
 		case len(b.Rows) > 0:
-			y = l.table(b, from, to, y, depth)
+			y = l.placeTable(b, from, to, y, depth)
 		default:
-			y = l.paragraph(b, from, to, y)
+			y = l.placeParagraph(b, from, to, y)
 		}
 		if depth == 0 {
 			l.breaks = append(l.breaks, y)
@@ -83,15 +84,16 @@ func (l *layout) blocks(blocks []Block, from, to, y float64, depth int) float64 
 	return y
 }
 
-func (l *layout) table(t Block, from, to, y float64, depth int) float64 {
-	widths := columns(t, to-from)
+// placeTable lays out table t like placeBlocks and returns the y position below it.
+func (l *layout) placeTable(t Block, from, to, y float64, depth int) float64 {
+	widths := fitColumns(t, to-from)
 	for _, row := range t.Rows {
 		bottom, x, col := y+textSize*leading/2, from, 0
 		for _, c := range row {
-			end := col + c.span(col)
+			end := col + c.columnSpan(col)
 			wide := sum(widths[col:end])
 			col = end
-			bottom = max(bottom, l.blocks(c.Blocks, x, max(x+wide-gutter, x+10), y, depth+1))
+			bottom = max(bottom, l.placeBlocks(c.Blocks, x, max(x+wide-gutter, x+10), y, depth+1))
 			x += wide
 		}
 		y = bottom + 2
@@ -102,23 +104,23 @@ func (l *layout) table(t Block, from, to, y float64, depth int) float64 {
 	return y
 }
 
-// mostSpanned is the column up to which cells may span: a file can claim any number.
-const mostSpanned = 1000
+// maxSpannedColumn is the last column that a cell may span to, since a file can declare any span.
+const maxSpannedColumn = 1000
 
-// span gives how many columns a cell takes that begins in col.
-func (c Cell) span(col int) int { return max(1, min(c.Span, mostSpanned-col)) }
+// columnSpan returns the number of columns that c occupies if it starts in column col.
+func (c Cell) columnSpan(col int) int { return max(1, min(c.Span, maxSpannedColumn-col)) }
 
-// columns gives the widths of a table's columns: those that it has, or as much as each
-// needs for its longest text.
-func columns(t Block, room float64) []float64 {
+// fitColumns returns the column widths of table t, scaled to the available width room. It uses the declared
+// widths, or else each column's longest text.
+func fitColumns(t Block, room float64) []float64 {
 	var need []float64
 	for _, row := range t.Rows {
 		col := 0
 		for _, c := range row {
-			span := c.span(col)
+			span := c.columnSpan(col)
 			need = append(need, make([]float64, max(0, col+span-len(need)))...)
 			if span == 1 {
-				need[col] = max(need[col], wants(c.Blocks))
+				need[col] = max(need[col], preferredWidth(c.Blocks))
 			}
 			col += span
 		}
@@ -132,7 +134,7 @@ func columns(t Block, room float64) []float64 {
 	}
 	scale := room / total
 	if len(t.Widths) == 0 {
-		scale = min(scale, stretch)
+		scale = min(scale, maxTableStretch)
 	}
 	for i := range need {
 		need[i] *= scale
@@ -147,47 +149,49 @@ func sum(widths []float64) (total float64) {
 	return total
 }
 
-// wants gives how wide blocks would like to be, in points; long texts can be broken.
-func wants(blocks []Block) (wide float64) {
+// preferredWidth returns the preferred column width for blocks, in points. The width is capped, because long text
+// can wrap.
+func preferredWidth(blocks []Block) (wide float64) {
 	const least, most = 12, 220
 	for _, b := range blocks {
 		for line := range strings.SplitSeq(b.Text, "\n") {
-			wide = max(wide, float64(utf8.RuneCountInString(line))*size(b)*meanWidth)
+			wide = max(wide, float64(utf8.RuneCountInString(line))*fontSize(b)*meanWidth)
 		}
 		if len(b.Rows) > 0 {
-			wide = max(wide, sum(columns(Block{Rows: b.Rows}, math.Inf(1)))/stretch)
+			wide = max(wide, sum(fitColumns(Block{Rows: b.Rows}, math.Inf(1)))/maxTableStretch)
 		}
 	}
 	return min(max(wide, least), most) + gutter
 }
 
-func size(b Block) float64 { return min(max(cmp.Or(b.Size, textSize), 6), 28) }
+// fontSize returns the font size of b in points, clamped to 6..28.
+func fontSize(b Block) float64 { return min(max(cmp.Or(b.Size, textSize), 6), 28) }
 
-// paragraph sets the lines of a paragraph.
-func (l *layout) paragraph(b Block, from, to, y float64) float64 {
-	s := size(b)
+// placeParagraph lays out paragraph b and returns the y position below it.
+func (l *layout) placeParagraph(b Block, from, to, y float64) float64 {
+	s := fontSize(b)
 	if strings.TrimSpace(b.Text) == "" {
 		return y + s*leading/2
 	}
 	for line := range strings.SplitSeq(b.Text, "\n") {
-		y = l.line(b, s, line, from, to, y)
+		y = l.placeLine(b, s, line, from, to, y)
 	}
 	return y
 }
 
-// line sets one line, or several when it is too long.
-func (l *layout) line(b Block, s float64, line string, from, to, y float64) float64 {
+// placeLine lays out one line of b at font size s, wrapping it if necessary, and returns the y position below it.
+func (l *layout) placeLine(b Block, s float64, placeLine string, from, to, y float64) float64 {
 	f := faceOf(b.Fixed)
 	first, x := len(l.words), from
 	base := y + s
 	next := func() {
-		l.align(b.Align, first, x, to)
+		l.alignLine(b.Align, first, x, to)
 		first, x, base = len(l.words), from, base+s*leading
 	}
 	stop := 0
-	for i, piece := range strings.Split(line, "\t") {
+	for i, piece := range strings.Split(placeLine, "\t") {
 		if i > 0 {
-			x = b.tab(&stop, f, s, piece, from, x, to)
+			x = b.advanceTab(&stop, f, s, piece, from, x, to)
 		}
 		for k, word := range strings.Split(piece, " ") {
 			if k > 0 {
@@ -204,12 +208,13 @@ func (l *layout) line(b Block, s float64, line string, from, to, y float64) floa
 			x += wide
 		}
 	}
-	l.align(b.Align, first, x, to)
+	l.alignLine(b.Align, first, x, to)
 	return base + s*(leading-1)
 }
 
-// tab gives where the text behind a tab begins.
-func (b Block) tab(next *int, f face, s float64, text string, from, x, to float64) float64 {
+// advanceTab returns the x position of the text after a tab. *next is the index of the next unused tab stop and is
+// advanced.
+func (b Block) advanceTab(next *int, f face, s float64, text string, from, x, to float64) float64 {
 	for ; *next < len(b.Stops); *next++ {
 		stop := b.Stops[*next]
 		at := min(from+stop.At, to)
@@ -224,8 +229,8 @@ func (b Block) tab(next *int, f face, s float64, text string, from, x, to float6
 	return from + (math.Floor((x-from+2)/defaultTab)+1)*defaultTab
 }
 
-// align moves the line that begins with word first and ends at x.
-func (l *layout) align(a Align, first int, x, to float64) {
+// alignLine applies alignment a to the line that starts with word first and ends at x. to is the right margin.
+func (l *layout) alignLine(a Align, first int, x, to float64) {
 	move := max(to-x, 0)
 	switch a {
 	case Left:
@@ -238,14 +243,14 @@ func (l *layout) align(a Align, first int, x, to float64) {
 	}
 }
 
-// cut makes pages of the endless sheet.
-func (l *layout) cut() []Page {
+// paginate splits the continuous layout into pages.
+func (l *layout) paginate() []Page {
 	const room = paperHeight - 2*margin
 	var start, last float64
 	starts := []float64{start}
 	for _, at := range l.breaks {
 		for at-start > room {
-			if last <= start { // a row as long as a page is cut anywhere
+			if last <= start { // a row taller than a page is split anywhere
 				last = start + room
 			}
 			start = last

@@ -9,8 +9,7 @@ import (
 	"golang.org/x/net/html"
 )
 
-// Plain gives a text whose lines stand as they were written: columns are made of
-// blanks there.
+// Plain converts plain text to monospaced blocks, one per line, which preserves columns aligned with spaces.
 func Plain(s string) []Block {
 	if len(s) > maxText {
 		return []Block{overLimit(errText)}
@@ -19,13 +18,13 @@ func Plain(s string) []Block {
 	var out []Block
 	for line := range strings.SplitSeq(s, "\n") {
 		line = strings.TrimRight(line, " \t\r")
-		out = append(out, Block{Text: expand(line), Fixed: true, Size: 9})
+		out = append(out, Block{Text: expandTabs(line), Fixed: true, Size: 9})
 	}
 	return out
 }
 
-// expand puts blanks in the place of tabs, which lead to every eighth column.
-func expand(line string) string {
+// expandTabs replaces tabs with spaces, with a tab stop every eight columns.
+func expandTabs(line string) string {
 	pieces := strings.Split(line, "\t")
 	for i, p := range pieces[:len(pieces)-1] {
 		pieces[i] += strings.Repeat(" ", 8-utf8.RuneCountInString(p)%8)
@@ -33,7 +32,7 @@ func expand(line string) string {
 	return strings.Join(pieces, "")
 }
 
-// HTML reads a web page as e-mails have them: nested tables, and little else.
+// HTML converts the HTML body of an e-mail to blocks. It supports paragraphs and nested tables, and little else.
 func HTML(s string) ([]Block, error) {
 	if len(s) > maxText {
 		return nil, errText
@@ -42,25 +41,25 @@ func HTML(s string) ([]Block, error) {
 	if err != nil {
 		return nil, err
 	}
-	return webBlocks(root, 0), nil
+	return htmlBlocks(root, 0), nil
 }
 
-// webBlocks reads the paragraphs and tables in n.
-func webBlocks(n *html.Node, depth int) []Block {
-	w := &webPage{}
-	w.inside(n, depth)
-	w.end()
+// htmlBlocks converts the paragraphs and tables in n to blocks.
+func htmlBlocks(n *html.Node, depth int) []Block {
+	w := &htmlConverter{}
+	w.convertChildren(n, depth)
+	w.endParagraph()
 	return w.out
 }
 
-// webPage gathers text into paragraphs.
-type webPage struct {
+// htmlConverter collects HTML text into paragraphs.
+type htmlConverter struct {
 	out  []Block
 	line strings.Builder
 }
 
-// end ends the paragraph.
-func (w *webPage) end() {
+// endParagraph appends the collected text, if any, as a paragraph with normalised white space.
+func (w *htmlConverter) endParagraph() {
 	var lines []string
 	for l := range strings.SplitSeq(w.line.String(), "\n") {
 		if l = strings.Join(strings.Fields(l), " "); l != "" {
@@ -73,7 +72,8 @@ func (w *webPage) end() {
 	}
 }
 
-func (w *webPage) inside(n *html.Node, depth int) {
+// convertChildren recursively converts the visible children of n to paragraphs and tables.
+func (w *htmlConverter) convertChildren(n *html.Node, depth int) {
 	if depth > maxNesting {
 		w.out = append(w.out, overLimit(errNesting))
 		return
@@ -81,37 +81,37 @@ func (w *webPage) inside(n *html.Node, depth int) {
 	for k := range n.ChildNodes() {
 		switch {
 		case k.Type == html.TextNode:
-			w.line.WriteString(asBlanks.Replace(k.Data))
-		case k.Type != html.ElementNode || unseen(k):
+			w.line.WriteString(htmlSpaces.Replace(k.Data))
+		case k.Type != html.ElementNode || isHiddenElement(k):
 		case k.Data == "br":
 			w.line.WriteByte('\n')
 		case k.Data == "table":
-			w.end()
-			if t := webTable(k, depth+1); len(t.Rows) > 0 || t.exceeded != nil {
+			w.endParagraph()
+			if t := htmlTable(k, depth+1); len(t.Rows) > 0 || t.exceeded != nil {
 				w.out = append(w.out, t)
 			}
-		case breaks[k.Data]:
-			w.end()
-			w.inside(k, depth+1)
-			w.end()
+		case blockElements[k.Data]:
+			w.endParagraph()
+			w.convertChildren(k, depth+1)
+			w.endParagraph()
 		default:
-			w.inside(k, depth+1)
+			w.convertChildren(k, depth+1)
 		}
 	}
 }
 
-// asBlanks makes blanks of what a browser shows as one, or not at all.
-var asBlanks = strings.NewReplacer("\n", " ", "\r", " ", "\t", " ", "\u200c", " ", "\u034f", " ", "\u00ad", " ")
+// htmlSpaces replaces with spaces the characters that a browser shows as a space or not at all.
+var htmlSpaces = strings.NewReplacer("\n", " ", "\r", " ", "\t", " ", "\u200c", " ", "\u034f", " ", "\u00ad", " ")
 
-// breaks are the elements that begin a paragraph.
-var breaks = map[string]bool{
+// blockElements are the HTML elements that start a new paragraph.
+var blockElements = map[string]bool{
 	"p": true, "div": true, "h1": true, "h2": true, "h3": true, "h4": true, "h5": true, "h6": true, "li": true, "ul": true, "ol": true, "hr": true,
 	"blockquote": true, "section": true, "article": true, "header": true, "footer": true, "main": true, "address": true, "center": true, "pre": true,
 	"dl": true, "dt": true, "dd": true, "form": true, "fieldset": true, "aside": true, "nav": true, "figure": true,
 }
 
-// unseen says whether a reader of the page does not see n.
-func unseen(n *html.Node) bool {
+// isHiddenElement reports whether a browser would not display n.
+func isHiddenElement(n *html.Node) bool {
 	switch n.Data {
 	case "head", "script", "style", "title", "noscript", "template", "svg":
 		return true
@@ -121,7 +121,7 @@ func unseen(n *html.Node) bool {
 		slices.ContainsFunc(n.Attr, func(a html.Attribute) bool { return a.Key == "hidden" })
 }
 
-// attr gives an attribute in lower case and without blanks, "" when there is none.
+// attr returns the value of an attribute in lower case and without spaces, or "" if n lacks the attribute.
 func attr(n *html.Node, key string) string {
 	for _, a := range n.Attr {
 		if a.Key == key {
@@ -131,25 +131,25 @@ func attr(n *html.Node, key string) string {
 	return ""
 }
 
-// webTable reads a table. One that only frames its content is that content's place.
-func webTable(n *html.Node, depth int) (t Block) {
+// htmlTable converts an HTML table to a table block, omitting empty and hidden rows.
+func htmlTable(n *html.Node, depth int) (t Block) {
 	var rows func(*html.Node)
 	rows = func(n *html.Node) {
 		for k := range n.ChildNodes() {
 			switch {
-			case k.Type != html.ElementNode || unseen(k):
+			case k.Type != html.ElementNode || isHiddenElement(k):
 			case k.Data == "thead" || k.Data == "tbody" || k.Data == "tfoot":
 				rows(k)
 			case k.Data == "tr":
 				var row Row
 				for c := range k.ChildNodes() {
-					if c.Type != html.ElementNode || c.Data != "td" && c.Data != "th" || unseen(c) {
+					if c.Type != html.ElementNode || c.Data != "td" && c.Data != "th" || isHiddenElement(c) {
 						continue
 					}
 					span, _ := strconv.Atoi(attr(c, "colspan"))
-					row = append(row, Cell{Blocks: aligned(webBlocks(c, depth+1), c), Span: min(span, maxColumns)})
+					row = append(row, Cell{Blocks: applyCellAlignment(htmlBlocks(c, depth+1), c), Span: min(span, maxColumns)})
 				}
-				if !emptyRow(row) {
+				if !isEmptyRow(row) {
 					t.Rows = append(t.Rows, row)
 				}
 			}
@@ -161,10 +161,10 @@ func webTable(n *html.Node, depth int) (t Block) {
 	return t
 }
 
-func emptyRow(row Row) bool { return Empty([]Block{{Rows: []Row{row}}}) }
+func isEmptyRow(row Row) bool { return Empty([]Block{{Rows: []Row{row}}}) }
 
-// aligned puts the paragraphs of a cell where the cell wants them.
-func aligned(blocks []Block, cell *html.Node) []Block {
+// applyCellAlignment sets the alignment of the paragraphs in blocks to that of the HTML cell, and returns blocks.
+func applyCellAlignment(blocks []Block, cell *html.Node) []Block {
 	to := map[string]Align{"right": Right, "center": Centre}[attr(cell, "align")]
 	switch style := attr(cell, "style"); {
 	case strings.Contains(style, "text-align:right"):

@@ -8,11 +8,11 @@ import (
 	"github.com/recto-edge/recto/node/extract/markup"
 )
 
-// odf reads a text or sheets of LibreOffice, with the heads and feet of its pages.
-func odf(p *pack) ([]Block, error) {
-	content, err := p.tree("content.xml")
+// readODF reads an OpenDocument text or spreadsheet, including its page headers and footers.
+func readODF(p *officePackage) ([]Block, error) {
+	content, err := p.parsePart("content.xml")
 	if err != nil {
-		if manifest, _ := p.tree("META-INF/manifest.xml"); manifest.First("manifest/file-entry/encryption-data") != nil {
+		if manifest, _ := p.parsePart("META-INF/manifest.xml"); manifest.First("manifest/file-entry/encryption-data") != nil {
 			return nil, ErrLocked
 		}
 		return nil, err
@@ -21,38 +21,39 @@ func odf(p *pack) ([]Block, error) {
 	if body == nil {
 		return nil, fmt.Errorf("%w: it has no text", ErrDamaged)
 	}
-	styles, err := p.tree("styles.xml")
+	styles, err := p.parsePart("styles.xml")
 	var heads, feet []Block
 	for page := range styles.At("document-styles/master-styles/*") {
-		heads = append(heads, openBlocks(page.First("header"))...)
-		feet = append(feet, openBlocks(page.First("footer"))...)
+		heads = append(heads, odfBlocks(page.First("header"))...)
+		feet = append(feet, odfBlocks(page.First("footer"))...)
 	}
-	return slices.Concat(heads, openBlocks(body), feet), err
+	return slices.Concat(heads, odfBlocks(body), feet), err
 }
 
-// openBlocks reads the paragraphs and tables in n.
-func openBlocks(n *markup.Node) (out []Block) {
+// odfBlocks converts the OpenDocument paragraphs and tables in n to blocks.
+func odfBlocks(n *markup.Node) (out []Block) {
 	for k := range n.At("*") {
 		switch k.Name {
 		case "p", "h":
 			var said strings.Builder
 			var boxes []Block
-			openText(k, &said, &boxes)
+			appendODFText(k, &said, &boxes)
 			out = append(append(out, boxes...), Block{Text: said.String()})
 		case "table":
 			if k.Attr("display") != "false" {
-				out = append(out, openTable(k))
+				out = append(out, odfTable(k))
 			}
 		case "tracked-changes", "sequence-decls", "forms", "calculation-settings", "annotation":
 		default:
-			out = append(out, openBlocks(k)...)
+			out = append(out, odfBlocks(k)...)
 		}
 	}
 	return out
 }
 
-func openText(n *markup.Node, said *strings.Builder, boxes *[]Block) {
-	said.WriteString(onOneLine.Replace(n.Text))
+// appendODFText writes the text of the OpenDocument element n to said and appends its text boxes to boxes.
+func appendODFText(n *markup.Node, said *strings.Builder, boxes *[]Block) {
+	said.WriteString(odfSpaces.Replace(n.Text))
 	for _, k := range n.Kids {
 		switch k.Name {
 		case "tab":
@@ -62,21 +63,24 @@ func openText(n *markup.Node, said *strings.Builder, boxes *[]Block) {
 		case "s":
 			said.WriteString(strings.Repeat(" ", min(max(k.Int("c"), 1), 200)))
 		case "text-box":
-			*boxes = append(*boxes, openBlocks(k)...)
+			*boxes = append(*boxes, odfBlocks(k)...)
 		case "annotation", "note", "title", "desc":
 		default:
-			openText(k, said, boxes)
+			appendODFText(k, said, boxes)
 		}
-		said.WriteString(onOneLine.Replace(k.Tail))
+		said.WriteString(odfSpaces.Replace(k.Tail))
 	}
 }
 
-// onOneLine makes blanks of tabs and line ends: those that count are elements.
-var onOneLine = strings.NewReplacer("\n", " ", "\t", " ")
+// odfSpaces replaces literal tabs and line feeds with spaces. OpenDocument encodes the significant ones as
+// elements.
+var odfSpaces = strings.NewReplacer("\n", " ", "\t", " ")
 
-func openTable(n *markup.Node) (t Block) {
-	for _, r := range within(n, "table-row", "table-header-rows|table-rows|table-row-group") {
-		row, fits := openRow(r)
+// odfTable converts an OpenDocument table to a table block, or to an overLimit placeholder if the table is too
+// large.
+func odfTable(n *markup.Node) (t Block) {
+	for _, r := range childrenNamed(n, "table-row", "table-header-rows|table-rows|table-row-group") {
+		row, fits := odfRow(r)
 		repeated := max(r.Int("number-rows-repeated"), 1)
 		switch {
 		case r.Attr("visibility") == "collapse", fits && len(row) == 0:
@@ -97,11 +101,12 @@ func hasTable(c Cell) bool {
 	return slices.ContainsFunc(c.Blocks, func(b Block) bool { return len(b.Rows) > 0 })
 }
 
-// openRow reads a row without the empty cells at its end. fits is false if the row has content beyond maxColumns.
-func openRow(n *markup.Node) (row Row, fits bool) {
+// odfRow converts an OpenDocument table row, dropping trailing empty cells. fits is false if the row has content
+// beyond maxColumns.
+func odfRow(n *markup.Node) (row Row, fits bool) {
 	used := 0
 	for c := range n.At("table-cell") {
-		cell := Cell{Blocks: openBlocks(c), Span: c.Int("number-columns-spanned")}
+		cell := Cell{Blocks: odfBlocks(c), Span: c.Int("number-columns-spanned")}
 		if c.Attr("value-type") != "" && c.Attr("value-type") != "string" {
 			for i := range cell.Blocks {
 				cell.Blocks[i].Align = Right

@@ -10,25 +10,25 @@ import (
 // Format is a kind of Office document.
 type Format string
 
-// The formats: those with a reader, and those that are only known by name.
+// The recognised formats. Only the first four can be read; the others are used in error messages.
 const (
-	Docx         Format = "docx"
-	Xlsx         Format = "xlsx"
-	Odt          Format = "odt"
-	Ods          Format = "ods"
-	PowerPoint   Format = "PowerPoint presentation"
-	OpenSlides   Format = "OpenDocument presentation or drawing"
-	Apple        Format = "Pages, Numbers or Keynote document"
-	Book         Format = "e-book"
-	otherOffice  Format = "Office document"
-	mimetypeODF         = "application/vnd.oasis.opendocument."
-	mostMimetype        = 200
+	Docx             Format = "docx"
+	Xlsx             Format = "xlsx"
+	Odt              Format = "odt"
+	Ods              Format = "ods"
+	PowerPoint       Format = "PowerPoint presentation"
+	OpenSlides       Format = "OpenDocument presentation or drawing"
+	Apple            Format = "Pages, Numbers or Keynote document"
+	Book             Format = "e-book"
+	otherOffice      Format = "Office document"
+	mimetypeODF             = "application/vnd.oasis.opendocument."
+	maxMimetypeBytes        = 200
 )
 
-// Recognise says which Office document a ZIP is; "" when it is none.
+// Recognise returns the Office format of a ZIP archive, or "" if the archive is not an Office document.
 func Recognise(z *zip.Reader) Format {
-	p, types := newPack(z), false
-	switch p.rootOf(p.main("")) {
+	p, types := newOfficePackage(z), false
+	switch p.rootElement(p.mainPart("")) {
 	case "document":
 		return Docx
 	case "workbook":
@@ -45,7 +45,7 @@ func Recognise(z *zip.Reader) Format {
 		case strings.HasPrefix(name, "ppt/"):
 			return PowerPoint
 		case name == "mimetype":
-			if kind := head(f); kind != "" {
+			if kind := formatFromMimetype(f); kind != "" {
 				return kind
 			}
 		case strings.HasSuffix(name, ".iwa"), name == "index.apxl", name == "index/document.iwa":
@@ -60,14 +60,14 @@ func Recognise(z *zip.Reader) Format {
 	return ""
 }
 
-// head reads what an OpenDocument says it is.
-func head(f *zip.File) Format {
+// formatFromMimetype returns the format declared by the "mimetype" entry of an OpenDocument or EPUB file, or "".
+func formatFromMimetype(f *zip.File) Format {
 	rc, err := f.Open()
 	if err != nil {
 		return ""
 	}
 	defer rc.Close()
-	b, _ := io.ReadAll(io.LimitReader(rc, mostMimetype)) // what can be read decides
+	b, _ := io.ReadAll(io.LimitReader(rc, maxMimetypeBytes)) // a partial read is enough
 	kind, odf := strings.CutPrefix(strings.TrimSpace(string(b)), mimetypeODF)
 	switch {
 	case strings.HasPrefix(string(b), "application/epub"):
@@ -82,18 +82,18 @@ func head(f *zip.File) Format {
 	return OpenSlides
 }
 
-// Office reads the text of an Office document that Recognise knows and that has a reader.
+// Office reads an Office document of the given format into blocks. It fails if the format is not Readable.
 func Office(z *zip.Reader, kind Format) ([]Block, error) {
 	switch kind {
 	case Docx:
-		return docx(newPack(z))
+		return readDocx(newOfficePackage(z))
 	case Xlsx:
-		return xlsx(newPack(z))
+		return readXlsx(newOfficePackage(z))
 	case Odt, Ods:
-		return odf(newPack(z))
+		return readODF(newOfficePackage(z))
 	}
 	return nil, fmt.Errorf("no reader for a %s", kind)
 }
 
-// Readable says whether Office reads documents of this format.
+// Readable reports whether Office can read this format.
 func (f Format) Readable() bool { return f == Docx || f == Xlsx || f == Odt || f == Ods }

@@ -13,44 +13,44 @@ import (
 	"github.com/recto-edge/recto/node/extract/markup"
 )
 
-// An Office document is a package of parts whose names are free: only its relations say which part
-// is the text, a sheet, or the head of a page. Word in the browser calls its text document2.xml.
+// An Office document is a package of parts with arbitrary names. Only its relationships identify the body, a sheet
+// or a page header. For example, Word for the web names the body document2.xml.
 
-// MaxUnpacked bounds what is unpacked of one package, in bytes.
+// MaxUnpacked is the maximum number of bytes unpacked from one Office document.
 const MaxUnpacked = 1 << 30
 
-// pack is an open package with what may be read of it.
-type pack struct {
-	z      *zip.Reader
-	parts  map[string]*zip.File // by partName
-	left   uint64               // bytes that may still be unpacked
-	most   uint64               // bytes of one part
-	limits markup.Limits        // of one part
+// officePackage is an open Office ZIP package and its read limits.
+type officePackage struct {
+	z            *zip.Reader
+	parts        map[string]*zip.File // by partName
+	bytesLeft    uint64               // bytes that may still be unpacked
+	maxPartBytes uint64               // maximum size of one part
+	limits       markup.Limits        // XML limits for one part
 }
 
-func newPack(z *zip.Reader) *pack {
-	p := &pack{z: z, parts: map[string]*zip.File{}, left: MaxUnpacked, most: 64 << 20, limits: markup.Limits{Elements: 1_000_000, Depth: 500, Text: maxText}}
-	for _, f := range slices.Backward(z.File) { // of two with one name the first counts
+func newOfficePackage(z *zip.Reader) *officePackage {
+	p := &officePackage{z: z, parts: map[string]*zip.File{}, bytesLeft: MaxUnpacked, maxPartBytes: 64 << 20, limits: markup.Limits{Elements: 1_000_000, Depth: 500, Text: maxText}}
+	for _, f := range slices.Backward(z.File) { // the first of two entries with the same name wins
 		p.parts[partName(f)] = f
 	}
 	return p
 }
 
-// partName gives the name of a part, as all programs mean it.
+// partName returns the normalised name of a part: lower case, with forward slashes and no leading slash.
 func partName(f *zip.File) string {
 	return strings.TrimPrefix(strings.ToLower(strings.ReplaceAll(f.Name, `\`, "/")), "/")
 }
 
-// decode hands the XML of a part to read. A part that is not there is no error.
-func (p *pack) decode(name string, read func(*xml.Decoder) error) error {
+// decodePart calls read with an XML decoder for the named part. A missing part is not an error.
+func (p *officePackage) decodePart(name string, read func(*xml.Decoder) error) error {
 	f := p.parts[strings.ToLower(name)]
 	if f == nil {
 		return nil
 	}
-	if f.UncompressedSize64 > min(p.most, p.left) { // a ZIP reader gives no more than that
+	if f.UncompressedSize64 > min(p.maxPartBytes, p.bytesLeft) { // the ZIP reader enforces this size
 		return ErrLarge
 	}
-	p.left -= f.UncompressedSize64
+	p.bytesLeft -= f.UncompressedSize64
 	rc, err := f.Open()
 	if err == nil {
 		defer rc.Close()
@@ -65,21 +65,23 @@ func (p *pack) decode(name string, read func(*xml.Decoder) error) error {
 	return nil
 }
 
-// tree reads a part as a tree; nil when there is none.
-func (p *pack) tree(name string) (*markup.Node, error) { return p.stream(name, "", nil) }
+// parsePart parses the named part into an XML tree. It returns nil if the part is missing.
+func (p *officePackage) parsePart(name string) (*markup.Node, error) {
+	return p.streamPart(name, "", nil)
+}
 
-// stream is tree without the elements of one name, which are handed to see.
-func (p *pack) stream(name, element string, see func(*markup.Node) error) (rest *markup.Node, err error) {
-	err = p.decode(name, func(d *xml.Decoder) (err error) {
+// streamPart is like parsePart, but passes each element named element to see instead of keeping it in the tree.
+func (p *officePackage) streamPart(name, element string, see func(*markup.Node) error) (rest *markup.Node, err error) {
+	err = p.decodePart(name, func(d *xml.Decoder) (err error) {
 		rest, err = markup.Stream(d, p.limits, element, see)
 		return err
 	})
 	return rest, err
 }
 
-// rootOf names the outermost element of a part, "" when it is no XML.
-func (p *pack) rootOf(name string) (root string) {
-	_ = p.decode(name, func(d *xml.Decoder) error { // what cannot be read has none
+// rootElement returns the name of a part's root element, or "" if the part is not XML.
+func (p *officePackage) rootElement(name string) (root string) {
+	_ = p.decodePart(name, func(d *xml.Decoder) error { // an unreadable part has no root
 		for {
 			t, err := d.Token()
 			if t, ok := t.(xml.StartElement); ok || err != nil {
@@ -91,13 +93,13 @@ func (p *pack) rootOf(name string) (root string) {
 	return root
 }
 
-// relation leads from one part to another.
+// relation is an Office package relationship: a typed link from one part to another.
 type relation struct{ id, kind, target string }
 
-// relations gives where a part leads, in their order; "" stands for the package itself.
-func (p *pack) relations(from string) (out []relation, err error) {
+// relations returns the internal relationships of the part from, in order. An empty name means the package itself.
+func (p *officePackage) relations(from string) (out []relation, err error) {
 	dir, name := path.Split(from)
-	t, err := p.tree(dir + "_rels/" + name + ".rels")
+	t, err := p.parsePart(dir + "_rels/" + name + ".rels")
 	for r := range t.At("Relationships/Relationship") {
 		target := strings.ReplaceAll(r.Attr("Target"), `\`, "/")
 		if plain, err := url.PathUnescape(target); err == nil {
@@ -106,16 +108,16 @@ func (p *pack) relations(from string) (out []relation, err error) {
 		if !strings.HasPrefix(target, "/") {
 			target = path.Join("/", dir, target)
 		}
-		if r.Attr("TargetMode") != "External" { // the type is an address, of which the standard has two; both end alike
+		if r.Attr("TargetMode") != "External" { // the type is a URI with two standard variants that end alike
 			out = append(out, relation{r.Attr("Id"), path.Base(r.Attr("Type")), strings.TrimPrefix(path.Clean(target), "/")})
 		}
 	}
 	return out, err
 }
 
-// related gives the first part of a kind that another one leads to, or the usual name where it has
-// no relations.
-func related(all []relation, kind, usual string) string {
+// relatedPart returns the target of the first relationship of the given kind, or the default name usual if there
+// is none.
+func relatedPart(all []relation, kind, usual string) string {
 	for _, r := range all {
 		if r.kind == kind {
 			return r.target
@@ -124,16 +126,17 @@ func related(all []relation, kind, usual string) string {
 	return usual
 }
 
-// main names the part that a package is about; usual where it does not say.
-func (p *pack) main(usual string) string {
-	all, _ := p.relations("") // damaged ones say nothing
-	return related(all, "officeDocument", usual)
+// mainPart returns the name of the package's main document part, or usual if the package declares none.
+func (p *officePackage) mainPart(usual string) string {
+	all, _ := p.relations("") // damaged relationships are ignored
+	return relatedPart(all, "officeDocument", usual)
 }
 
-// open reads the part that a package is about, and where it leads.
-func (p *pack) open(usual string) (*markup.Node, []relation, error) {
-	main := p.main(usual)
-	body, err := p.tree(main)
+// readMainPart parses the main document part and returns it with its relationships. usual is the part's default
+// name.
+func (p *officePackage) readMainPart(usual string) (*markup.Node, []relation, error) {
+	main := p.mainPart(usual)
+	body, err := p.parsePart(main)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -141,5 +144,5 @@ func (p *pack) open(usual string) (*markup.Node, []relation, error) {
 	return body, links, err
 }
 
-// on says whether an attribute, or an element of Word that has a value, says yes.
-func on(value string) bool { return value == "1" || value == "true" || value == "on" }
+// isTrue reports whether value is an Office XML boolean that means true.
+func isTrue(value string) bool { return value == "1" || value == "true" || value == "on" }

@@ -13,7 +13,7 @@ import (
 	"golang.org/x/image/math/fixed"
 )
 
-// face measures and paints letters. It may be used by several goroutines.
+// face is a font for measuring and drawing text. It is safe for concurrent use.
 type face struct{ font *sfnt.Font }
 
 var faces = sync.OnceValue(func() [2]face {
@@ -28,6 +28,7 @@ var faces = sync.OnceValue(func() [2]face {
 	return out
 })
 
+// faceOf returns the monospaced font if fixed is true, and otherwise the proportional font.
 func faceOf(fixed bool) face {
 	if fixed {
 		return faces()[1]
@@ -35,7 +36,7 @@ func faceOf(fixed bool) face {
 	return faces()[0]
 }
 
-// width gives how wide text is at a size in points.
+// width returns the width of text, in points, at the given font size.
 func (f face) width(text string, size float64) float64 {
 	const em = 1000
 	var buf sfnt.Buffer
@@ -52,12 +53,12 @@ func (f face) width(text string, size float64) float64 {
 	return width / em * size
 }
 
-// Size gives the pixels of a page.
+// Size returns the size of a page in pixels at the given resolution.
 func Size(dpi float64) (w, h int) {
 	return int(math.Ceil(paperWidth * dpi / 72)), int(math.Ceil(paperHeight * dpi / 72))
 }
 
-// Paint gives the picture of a page.
+// Paint renders the page as a greyscale image.
 func (p Page) Paint(dpi float64) (*image.Gray, error) {
 	w, h := Size(dpi)
 	img := image.NewGray(image.Rect(0, 0, w, h))

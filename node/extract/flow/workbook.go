@@ -14,15 +14,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/markup"
 )
 
-// Workbook is an open workbook of Excel.
+// Workbook is an open Excel workbook.
 type Workbook struct {
-	Sheets []Sheet // those that are shown
+	Sheets []Sheet // visible sheets only
 
-	p       *pack
+	p       *officePackage
 	clean   func(string) string
-	shared  []string  // texts that cells refer to
-	formats []string  // by style
-	since   time.Time // the day from which dates count
+	shared  []string  // shared strings table
+	formats []string  // number formats, by style index
+	epoch   time.Time // epoch of date serial numbers
 }
 
 // Sheet is a sheet of a workbook.
@@ -35,35 +35,37 @@ type Line struct {
 	Values []Value
 }
 
-// Value is what a cell holds.
+// Value is the content of a cell.
 type Value struct {
 	Column int // 0 for the first
 	Text   string
-	Failed bool // its formula did: the text is #REF! or the like
-	// IsNumber says that Text is Number as it is stored. The sheet shows it in Format.
+	Failed bool // formula error: Text is #REF! or similar
+	// IsNumber is true for a numeric cell. Text is then the stored form of Number, and Format is its number
+	// format.
 	IsNumber bool
 	Number   float64
 	Format   string
 }
 
-// OpenWorkbook opens a workbook whose sheets may be far longer than those of a document. Each text goes through clean.
+// OpenWorkbook opens an Excel workbook with much higher size limits than those for documents. clean is applied to
+// the text of each cell.
 func OpenWorkbook(z *zip.Reader, clean func(string) string) (*Workbook, error) {
-	p := newPack(z)
-	p.most, p.limits.Elements, p.limits.Text = MaxUnpacked, MaxUnpacked, MaxUnpacked
+	p := newOfficePackage(z)
+	p.maxPartBytes, p.limits.Elements, p.limits.Text = MaxUnpacked, MaxUnpacked, MaxUnpacked
 	return openWorkbook(p, clean)
 }
 
-func openWorkbook(p *pack, clean func(string) string) (*Workbook, error) {
-	book, links, err := p.open("xl/workbook.xml")
+func openWorkbook(p *officePackage, clean func(string) string) (*Workbook, error) {
+	book, links, err := p.readMainPart("xl/workbook.xml")
 	if err != nil {
 		return nil, err
 	}
 	if book.First("workbook/sheets") == nil {
 		return nil, fmt.Errorf("%w: it has no sheets", ErrDamaged)
 	}
-	b := &Workbook{p: p, clean: clean, since: time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)}
-	if on(book.First("workbook/workbookPr").Attr("date1904")) {
-		b.since = time.Date(1904, 1, 1, 0, 0, 0, 0, time.UTC)
+	b := &Workbook{p: p, clean: clean, epoch: time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)}
+	if isTrue(book.First("workbook/workbookPr").Attr("date1904")) {
+		b.epoch = time.Date(1904, 1, 1, 0, 0, 0, 0, time.UTC)
 	}
 	target := map[string]string{}
 	for _, l := range links {
@@ -74,19 +76,19 @@ func openWorkbook(p *pack, clean func(string) string) (*Workbook, error) {
 			b.Sheets = append(b.Sheets, Sheet{s.Attr("name"), target[s.Attr("id")]})
 		}
 	}
-	return b, b.read(links)
+	return b, b.loadStringsAndStyles(links)
 }
 
-// read reads the texts and formats that sheets refer to.
-func (b *Workbook) read(links []relation) error {
-	if _, err := b.p.stream(related(links, "sharedStrings", "xl/sharedStrings.xml"), "si", func(n *markup.Node) error {
-		b.shared = append(b.shared, b.phrase(n))
+// loadStringsAndStyles loads the shared strings and number formats that sheets refer to.
+func (b *Workbook) loadStringsAndStyles(links []relation) error {
+	if _, err := b.p.streamPart(relatedPart(links, "sharedStrings", "xl/sharedStrings.xml"), "si", func(n *markup.Node) error {
+		b.shared = append(b.shared, b.stringText(n))
 		return nil
 	}); err != nil {
 		return err
 	}
-	styles, err := b.p.tree(related(links, "styles", "xl/styles.xml"))
-	codes := maps.Clone(builtin)
+	styles, err := b.p.parsePart(relatedPart(links, "styles", "xl/styles.xml"))
+	codes := maps.Clone(builtinFormats)
 	for f := range styles.At("styleSheet/numFmts/numFmt") {
 		codes[f.Attr("numFmtId")] = f.Attr("formatCode")
 	}
@@ -96,23 +98,24 @@ func (b *Workbook) read(links []relation) error {
 	return err
 }
 
-// builtin are the formats that Excel knows by number, as far as they matter.
-var builtin = map[string]string{
+// builtinFormats maps the IDs of the relevant built-in Excel number formats to format codes.
+var builtinFormats = map[string]string{
 	"1": "0", "2": "0.00", "3": "#,##0", "4": "#,##0.00", "5": "$0", "6": "$0", "7": "$0.00", "8": "$0.00", "9": "0%", "10": "0.00%",
 	"14": "yyyy-mm-dd", "15": "yyyy-mm-dd", "16": "yyyy-mm-dd", "17": "yyyy-mm-dd", "18": "hh:mm", "19": "hh:mm", "20": "hh:mm", "21": "hh:mm",
 	"22": "yyyy-mm-dd hh:mm", "37": "0", "38": "0", "39": "0.00", "40": "0.00", "41": "0", "42": "0", "43": "0.00", "44": "0.00",
 	"45": "hh:mm", "46": "hh:mm", "47": "hh:mm",
 }
 
-// Lines hands the rows of a sheet to see, until it gives an error. What else the sheet holds is given as a tree.
+// Lines calls see for each row of sheet s, stopping at the first error. It returns the rest of the sheet's XML as
+// a tree.
 func (b *Workbook) Lines(s Sheet, see func(Line) error) (*markup.Node, error) {
 	number := 0
-	return b.p.stream(s.part, "row", func(row *markup.Node) error {
+	return b.p.streamPart(s.part, "row", func(row *markup.Node) error {
 		number = cmp.Or(max(row.Int("r"), 0), number+1)
-		line, next := Line{Number: number, Hidden: on(row.Attr("hidden"))}, 0
+		line, next := Line{Number: number, Hidden: isTrue(row.Attr("hidden"))}, 0
 		for c := range row.At("c") {
-			v := b.value(c)
-			v.Column = column(c.Attr("r"), next)
+			v := b.cellValue(c)
+			v.Column = columnIndex(c.Attr("r"), next)
 			line.Values, next = append(line.Values, v), v.Column+1
 		}
 		return see(line)
@@ -122,8 +125,8 @@ func (b *Workbook) Lines(s Sheet, see func(Line) error) (*markup.Node, error) {
 // lastColumn is the number of the last column that Excel has.
 const lastColumn = 1 << 14
 
-// column gives the number of the column in a name such as C7, 0 for the first.
-func column(ref string, next int) int {
+// columnIndex returns the zero-based column of a cell reference such as "C7", or next if ref names no column.
+func columnIndex(ref string, next int) int {
 	n := 0
 	for _, c := range ref {
 		if c < 'A' || c > 'Z' || n > lastColumn {
@@ -137,7 +140,8 @@ func column(ref string, next int) int {
 	return n - 1
 }
 
-func (b *Workbook) value(c *markup.Node) Value {
+// cellValue returns the value of the cell element c, resolving shared strings and the number format.
+func (b *Workbook) cellValue(c *markup.Node) Value {
 	v := c.Str("v")
 	switch kind := c.Attr("t"); kind {
 	case "s":
@@ -146,9 +150,9 @@ func (b *Workbook) value(c *markup.Node) Value {
 		}
 		return Value{}
 	case "inlineStr":
-		return Value{Text: b.phrase(c.First("is"))}
+		return Value{Text: b.stringText(c.First("is"))}
 	case "str", "e":
-		return Value{Text: b.clean(decoded(v)), Failed: kind == "e"}
+		return Value{Text: b.clean(unescapeExcel(v)), Failed: kind == "e"}
 	case "d":
 		return Value{Text: strings.TrimSuffix(v, "T00:00:00")}
 	case "b":
@@ -162,27 +166,27 @@ func (b *Workbook) value(c *markup.Node) Value {
 	return out
 }
 
-// phrase gives the text of a string, without how it is to be spoken.
-func (b *Workbook) phrase(n *markup.Node) string {
+// stringText returns the text of a shared or inline string, without phonetic annotations.
+func (b *Workbook) stringText(n *markup.Node) string {
 	var text strings.Builder
 	for _, t := range n.All("t", "r/t") {
 		text.WriteString(t.Text)
 	}
-	return b.clean(decoded(text.String()))
+	return b.clean(unescapeExcel(text.String()))
 }
 
-var coded = regexp.MustCompile(`(?:_x[0-9A-Fa-f]{4}_)+`)
+var excelEscapes = regexp.MustCompile(`(?:_x[0-9A-Fa-f]{4}_)+`)
 
-// decoded gives a text of Excel, which writes some characters by their number: _x000D_ ends a line,
-// and _x005F_ is the _ before what is no such number.
-func decoded(s string) string {
+// unescapeExcel decodes Excel's _xHHHH_ escapes and normalises line endings. For example, _x000D_ is a carriage
+// return and _x005F_ is a literal underscore.
+func unescapeExcel(s string) string {
 	if !strings.Contains(s, "_x") {
 		return s
 	}
-	s = coded.ReplaceAllStringFunc(s, func(all string) string {
+	s = excelEscapes.ReplaceAllStringFunc(s, func(all string) string {
 		var units []uint16
 		for i := 0; i < len(all); i += len("_x0000_") {
-			n, _ := strconv.ParseUint(all[i+2:i+6], 16, 16) // it has four such digits
+			n, _ := strconv.ParseUint(all[i+2:i+6], 16, 16) // the pattern guarantees four hex digits
 			units = append(units, uint16(n))
 		}
 		return string(utf16.Decode(units))

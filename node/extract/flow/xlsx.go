@@ -11,15 +11,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/markup"
 )
 
-// Widths of columns, in digits.
+// Column widths, in characters.
 const (
-	usualWidth  = 8.43 // of one of which the sheet says nothing
-	hiddenWidth = 0.1
-	widest      = 80
+	defaultColumnWidth = 8.43 // for a column without a declared width
+	hiddenWidth        = 0.1
+	maxColumnWidth     = 80
 )
 
-// xlsx reads the sheets that are shown.
-func xlsx(p *pack) (out []Block, err error) {
+// readXlsx reads each visible, non-empty sheet of an Excel workbook as a table.
+func readXlsx(p *officePackage) (out []Block, err error) {
 	b, err := openWorkbook(p, strings.TrimSpace)
 	if err != nil {
 		return nil, err
@@ -33,15 +33,15 @@ func xlsx(p *pack) (out []Block, err error) {
 		if err != nil {
 			return nil, err
 		}
-		if t := b.table(lines, rest.All("worksheet/cols/col")); !Empty([]Block{t}) {
+		if t := b.sheetTable(lines, rest.All("worksheet/cols/col")); !Empty([]Block{t}) {
 			out = append(out, t)
 		}
 	}
 	return out, nil
 }
 
-// table makes one table of the lines of a sheet.
-func (b *Workbook) table(lines []Line, cols []*markup.Node) (t Block) {
+// sheetTable converts the rows of a sheet to a table block, omitting hidden rows and columns.
+func (b *Workbook) sheetTable(lines []Line, cols []*markup.Node) (t Block) {
 	widths, hidden := columnWidths(cols)
 	last := 0
 	for _, l := range lines {
@@ -58,11 +58,11 @@ func (b *Workbook) table(lines []Line, cols []*markup.Node) (t Block) {
 			}
 			row = append(row, make(Row, v.Column+1-len(row))...)
 			if v.Text != "" && !hidden[v.Column] {
-				row[v.Column].Blocks, last = []Block{b.shown(v)}, max(last, v.Column+1)
+				row[v.Column].Blocks, last = []Block{b.cellBlock(v)}, max(last, v.Column+1)
 			}
 		}
-		if !emptyRow(row) {
-			t.Rows = append(t.Rows, spread(row))
+		if !isEmptyRow(row) {
+			t.Rows = append(t.Rows, spanEmptyCells(row))
 		}
 		if len(t.Rows) > maxRows {
 			return overLimit(errRows)
@@ -74,15 +74,17 @@ func (b *Workbook) table(lines []Line, cols []*markup.Node) (t Block) {
 	return t
 }
 
-func (b *Workbook) shown(v Value) Block {
+// cellBlock returns v as a paragraph. Numbers are formatted and right-aligned.
+func (b *Workbook) cellBlock(v Value) Block {
 	if v.IsNumber {
-		return Block{Text: b.format(v.Number, v.Format), Align: Right}
+		return Block{Text: b.formatNumber(v.Number, v.Format), Align: Right}
 	}
 	return Block{Text: v.Text}
 }
 
-// spread lets a text reach over the empty cells at its right, as a sheet shows it.
-func spread(row Row) Row {
+// spanEmptyCells extends each left-aligned text cell over the empty cells to its right, as a spreadsheet displays
+// it.
+func spanEmptyCells(row Row) Row {
 	var out Row
 	for i := 0; i < len(row); i++ {
 		c := row[i]
@@ -101,43 +103,44 @@ func spread(row Row) Row {
 	return out
 }
 
+// columnWidths returns the width and hidden flag of each column, from the col elements of a sheet.
 func columnWidths(cols []*markup.Node) (widths []float64, hidden []bool) {
-	widths, hidden = slices.Repeat([]float64{usualWidth}, maxColumns), make([]bool, lastColumn+1)
+	widths, hidden = slices.Repeat([]float64{defaultColumnWidth}, maxColumns), make([]bool, lastColumn+1)
 	next := 1 // ranges of columns are in ascending order
 	for _, c := range cols {
 		wide, err := strconv.ParseFloat(c.Attr("width"), 64)
-		if err != nil || on(c.Attr("hidden")) {
+		if err != nil || isTrue(c.Attr("hidden")) {
 			wide = hiddenWidth
 		}
 		for i := max(c.Int("min"), 1); i <= min(c.Int("max"), maxColumns); i++ {
-			widths[i-1], hidden[i-1] = min(wide, widest), on(c.Attr("hidden"))
+			widths[i-1], hidden[i-1] = min(wide, maxColumnWidth), isTrue(c.Attr("hidden"))
 		}
 		for next = max(next, c.Int("min")); next <= min(c.Int("max"), lastColumn); next++ {
-			hidden[next-1] = on(c.Attr("hidden"))
+			hidden[next-1] = isTrue(c.Attr("hidden"))
 		}
 	}
 	return widths, hidden
 }
 
-// quoted is what a format shows as it stands, or says of colours and blanks.
-var quoted = regexp.MustCompile(`"([^"]*)"|\\(.)|\[\$([^\]-]*)[^\]]*\]|\[[^\]]*\]|_.|\*.`)
+// formatLiterals matches the literal text, currency, colour and padding parts of a number format.
+var formatLiterals = regexp.MustCompile(`"([^"]*)"|\\(.)|\[\$([^\]-]*)[^\]]*\]|\[[^\]]*\]|_.|\*.`)
 
-// format writes a number as its format asks, but with a point before the decimals and
-// nothing between thousands, and dates with the year first: so that nobody has to guess.
-func (b *Workbook) format(x float64, code string) string {
+// formatNumber formats x according to an Excel format code, but unambiguously: with a decimal point, no thousands
+// separators, and dates with the year first.
+func (b *Workbook) formatNumber(x float64, code string) string {
 	code, _, _ = strings.Cut(code, ";")
 	signs := ""
-	for _, m := range quoted.FindAllStringSubmatch(code, -1) {
+	for _, m := range formatLiterals.FindAllStringSubmatch(code, -1) {
 		signs += m[1] + m[2] + m[3]
 	}
-	plain := strings.ToLower(quoted.ReplaceAllString(code, ""))
+	plain := strings.ToLower(formatLiterals.ReplaceAllString(code, ""))
 	for _, s := range []string{"€", "$", "£", "¥"} {
 		if strings.Contains(plain, s) {
 			signs += s
 		}
 	}
 	if plain != "general" && strings.ContainsAny(plain, "ymdhs") {
-		return b.date(x, plain)
+		return b.formatDate(x, plain)
 	}
 	percent := strings.Contains(plain, "%")
 	if percent {
@@ -146,7 +149,7 @@ func (b *Workbook) format(x float64, code string) string {
 	out := strconv.FormatFloat(x, 'f', -1, 64)
 	if _, behind, _ := strings.Cut(plain, "."); strings.ContainsAny(plain, "0#") || strings.HasPrefix(behind, "?") {
 		out = strconv.FormatFloat(x, 'f', min(len(behind)-len(strings.TrimLeft(behind, "0#?")), 10), 64)
-	} else if len(out) > 12 { // what computing leaves behind
+	} else if len(out) > 12 { // round off floating-point noise
 		out = strconv.FormatFloat(math.Round(x*1e6)/1e6, 'f', -1, 64)
 	}
 	if percent {
@@ -155,11 +158,12 @@ func (b *Workbook) format(x float64, code string) string {
 	return strings.TrimSpace(out + " " + strings.TrimSpace(signs))
 }
 
-func (b *Workbook) date(x float64, code string) string {
+// formatDate formats the date serial number x as an ISO date, a time or both, depending on the format code.
+func (b *Workbook) formatDate(x float64, code string) string {
 	if x < 0 || x > 3e6 {
 		return strconv.FormatFloat(x, 'f', -1, 64)
 	}
-	at := b.since.Add(time.Duration(math.Round(x*86400)) * time.Second)
+	at := b.epoch.Add(time.Duration(math.Round(x*86400)) * time.Second)
 	switch {
 	case !strings.ContainsAny(code, "yd"):
 		return at.Format("15:04")

@@ -10,55 +10,57 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// fewestBare is how many rows of one form are a table without captions: two may be so by chance.
-const fewestBare = 3
+// minHeaderlessRows is the minimum number of similar rows in a table without a header. Two rows can match by
+// chance.
+const minHeaderlessRows = 3
 
-// bare reads a table without captions: the most rows below each other whose cells are, in their order, what the columns
-// of the type hold.
-func (r Reader) bare(spec doc.FieldSpec) (rows [][]doc.Field) {
+// readHeaderlessTable reads a table that has no header: the longest run of consecutive rows whose cells match the
+// column types of spec, in order.
+func (r Reader) readHeaderlessTable(spec doc.FieldSpec) (rows [][]doc.Field) {
 	var best, run []*layout.Row
 	for _, row := range r.Page.Layout.Rows {
-		if len(run) > 0 && sumOnly(row) {
+		if len(run) > 0 && startsWithTotalWord(row) {
 			continue
 		}
-		if _, ok := r.inOrder(spec, row); !ok || len(r.Page.OnLabels(row)) > 0 {
+		if _, ok := r.matchColumns(spec, row); !ok || len(r.Page.OnLabels(row)) > 0 {
 			run = nil
 			continue
 		}
-		if n := len(run) - 1; n >= 0 && !r.near(run[n], run[n].Box, row, rowApart) {
+		if n := len(run) - 1; n >= 0 && !r.isCloseBelow(run[n], run[n].Box, row, maxRowGap) {
 			run = nil
 		}
-		if run = append(run, row); len(run) > len(best) && len(run) >= fewestBare {
+		if run = append(run, row); len(run) > len(best) && len(run) >= minHeaderlessRows {
 			best = run
 		}
 	}
 	x := page.IndexLabels(page.LabelsOf(spec.Columns))
 	for _, row := range best {
-		columns, _ := r.inOrder(spec, row)
+		columns, _ := r.matchColumns(spec, row)
 		var cells []doc.Field
 		for c, k := range columns {
 			at := row.Cells[c]
-			if n, word := leading(spec, x, line{row, at}, k); n >= 0 && !slices.Contains(columns, n) {
-				if own := r.cell(spec.Columns[n], "", lineOf(row, word, word+1)); own != nil {
+			if n, word := leadingValue(spec, x, line{row, at}, k); n >= 0 && !slices.Contains(columns, n) {
+				if own := r.parseCell(spec.Columns[n], "", lineOf(row, word, word+1)); own != nil {
 					if cells = append(cells, own...); word+1 < at.To {
 						at.From = word + 1
 					}
 				}
 			}
-			cells = append(cells, r.cell(spec.Columns[k], "", line{row, at})...)
+			cells = append(cells, r.parseCell(spec.Columns[k], "", line{row, at})...)
 		}
 		for i := range cells {
 			cells[i].Confidence = check.CellDerived
 		}
-		rows = append(rows, check.InOrder(spec, cells))
+		rows = append(rows, check.SortCells(spec, cells))
 	}
 	return rows
 }
 
-// leading gives the column, or -1, and the word of a value that begins the text of column k: behind its own caption, as in
-// "Bill No. 3 Concrete works", or a count whose column stands before that of the text, as in "2 Large Fry".
-func leading(spec doc.FieldSpec, x *page.LabelIndex, l line, k int) (column, word int) {
-	if !ofWords(spec.Columns[k].Type) || l.at.To-l.at.From < 2 {
+// leadingValue finds a value of another column at the start of the text in column k: a labelled value ("Bill No. 3
+// Concrete works"), or a quantity whose column precedes k ("2 Large Fry"). It returns the value's column, or -1,
+// and its token index.
+func leadingValue(spec doc.FieldSpec, x *page.LabelIndex, l line, k int) (column, word int) {
+	if !isTextType(spec.Columns[k].Type) || l.at.To-l.at.From < 2 {
 		return -1, 0
 	}
 	for _, m := range x.InCells(l.row) {
@@ -66,20 +68,20 @@ func leading(spec doc.FieldSpec, x *page.LabelIndex, l line, k int) (column, wor
 			return m.Field, m.At.To
 		}
 	}
-	if d, letters := value.Counts(l.row.Tokens[l.at.From].Text); k > 0 && spec.Columns[k-1].Type == doc.Number && letters == 0 && d > 0 && d <= mostCounted {
+	if d, letters := value.Counts(l.row.Tokens[l.at.From].Text); k > 0 && spec.Columns[k-1].Type == doc.Number && letters == 0 && d > 0 && d <= maxQuantityDigits {
 		return k - 1, l.at.From
 	}
 	return -1, 0
 }
 
-const mostCounted = 3 // digits of how many there are of a thing
+const maxQuantityDigits = 3 // digits of a quantity
 
-// mostUnit is how many letters the unit of a number has at most: "12 Stück".
-const mostUnit = 5
+// maxUnitLetters is the maximum length of a unit after a number: "12 Stück".
+const maxUnitLetters = 5
 
-// inOrder gives the column of each cell of a row, where all cells fit, in the order of the columns: the last cell the last
-// one that holds such a thing, as amounts stand at the end.
-func (r Reader) inOrder(spec doc.FieldSpec, row *layout.Row) ([]int, bool) {
+// matchColumns returns the column of spec for each cell of row. Cells are matched in order from the right, because
+// amounts come last. The match fails unless every cell fits and the row has both text and figures.
+func (r Reader) matchColumns(spec doc.FieldSpec, row *layout.Row) ([]int, bool) {
 	if len(row.Cells) < 2 || len(row.Cells) > len(spec.Columns) {
 		return nil, false
 	}
@@ -87,13 +89,13 @@ func (r Reader) inOrder(spec doc.FieldSpec, row *layout.Row) ([]int, bool) {
 	next, figures, words := len(spec.Columns)-1, false, false
 	for c := len(row.Cells) - 1; c >= 0; c-- {
 		text := row.TextOf(row.Cells[c])
-		for next >= 0 && !r.holds(spec.Columns[next].Type, text) {
+		for next >= 0 && !r.fitsColumnType(spec.Columns[next].Type, text) {
 			next--
 		}
 		if next < 0 {
 			return nil, false
 		}
-		isWords := ofWords(spec.Columns[next].Type)
+		isWords := isTextType(spec.Columns[next].Type)
 		figures, words = figures || !isWords, words || isWords
 		out[c] = next
 		next--
@@ -101,13 +103,14 @@ func (r Reader) inOrder(spec doc.FieldSpec, row *layout.Row) ([]int, bool) {
 	return out, figures && words
 }
 
-// holds says whether a text is what a column of a type has: words where words are, and figures alone elsewhere.
-func (r Reader) holds(t doc.FieldType, text string) bool {
-	if ofWords(t) {
+// fitsColumnType reports whether text is valid in a column of type t: words for a text column, and otherwise a
+// parsable value with digits.
+func (r Reader) fitsColumnType(t doc.FieldType, text string) bool {
+	if isTextType(t) {
 		return value.HasLetters(text, 2)
 	}
-	if t == doc.Number && value.HasLetters(text, mostUnit+1) {
-		return false // "1 Cheeseburger" is no quantity
+	if t == doc.Number && value.HasLetters(text, maxUnitLetters+1) {
+		return false // "1 Cheeseburger" is not a quantity
 	}
 	v, ok := value.Canonical(t, text, r.Page.Hints)
 	if !ok && t == doc.Number {

@@ -10,18 +10,18 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// far is how far to the right of its caption a value may begin, in word heights.
-const far = 25
+// maxLabelGap is the maximum distance from a label to a value on its right, in word heights.
+const maxLabelGap = 25
 
-// right gives what follows a caption on its row, up to the end of the cell or the next caption.
-func (r Reader) right(m page.LabelMatch) (line, bool) {
+// textRightOf returns the text that follows the label m on its row, up to the end of the cell or the next label.
+func (r Reader) textRightOf(m page.LabelMatch) (line, bool) {
 	row := m.Row
-	from := pastMarks(row, pastBrackets(row, m.At.To))
+	from := skipPunctuation(row, skipBrackets(row, m.At.To))
 	if from >= len(row.Tokens) {
 		return line{}, false
 	}
 	if row.Tokens[from].Cell != row.Tokens[m.At.To-1].Cell {
-		most := far * r.Page.Layout.Heights[row.Page]
+		most := maxLabelGap * r.Page.Layout.Heights[row.Page]
 		if w, _ := r.Page.Extent(r.Page.Layout.Pages[row.Page]); m.Edge {
 			most = max(most, w*9/20)
 		}
@@ -29,22 +29,23 @@ func (r Reader) right(m page.LabelMatch) (line, bool) {
 			return line{}, false
 		}
 	}
-	l, ok := r.upToCaption(row, from)
+	l, ok := r.textUpToLabel(row, from)
 	nextBox := boxNumber.MatchString(l.text()) && slices.ContainsFunc(r.Page.OnLabels(row), func(o page.LabelMatch) bool { return o.At.From == l.at.To })
 	return l, ok && !nextBox
 }
 
-// upToCaption gives the words from one on, to the end of their cell or the next caption; false where they are a caption themselves.
-func (r Reader) upToCaption(row *layout.Row, from int) (line, bool) {
+// textUpToLabel returns the words from token from to the end of the cell or the next label. It returns false if
+// the words are themselves a label.
+func (r Reader) textUpToLabel(row *layout.Row, from int) (line, bool) {
 	if from >= len(row.Tokens) {
 		return line{}, false
 	}
-	to := r.beforeCaption(row, from, row.CellOf(from).To)
+	to := r.endBeforeLabel(row, from, row.CellOf(from).To)
 	return lineOf(row, from, to), to > from && !strings.HasSuffix(row.Tokens[to-1].Text, ":")
 }
 
-// onlyCaptions says whether a span is captions one after another, as above boxes that stand side by side.
-func (r Reader) onlyCaptions(row *layout.Row, from, to int) bool {
+// hasOnlyLabels reports whether a span consists only of consecutive labels, as above adjacent form boxes.
+func (r Reader) hasOnlyLabels(row *layout.Row, from, to int) bool {
 	for from < to {
 		next := from
 		for _, o := range r.Page.OnLabels(row) {
@@ -60,18 +61,20 @@ func (r Reader) onlyCaptions(row *layout.Row, from, to int) bool {
 	return true
 }
 
-// boxNumber stands before the captions of numbered boxes: "2 Federal income tax withheld", "b Employer's number".
+// boxNumber matches the number before the label of a form box: "2 Federal income tax withheld", "b Employer's
+// number".
 var boxNumber = pattern.New(`^(?:\d{1,2}[a-z]?|[a-z](?:/[a-z])?)[.)]?$`)
 
-// pastBrackets steps over what explains a caption: "Odometer (miles)".
-func pastBrackets(row *layout.Row, from int) int {
+// skipBrackets returns the token index after a bracketed note at from, as in "Odometer (miles)", or from if there
+// is none.
+func skipBrackets(row *layout.Row, from int) int {
 	if from >= len(row.Tokens) || !strings.HasPrefix(row.Tokens[from].Text, "(") && !strings.HasPrefix(row.Tokens[from].Text, "[") {
 		return from
 	}
 	for i := from; i < row.CellOf(from).To; i++ {
 		if t := strings.TrimSuffix(row.Tokens[i].Text, ":"); strings.HasSuffix(t, ")") || strings.HasSuffix(t, "]") {
 			if !value.HasLetters(row.TextOf(layout.Span{From: from, To: i + 1}), 1) {
-				return from // the code of a city: "(209) 333-9750"
+				return from // an area code: "(209) 333-9750"
 			}
 			return i + 1
 		}
@@ -79,53 +82,55 @@ func pastBrackets(row *layout.Row, from int) int {
 	return from
 }
 
-// beforeCaption cuts a span where the caption of another field begins.
-func (r Reader) beforeCaption(row *layout.Row, from, to int) int {
-	if r.onlyCaptions(row, from, to) {
+// endBeforeLabel returns the end of the span [from, to), shortened to where another field's label begins.
+func (r Reader) endBeforeLabel(row *layout.Row, from, to int) int {
+	if r.hasOnlyLabels(row, from, to) {
 		return from
 	}
 	for _, o := range r.Page.OnLabels(row) {
-		// A text may begin with the word of a caption: "Defendant damaged the rear axle".
-		if o.At.From >= from && o.At.From < to && (o.Edge || o.At.From == from && to-o.At.To <= mostBehind) {
+		// A value may begin with a word that is also a label: "Defendant damaged the rear axle".
+		if o.At.From >= from && o.At.From < to && (o.Edge || o.At.From == from && to-o.At.To <= maxInlineValueWords) {
 			to = o.At.From
 		}
 	}
-	for to > from && isTick(row, to-1) && to < len(row.Tokens) {
-		to-- // the box is that of the other field
+	for to > from && isCheckbox(row, to-1) && to < len(row.Tokens) {
+		to-- // the checkbox belongs to the other field
 	}
 	return to
 }
 
-// mostBehind is how many words a value has at most that follows its caption without a colon or a gap.
-const mostBehind = 3
+// maxInlineValueWords is the maximum number of words in a value that follows its label without a colon or gap.
+const maxInlineValueWords = 3
 
-// under gives the first line under a caption, in its column.
-func (r Reader) under(m page.LabelMatch) (line, bool) {
+// textBelow returns the first line of text below the label m, in its column.
+func (r Reader) textBelow(m page.LabelMatch) (line, bool) {
 	caption, h := m.Row.BoxOf(m.At), r.Page.Layout.Heights[m.Row.Page]
 	for _, b := range r.Page.Layout.Below(m.Row, 4) {
 		if b.Box[1]-caption[3] > page.Reach*h {
 			break
 		}
 		for _, c := range cellsUnder(b, caption) {
-			if box := b.BoxOf(c); box[0] >= caption[0]-4*h && box[1] >= caption[1]+h/2 && !explains(b.TextOf(c)) {
-				return r.upToCaption(b, c.From)
+			if box := b.BoxOf(c); box[0] >= caption[0]-4*h && box[1] >= caption[1]+h/2 && !isLabelNote(b.TextOf(c)) {
+				return r.textUpToLabel(b, c.From)
 			}
 		}
 	}
 	return line{}, false
 }
 
-// explains says whether a cell only says more about the caption over it: "(miles)".
-func explains(text string) bool { return strings.HasPrefix(text, "(") && strings.HasSuffix(text, ")") }
+// isLabelNote reports whether text is a parenthesised note on the label above it: "(miles)".
+func isLabelNote(text string) bool {
+	return strings.HasPrefix(text, "(") && strings.HasSuffix(text, ")")
+}
 
-// unitOf gives the unit that a caption names, on the line under it too.
-func (r Reader) unitOf(m page.LabelMatch) string {
-	if u := value.UnitSaid(m.Row.TextOf(layout.Span{From: m.At.From, To: max(pastBrackets(m.Row, m.At.To), m.At.To)})); u != "" {
+// labelUnit returns the unit named in the label m or in a note on the line below it, or "".
+func (r Reader) labelUnit(m page.LabelMatch) string {
+	if u := value.UnitSaid(m.Row.TextOf(layout.Span{From: m.At.From, To: max(skipBrackets(m.Row, m.At.To), m.At.To)})); u != "" {
 		return u
 	}
 	for _, b := range r.Page.Layout.Below(m.Row, 1) {
 		for _, c := range cellsUnder(b, m.Row.BoxOf(m.At)) {
-			if explains(b.TextOf(c)) {
+			if isLabelNote(b.TextOf(c)) {
 				return value.UnitSaid(b.TextOf(c))
 			}
 		}
@@ -133,17 +138,18 @@ func (r Reader) unitOf(m page.LabelMatch) string {
 	return ""
 }
 
-// larger is how much higher print is that fills in a form whose captions are small.
-const larger = 1.2
+// filledInRatio is the minimum ratio of the text height of an entry to that of a small form label.
+const filledInRatio = 1.2
 
-// over says whether a caption stands over its value: what is beside it is as small as itself, and what
-// is under it is larger.
-func over(m page.LabelMatch, beside, under line) bool {
-	caption := highest(line{m.Row, m.At})
-	return highest(beside) < larger*caption && highest(under) >= larger*caption
+// valueIsBelow reports whether text sizes indicate that the value of label m is below it: the text beside is as
+// small as the label, and the text below is larger.
+func valueIsBelow(m page.LabelMatch, beside, under line) bool {
+	caption := maxTokenHeight(line{m.Row, m.At})
+	return maxTokenHeight(beside) < filledInRatio*caption && maxTokenHeight(under) >= filledInRatio*caption
 }
 
-func highest(l line) float64 {
+// maxTokenHeight returns the height of the tallest token in l, at least 1.
+func maxTokenHeight(l line) float64 {
 	high := 1
 	for _, t := range l.row.Tokens[l.at.From:l.at.To] {
 		high = max(high, t.Box.H())
@@ -151,17 +157,18 @@ func highest(l line) float64 {
 	return float64(high)
 }
 
-// first gives where the value of a caption begins.
-func (r Reader) first(m page.LabelMatch) (line, page.Relation, bool) {
-	beside, isBeside := r.right(m)
-	under, isUnder := r.under(m)
-	if isBeside && (sameCell(m, beside) && (m.Edge || value.HasDigit(beside.text())) || !(isUnder && (over(m, beside, under) || r.Page.Boxed(m)))) {
+// firstValueLine returns the first line of the value for label m and whether that line is to the right of or below
+// the label.
+func (r Reader) firstValueLine(m page.LabelMatch) (line, page.Relation, bool) {
+	beside, isBeside := r.textRightOf(m)
+	under, isUnder := r.textBelow(m)
+	if isBeside && (sameCell(m, beside) && (m.Edge || value.HasDigit(beside.text())) || !(isUnder && (valueIsBelow(m, beside, under) || r.Page.Boxed(m)))) {
 		return beside, page.RightOf, true
 	}
 	return under, page.Below, isUnder
 }
 
-// sameCell says whether a value stands in the cell of its caption: "Date: 3 May".
+// sameCell reports whether the value l is in the same cell as its label m: "Date: 3 May".
 func sameCell(m page.LabelMatch, l line) bool {
 	return l.row == m.Row && l.row.Tokens[l.at.From].Cell == m.Row.Tokens[m.At.From].Cell
 }

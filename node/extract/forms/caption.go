@@ -9,67 +9,68 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// caption is a text that leads to something.
-type caption struct {
-	text string
-	box  string // the number before it on a form: "2 Federal income tax withheld"
-	head bool   // it goes over several lines, as over a column
-	day  bool   // a date follows it
+// printedLabel is text on a page that introduces a value.
+type printedLabel struct {
+	text       string
+	box        string // form box number: the 2 in "2 Federal income tax withheld"
+	multiline  bool   // spans several lines, like a column heading
+	beforeDate bool   // followed by a date
 }
 
 const (
-	underCaption = 3   // heights of letters from a caption down to what it leads to
-	captionLines = 3   // of one over a column
-	mostStacked  = 10  // words of these together
-	nextLine     = 0.6 // heights of letters between them
+	maxValueDistanceBelow = 3   // maximum text heights from a label down to its value
+	maxLabelLines         = 3   // maximum lines in a column heading
+	maxStackedWords       = 10  // maximum words in those lines together
+	maxStackedGap         = 0.6 // maximum text heights between those lines
 )
 
-// said gives a caption without what explains it: "Rent per square foot (net)".
-func (c caption) said() string {
+// withoutNote returns the label's text without a trailing bracketed note, as in "Rent per square foot (net)".
+func (c printedLabel) withoutNote() string {
 	if i := strings.IndexAny(c.text, "(["); i > 0 && strings.ContainsAny(c.text[len(c.text)-1:], ")]") {
 		return strings.TrimSpace(c.text[:i])
 	}
 	return c.text
 }
 
-// labels gives what to look for where a caption stands. Over the next table another explanation may follow it.
-func (c caption) labels() []string {
-	if said := c.said(); c.head && said != c.text {
+// searchForms returns the texts to search for to find this label again. A column heading is also returned without
+// its note, which may differ in the next table.
+func (c printedLabel) searchForms() []string {
+	if said := c.withoutNote(); c.multiline && said != c.text {
 		return []string{c.text, said}
 	}
 	return []string{c.text}
 }
 
-// Captions gives the texts that lead to something: words before a value in its cell, in a cell beside others, or over some, and
-// behind the number of a box.
-func Captions(text *layout.Text) []string {
+// FindLabels returns the distinct single-line labels in text: words that precede a value in the same or the next
+// cell, stand above a value, or follow a form box number.
+func FindLabels(text *layout.Text) []string {
 	var out []string
-	for _, c := range captionsOn(text) {
-		if !c.head && !slices.Contains(out, c.text) {
+	for _, c := range findPrintedLabels(text) {
+		if !c.multiline && !slices.Contains(out, c.text) {
 			out = append(out, c.text)
 		}
 	}
 	return out
 }
 
-// captionsOn gives these, and those that go over several lines.
-func captionsOn(text *layout.Text) []caption {
-	var out []caption
-	seen := map[caption]bool{}
-	add := func(c caption) {
+// findPrintedLabels returns the labels that FindLabels finds, plus multi-line labels.
+func findPrintedLabels(text *layout.Text) []printedLabel {
+	var out []printedLabel
+	seen := map[printedLabel]bool{}
+	add := func(c printedLabel) {
 		if !seen[c] {
 			out, seen[c] = append(out, c), true
 		}
 	}
 	for _, rw := range text.Rows {
-		if len(rw.Text) > mostHeight {
+		if len(rw.Text) > maxRowChars {
 			continue // running text
 		}
 		for k, cell := range rw.Cells {
 			for from := cell.From; from < cell.To; from++ {
 				box := ""
-				if k > 0 && from == cell.From { // the number may have a cell to itself
-					box = numberAlone(rw, rw.Cells[k-1])
+				if k > 0 && from == cell.From { // the box number may be in its own cell
+					box = boxNumberInCell(rw, rw.Cells[k-1])
 				}
 				if boxNumber.MatchString(rw.Tokens[from].Text) {
 					box = strings.TrimRight(rw.Tokens[from].Text, ".)")
@@ -85,13 +86,13 @@ func captionsOn(text *layout.Text) []caption {
 				if to == cell.To && k+1 < len(rw.Cells) {
 					behind = rw.Cells[k+1]
 				}
-				leads := behind.To > behind.From || under(text, rw, rw.BoxOf(cell))
+				leads := behind.To > behind.From || hasTextBelow(text, rw, rw.BoxOf(cell))
 				said := strings.TrimRight(rw.TextOf(layout.Span{From: from, To: max(from, to)}), " .:#")
-				if leads && to > from && to-from <= mostLike && speaks(said) {
-					add(caption{text: said, box: box, day: len(value.FindDates(rw.TextOf(behind), value.Hints{})) > 0})
+				if leads && to > from && to-from <= maxLabelWords && longEnoughForLabel(said) {
+					add(printedLabel{text: said, box: box, beforeDate: len(value.FindDates(rw.TextOf(behind), value.Hints{})) > 0})
 				}
 			}
-			for _, c := range stacked(text, rw, cell) {
+			for _, c := range stackedLabels(text, rw, cell) {
 				add(c)
 			}
 		}
@@ -99,46 +100,47 @@ func captionsOn(text *layout.Text) []caption {
 	return out
 }
 
-// numberAlone gives the number of a box where a cell has nothing else.
-func numberAlone(rw *layout.Row, cell layout.Span) string {
+// boxNumberInCell returns the form box number if it is the only content of cell, and otherwise "".
+func boxNumberInCell(rw *layout.Row, cell layout.Span) string {
 	if text := rw.TextOf(cell); boxNumber.MatchString(text) {
 		return strings.TrimRight(text, ".)")
 	}
 	return ""
 }
 
-// stacked gives the captions that a cell begins and those right below it go on with, as over the columns of a table.
-func stacked(text *layout.Text, rw *layout.Row, cell layout.Span) []caption {
+// stackedLabels returns the multi-line labels, such as column headings, that start in cell and continue in the
+// cells directly below it.
+func stackedLabels(text *layout.Text, rw *layout.Row, cell layout.Span) []printedLabel {
 	box, said, words := rw.BoxOf(cell), rw.TextOf(cell), cell.To-cell.From
-	if value.HasDigit(said) || !speaks(said) || words > mostLike {
+	if value.HasDigit(said) || !longEnoughForLabel(said) || words > maxLabelWords {
 		return nil
 	}
-	var out []caption
+	var out []printedLabel
 	h := float64(text.Heights[rw.Page])
-	for i := rw.Index + 1; i < len(text.Rows) && len(out)+1 < captionLines && text.Rows[i].Page == rw.Page; i++ {
+	for i := rw.Index + 1; i < len(text.Rows) && len(out)+1 < maxLabelLines && text.Rows[i].Page == rw.Page; i++ {
 		next := text.Rows[i]
-		if float64(next.Box[1]-box[3]) > nextLine*h {
+		if float64(next.Box[1]-box[3]) > maxStackedGap*h {
 			break
 		}
 		below := cellsUnder(next, box)
 		if len(below) == 0 {
-			continue // of a column beside it
+			continue // the row belongs to a neighbouring column
 		}
 		at, more := next.BoxOf(below[0]), next.TextOf(below[0])
 		words += below[0].To - below[0].From
-		if len(below) > 1 || !centred(at, box) || float64(at[1]-box[3]) > nextLine*h || value.HasDigit(more) || words > mostStacked {
+		if len(below) > 1 || !centred(at, box) || float64(at[1]-box[3]) > maxStackedGap*h || value.HasDigit(more) || words > maxStackedWords {
 			break
 		}
 		said, box = said+" "+more, box.Union(at)
-		out = append(out, caption{text: said, head: true})
+		out = append(out, printedLabel{text: said, multiline: true})
 	}
 	return out
 }
 
-// under says whether something stands right below a cell.
-func under(text *layout.Text, rw *layout.Row, box doc.Box) bool {
-	for _, next := range text.Rows[rw.Index+1:] { // beside it, captions may have more lines
-		if next.Page != rw.Page || next.Box[1]-box[3] > underCaption*text.Heights[rw.Page] {
+// hasTextBelow reports whether there is text directly below box.
+func hasTextBelow(text *layout.Text, rw *layout.Row, box doc.Box) bool {
+	for _, next := range text.Rows[rw.Index+1:] { // neighbouring labels may have more lines
+		if next.Page != rw.Page || next.Box[1]-box[3] > maxValueDistanceBelow*text.Heights[rw.Page] {
 			break
 		}
 		if len(cellsUnder(next, box)) > 0 {

@@ -11,35 +11,35 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// option is a box to tick, and the words beside it.
+// option is a checkbox and its text.
 type option struct {
-	line // of the words
+	line // the option's text
 	on   bool
 }
 
 const (
-	optionGap  = 14   // word heights between the options of one line, at most
-	optionRows = 30   // lines of options that a caption has
-	optionLine = 1.8  // word heights between two of them
-	secondTick = 0.15 // doubt in each further tick where one may be chosen: it is a slip
+	optionGap        = 14   // maximum word heights between options on a line
+	optionRows       = 30   // maximum lines of options per label
+	optionLine       = 1.8  // maximum word heights between those lines
+	extraTickPenalty = 0.15 // penalty per extra ticked box in a single-choice field
 )
 
-// choices gives what is ticked of the boxes that a caption has. Where it has none, a choice may be
-// written down; a text may not have boxes and is read elsewhere then.
-func (r Reader) choices(m page.LabelMatch, spec doc.FieldSpec) []found {
-	options, relation := r.options(m)
+// tickedChoices returns the ticked options of the label m. If the label has no checkboxes, it returns the written
+// value for a choice field, and nil for a text field, which is then read elsewhere.
+func (r Reader) tickedChoices(m page.LabelMatch, spec doc.FieldSpec) []labelledValue {
+	options, relation := r.findOptions(m)
 	if len(options) == 0 {
-		if first, relation, ok := r.first(m); ok && spec.Type == doc.Choice && !isTick(first.row, first.at.From) {
-			return r.textOf(spec, []line{first}, relation)
+		if first, relation, ok := r.firstValueLine(m); ok && spec.Type == doc.Choice && !isCheckbox(first.row, first.at.From) {
+			return r.valueFromLines(spec, []line{first}, relation)
 		}
 		return nil
 	}
-	out := []found{}
+	out := []labelledValue{}
 	for _, o := range options {
 		if o.on && o.at.From < o.at.To {
-			for _, f := range r.textOf(spec, []line{o.line}, relation) {
+			for _, f := range r.valueFromLines(spec, []line{o.line}, relation) {
 				if !spec.Repeated {
-					f.doubt = secondTick * float64(len(out))
+					f.penalty = extraTickPenalty * float64(len(out))
 				}
 				out = append(out, f)
 			}
@@ -48,15 +48,16 @@ func (r Reader) choices(m page.LabelMatch, spec doc.FieldSpec) []found {
 	return out
 }
 
-// yesNo gives what a caption is answered with: the one of two boxes that is ticked, its own box, or a word.
-func (r Reader) yesNo(m page.LabelMatch, spec doc.FieldSpec) []found {
-	answer := func(l line, yes bool, relation page.Relation) []found {
-		c := joined(spec.Type, l)
+// readYesNo returns the yes/no value for the label m, from a pair of checkboxes, the label's own checkbox or a
+// written word.
+func (r Reader) readYesNo(m page.LabelMatch, spec doc.FieldSpec) []labelledValue {
+	answer := func(l line, yes bool, relation page.Relation) []labelledValue {
+		c := candidateFromLines(spec.Type, l)
 		c.Value = yesOrNo(yes)
-		return []found{{Candidate: c, relation: relation}}
+		return []labelledValue{{Candidate: c, relation: relation}}
 	}
-	options, relation := r.options(m)
-	var empty []found
+	options, relation := r.findOptions(m)
+	var empty []labelledValue
 	for _, o := range options {
 		if v, ok := value.Canonical(doc.YesNo, o.text(), r.Page.Hints); ok && o.on {
 			return answer(o.line, v == "yes", relation)
@@ -64,17 +65,17 @@ func (r Reader) yesNo(m page.LabelMatch, spec doc.FieldSpec) []found {
 			empty = append(empty, answer(o.line, v != "yes", relation)...) // "[ ] yes"
 		}
 	}
-	switch next := pastBrackets(m.Row, m.At.To); {
+	switch next := skipBrackets(m.Row, m.At.To); {
 	case len(empty) > 1:
-		return nil // nobody answered
+		return nil // neither box is ticked
 	case len(empty) == 1:
 		return empty
-	case ticked(m):
-		return answer(lineOf(m.Row, m.At.From-1, m.At.From), isOn(m.Row, m.At.From-1), page.RightOf)
-	case next < len(m.Row.Tokens) && isTick(m.Row, next) && m.Row.CellOf(next).To == next+1:
-		return answer(lineOf(m.Row, next, next+1), isOn(m.Row, next), page.RightOf)
+	case followsCheckbox(m):
+		return answer(lineOf(m.Row, m.At.From-1, m.At.From), isChecked(m.Row, m.At.From-1), page.RightOf)
+	case next < len(m.Row.Tokens) && isCheckbox(m.Row, next) && m.Row.CellOf(next).To == next+1:
+		return answer(lineOf(m.Row, next, next+1), isChecked(m.Row, next), page.RightOf)
 	}
-	if first, relation, ok := r.first(m); ok {
+	if first, relation, ok := r.firstValueLine(m); ok {
 		word, _, _ := strings.Cut(first.text(), ",")
 		if v, ok := value.Canonical(doc.YesNo, word, r.Page.Hints); ok {
 			return answer(first, v == "yes", relation)
@@ -90,99 +91,102 @@ func yesOrNo(yes bool) string {
 	return "no"
 }
 
-func isOn(row *layout.Row, i int) bool {
-	on, _ := ticks.Is(row.Tokens[i].Text)
+// isChecked reports whether token i of row is a ticked checkbox.
+func isChecked(row *layout.Row, i int) bool {
+	on, _ := ticks.ParseBox(row.Tokens[i].Text)
 	return on
 }
 
-// options gives the boxes that a caption has: beside it, and on the lines under these, or else under it.
-func (r Reader) options(m page.LabelMatch) ([]option, page.Relation) {
+// findOptions returns the checkbox options of the label m and their position relative to it. Options start beside
+// the label, or else below it, and may continue on the following lines.
+func (r Reader) findOptions(m page.LabelMatch) ([]option, page.Relation) {
 	relation := page.RightOf
-	first, ok := r.optionsFrom(m.Row, pastBrackets(m.Row, m.At.To))
-	if !ok && !ticked(m) { // else it is an option itself
-		if under, isUnder := r.under(m); isUnder {
+	first, ok := r.optionSpan(m.Row, skipBrackets(m.Row, m.At.To))
+	if !ok && !followsCheckbox(m) { // otherwise the label is itself an option
+		if under, isUnder := r.textBelow(m); isUnder {
 			relation = page.Below
-			first, ok = r.optionsFrom(under.row, under.at.From)
+			first, ok = r.optionSpan(under.row, under.at.From)
 		}
 	}
 	if !ok {
 		return nil, relation
 	}
-	out, last := optionsOn(first), first
+	out, last := splitOptions(first), first
 	for _, row := range r.Page.Layout.Below(first.row, optionRows) {
 		i := slices.IndexFunc(row.Tokens, func(t layout.Token) bool {
 			return value.Abs(t.Box[0]-first.box()[0]) <= r.Page.Layout.Heights[row.Page]
 		})
-		if !r.near(last.row, last.box(), row, optionLine) || i < 0 || !isTick(row, i) || relation == page.RightOf && i > 0 && row.Tokens[i-1].Box[2] > m.Row.BoxOf(m.At)[0] {
+		if !r.isCloseBelow(last.row, last.box(), row, optionLine) || i < 0 || !isCheckbox(row, i) || relation == page.RightOf && i > 0 && row.Tokens[i-1].Box[2] > m.Row.BoxOf(m.At)[0] {
 			break
 		}
-		if last, ok = r.optionsFrom(row, i); !ok {
+		if last, ok = r.optionSpan(row, i); !ok {
 			break
 		}
-		out = append(out, optionsOn(last)...)
+		out = append(out, splitOptions(last)...)
 	}
 	return out, relation
 }
 
-// optionsFrom gives the part of a row with boxes and their words, from a word on.
-func (r Reader) optionsFrom(row *layout.Row, from int) (line, bool) {
-	from = pastMarks(row, from)
+// optionSpan returns the run of checkboxes and their words that starts at token from, and reports whether the run
+// contains a checkbox.
+func (r Reader) optionSpan(row *layout.Row, from int) (line, bool) {
+	from = skipPunctuation(row, from)
 	h, to, boxes := r.Page.Layout.Heights[row.Page], from, false
 	for ; to < len(row.Tokens); to++ {
 		if begins := to > from && row.Tokens[to].Cell != row.Tokens[to-1].Cell; begins {
 			gap := row.Tokens[to].Box[0] - row.Tokens[to-1].Box[2]
-			if gap > optionGap*h || !isTick(row, to) && !isTick(row, to-1) && !(!boxes && to-from < 3) && !tickFollows(row, to) {
+			if gap > optionGap*h || !isCheckbox(row, to) && !isCheckbox(row, to-1) && !(!boxes && to-from < 3) && !checkboxFollows(row, to) {
 				break
 			}
 		}
-		boxes = boxes || isTick(row, to)
+		boxes = boxes || isCheckbox(row, to)
 	}
-	l := lineOf(row, from, r.beforeCaption(row, from, to))
-	return l, hasTick(row, l.at)
+	l := lineOf(row, from, r.endBeforeLabel(row, from, to))
+	return l, hasCheckbox(row, l.at)
 }
 
-// tickFollows says whether the cell that begins at a word ends with a box, or one stands behind it.
-func tickFollows(row *layout.Row, from int) bool {
+// checkboxFollows reports whether the cell that starts at token from ends with a checkbox or is followed by one.
+func checkboxFollows(row *layout.Row, from int) bool {
 	to := row.CellOf(from).To
-	return isTick(row, to-1) || to < len(row.Tokens) && isTick(row, to)
+	return isCheckbox(row, to-1) || to < len(row.Tokens) && isCheckbox(row, to)
 }
 
-// optionsOn parts a line into its boxes with their words: these follow them, unless the line begins with
-// words and ends with a box.
-func optionsOn(l line) []option {
+// splitOptions splits l into checkboxes and their text. The text follows each checkbox, unless l starts with text
+// and ends with a checkbox.
+func splitOptions(l line) []option {
 	var out []option
-	before := !isTick(l.row, l.at.From) && isTick(l.row, l.at.To-1)
+	before := !isCheckbox(l.row, l.at.From) && isCheckbox(l.row, l.at.To-1)
 	start := l.at.From
 	for i := l.at.From; i < l.at.To; i++ {
-		if !isTick(l.row, i) {
+		if !isCheckbox(l.row, i) {
 			continue
 		}
 		words := layout.Span{From: start, To: i}
 		if start = i + 1; !before {
 			words = layout.Span{From: i + 1, To: i + 1}
-			for words.To < l.at.To && !isTick(l.row, words.To) && (words.To == words.From || l.row.Tokens[words.To].Cell == l.row.Tokens[words.To-1].Cell) {
+			for words.To < l.at.To && !isCheckbox(l.row, words.To) && (words.To == words.From || l.row.Tokens[words.To].Cell == l.row.Tokens[words.To-1].Cell) {
 				words.To++
 			}
 		}
-		out = append(out, option{line{l.row, words}, isOn(l.row, i)})
+		out = append(out, option{line{l.row, words}, isChecked(l.row, i)})
 	}
 	return out
 }
 
-// Answer gives the words of what is ticked of the boxes that a value has, and how far these go, whatever
-// room is between them; false when it has none.
+// Answer returns the text of the ticked options in the value span v, and the span of the whole option group, which
+// may extend beyond v. ok is false if v contains no checkbox.
 func (r Reader) Answer(row *layout.Row, v layout.Span) (ticked string, at layout.Span, ok bool) {
-	l, ok := r.optionsFrom(row, v.From)
-	if !ok || !hasTick(row, v) {
+	l, ok := r.optionSpan(row, v.From)
+	if !ok || !hasCheckbox(row, v) {
 		return "", v, false
 	}
-	return chosen(l), l.at, true
+	return tickedText(l), l.at, true
 }
 
-// chosen gives the words of what is ticked in a text that has boxes.
-func chosen(l line) string {
+// tickedText returns the text of the ticked options in l, separated by commas.
+func tickedText(l line) string {
 	var words []string
-	for _, o := range optionsOn(l) {
+	for _, o := range splitOptions(l) {
 		if o.on && o.at.From < o.at.To {
 			words = append(words, o.text())
 		}

@@ -10,24 +10,26 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// stackLines is how many lines a head has above and below the one that is looked at.
+// stackLines is the maximum number of table header lines above and below the row being examined.
 const stackLines = 3
 
-func named(columns []column) int {
+// countMapped returns how many of columns are mapped to a column of the document type.
+func countMapped(columns []column) int {
 	return count(columns, func(c column) bool { return c.spec >= 0 })
 }
 
-// headAt gives the columns that a row heads, left to right, and the last row of the head: captions may take several lines.
-func (r Reader) headAt(x *page.LabelIndex, i int) ([]column, int) {
+// headerAt interprets row i as a table header. It returns the columns from left to right and the index of the
+// header's last row, since headings may span several lines.
+func (r Reader) headerAt(x *page.LabelIndex, i int) ([]column, int) {
 	row := r.Page.Layout.Rows[i]
-	if len(row.Text) > mostHeight {
+	if len(row.Text) > maxRowChars {
 		return nil, i
 	}
-	columns := columnsOn(row, x.InCells(row))
-	if len(columns) < 2 && named(columns) == 0 {
+	columns := headerColumns(row, x.InCells(row))
+	if len(columns) < 2 && countMapped(columns) == 0 {
 		return nil, i
 	}
-	columns, last := r.stack(columns, i)
+	columns, last := r.extendHeader(columns, i)
 	name := func(c *column, text string) {
 		for _, l := range x.Exact[value.Squash(text)] {
 			if !hasColumn(columns, l.Field) {
@@ -35,10 +37,10 @@ func (r Reader) headAt(x *page.LabelIndex, i int) ([]column, int) {
 			}
 		}
 	}
-	for k := range columns { // a caption may be broken over the lines
+	for k := range columns { // a heading may be broken across lines
 		name(&columns[k], strings.Join(columns[k].lines, " "))
 	}
-	for k := range columns { // or stand under one that several columns have in common, or over its unit
+	for k := range columns { // or be below a shared heading, or above its unit
 		lines := columns[k].lines
 		for n := len(lines) - 1; n > 0; n-- {
 			for from := 0; from+n <= len(lines) && columns[k].spec < 0; from++ {
@@ -49,13 +51,13 @@ func (r Reader) headAt(x *page.LabelIndex, i int) ([]column, int) {
 	return columns, last
 }
 
-// stack adds to the columns of a row what stands in the lines right above and below it, and gives the last line that
-// belongs to the head.
-func (r Reader) stack(columns []column, i int) ([]column, int) {
+// extendHeader adds the header lines directly above and below row i to columns. It returns the new columns and the
+// index of the header's last row.
+func (r Reader) extendHeader(columns []column, i int) ([]column, int) {
 	last := i
 	for _, step := range []int{1, -1} {
 		for k := i + step; value.Abs(k-i) <= stackLines; k += step {
-			more, ok := r.headLine(columns, k, k-step)
+			more, ok := r.mergeHeaderRow(columns, k, k-step)
 			if !ok {
 				break
 			}
@@ -65,9 +67,10 @@ func (r Reader) stack(columns []column, i int) ([]column, int) {
 	return columns, last
 }
 
-// headLine adds row k, which is next to row from, to the columns of a head. Beside captions of two lines those of one stand
-// half way between them: rows that overlap may have captions of their own.
-func (r Reader) headLine(columns []column, k, from int) ([]column, bool) {
+// mergeHeaderRow merges row k, which is adjacent to row from, into the header columns, and reports whether row k
+// belongs to the header. One-line headings are often centred between the lines of two-line headings, so a row that
+// overlaps its neighbour may add columns.
+func (r Reader) mergeHeaderRow(columns []column, k, from int) ([]column, bool) {
 	if k < 0 || k >= len(r.Page.Layout.Rows) || r.Page.Layout.Rows[k].Page != r.Page.Layout.Rows[from].Page {
 		return nil, false
 	}
@@ -80,11 +83,11 @@ func (r Reader) headLine(columns []column, k, from int) ([]column, bool) {
 	}
 	out := slices.Clone(columns)
 	if half && k > from {
-		out = slices.DeleteFunc(out, func(c column) bool { return len(c.lines) < 2 && overSeveral(c.box, o) })
+		out = slices.DeleteFunc(out, func(c column) bool { return len(c.lines) < 2 && isGroupHeading(c.box, o) })
 	}
 	for _, cell := range o.Cells {
-		if isTick(o, cell.From) {
-			continue // the corner of a frame
+		if isCheckbox(o, cell.From) {
+			continue // a frame corner misread as a checkbox
 		}
 		b := o.BoxOf(cell)
 		under, several := -1, false
@@ -95,7 +98,7 @@ func (r Reader) headLine(columns []column, k, from int) ([]column, bool) {
 		}
 		switch {
 		case several || under >= 0 && !centred(b, out[under].box):
-			// It stands over several columns, of which some have no captions of their own.
+			// The cell spans several columns, some of which have no heading of their own.
 		case under >= 0 && k > from:
 			out[under].box, out[under].lines = out[under].box.Union(b), append(slices.Clone(out[under].lines), o.TextOf(cell))
 		case under >= 0:
@@ -110,28 +113,28 @@ func (r Reader) headLine(columns []column, k, from int) ([]column, bool) {
 	return out, true
 }
 
-// overSeveral says whether a caption is that of several columns, whose own stand on the row under it.
-func overSeveral(caption doc.Box, row *layout.Row) bool {
+// isGroupHeading reports whether a heading spans several columns whose own headings are in row, the row below.
+func isGroupHeading(caption doc.Box, row *layout.Row) bool {
 	under := cellsUnder(row, caption)
 	return len(under) > 1 || len(under) == 1 && !centred(caption, row.BoxOf(under[0]))
 }
 
-// cellsUnder gives the cells of a row that have a part of their width in common with a box.
+// cellsUnder returns the cells of row that overlap box horizontally.
 func cellsUnder(row *layout.Row, box doc.Box) []layout.Span {
 	return slices.DeleteFunc(slices.Clone(row.Cells), func(c layout.Span) bool { return !layout.InColumn(row.BoxOf(c), box) })
 }
 
-// centred says whether the middle of one box lies within the width of the other.
+// centred reports whether the horizontal centre of either box lies within the width of the other.
 func centred(a, b doc.Box) bool {
 	x, y := (a[0]+a[2])/2, (b[0]+b[2])/2
 	return x >= b[0] && x <= b[2] || y >= a[0] && y <= a[2]
 }
 
-// columnsOn gives the columns that one row heads.
-func columnsOn(row *layout.Row, ms []page.LabelMatch) (out []column) {
-	for _, at := range Heads(row, ms) {
-		if isTick(row, at.From) && at.To-at.From == 1 {
-			continue // the corner of a frame
+// headerColumns returns a column for each heading in row, mapped to the best unused label match in ms.
+func headerColumns(row *layout.Row, ms []page.LabelMatch) (out []column) {
+	for _, at := range SplitHeadings(row, ms) {
+		if isCheckbox(row, at.From) && at.To-at.From == 1 {
+			continue // a frame corner misread as a checkbox
 		}
 		c, best := newColumn(line{row, at}), 0.0
 		for _, m := range ms {
@@ -144,9 +147,9 @@ func columnsOn(row *layout.Row, ms []page.LabelMatch) (out []column) {
 	return out
 }
 
-// Heads cuts a row with some labels into the heads of its columns. Two may stand so close that they are one cell: there each
-// label behind another one begins a head.
-func Heads(row *layout.Row, ms []page.LabelMatch) (out []layout.Span) {
+// SplitHeadings splits a header row with the label matches ms into column headings. Headings can be close enough
+// to share a cell, so each label that follows another label in a cell starts a new heading.
+func SplitHeadings(row *layout.Row, ms []page.LabelMatch) (out []layout.Span) {
 	for _, cell := range row.Cells {
 		from := cell.From
 		for k := from + 1; k < cell.To; k++ {
@@ -160,7 +163,7 @@ func Heads(row *layout.Row, ms []page.LabelMatch) (out []layout.Span) {
 	return out
 }
 
-// hasColumn says whether one of some columns is column k of the type.
+// hasColumn reports whether one of columns is mapped to column k of the document type.
 func hasColumn(columns []column, k int) bool {
 	return slices.ContainsFunc(columns, func(c column) bool { return c.spec == k })
 }

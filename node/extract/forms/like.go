@@ -12,18 +12,20 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Like gives a type the captions of an example that say what its fields are called in other words: "Net amount payable" for
-// "Net pay". People describe a type before they think of what is printed. A field whose own labels stand there stays as it is.
-func Like(reading doc.Reading, t doc.Type) doc.Type {
+// AdaptLabels returns t with additional field labels taken from an example document, matched by similarity: "Net
+// amount payable" for the field "Net pay". Users often define a type without checking the printed wording. A field
+// whose own label appears in the example is not matched.
+func AdaptLabels(reading doc.Reading, t doc.Type) doc.Type {
 	reading, _ = layout.Straight(reading)
-	t.Fields = like(captionsOn(layout.Of(reading)), t.Fields, "")
+	t.Fields = assignLabels(findPrintedLabels(layout.Of(reading)), t.Fields, "")
 	return t
 }
 
-// like gives fields the captions that say what they are called: the columns of a table, where table is the title of one.
-func like(captions []caption, fields []doc.FieldSpec, table string) []doc.FieldSpec {
+// assignLabels returns a copy of fields in which each field has gained its best-matching printed label. If fields
+// are table columns, table is the table's title.
+func assignLabels(captions []printedLabel, fields []doc.FieldSpec, table string) []doc.FieldSpec {
 	out := slices.Clone(fields)
-	taken := map[string]bool{} // captions that are some field's own
+	taken := map[string]bool{} // labels already assigned to a field
 	for _, f := range out {
 		for _, l := range f.Labels {
 			taken[value.Squash(l)] = true
@@ -31,45 +33,45 @@ func like(captions []caption, fields []doc.FieldSpec, table string) []doc.FieldS
 	}
 	type told struct {
 		field   int
-		caption caption
+		caption printedLabel
 		much    float64
-		quoted  bool // several fields may quote one caption, as the two ends of a period do
+		quoted  bool // fields may share a quoted label, like the two ends of a period
 	}
 	var all []told
-	columns := map[string]bool{} // captions that are rather those of a column
+	columns := map[string]bool{} // labels that more likely belong to a column
 	for i, f := range out {
-		out[i].Columns = like(captions, f.Columns, f.Title)
+		out[i].Columns = assignLabels(captions, f.Columns, f.Title)
 		for _, c := range captions {
 			if slices.ContainsFunc(out[i].Columns, func(o doc.FieldSpec) bool { return slices.Contains(o.Labels, c.text) }) {
 				columns[c.text] = true
-				taken[value.Squash(c.text)] = taken[value.Squash(c.text)] || c.head
+				taken[value.Squash(c.text)] = taken[value.Squash(c.text)] || c.multiline
 			}
 		}
 	}
-	done := map[int]bool{} // they have a caption that stands there
+	done := map[int]bool{} // fields that already have a printed label
 	for i, f := range out {
-		done[i] = f.Type == doc.Table || slices.ContainsFunc(captions, func(c caption) bool { return hasLabel(f.Labels, c.text) })
+		done[i] = f.Type == doc.Table || slices.ContainsFunc(captions, func(c printedLabel) bool { return hasLabel(f.Labels, c.text) })
 		if done[i] {
 			continue
 		}
-		d := describedBy(f)
-		first := table != "" && ofWords(f.Type) && !slices.ContainsFunc(fields[:i], func(o doc.FieldSpec) bool { return ofWords(o.Type) })
+		d := parseDescription(f)
+		first := table != "" && isTextType(f.Type) && !slices.ContainsFunc(fields[:i], func(o doc.FieldSpec) bool { return isTextType(o.Type) })
 		for _, c := range captions {
-			much, quoted := d.tells(c.said())
-			much = max(much, alike(f, c.said()))
-			if short := undated(f); c.day && short.Title != "" {
-				much = max(much, alike(short, c.said())-otherForm)
+			much, quoted := d.scoreLabel(c.withoutNote())
+			much = max(much, labelSimilarity(f, c.withoutNote()))
+			if short := withoutDateWords(f); c.beforeDate && short.Title != "" {
+				much = max(much, labelSimilarity(short, c.withoutNote())-inflectionPenalty)
 			}
-			if d.isBox(c) {
-				much = max(much, d.shares(c.said())) + numberedLike
+			if d.namesBox(c) {
+				much = max(much, d.wordOverlap(c.withoutNote())) + boxNumberBonus
 			}
-			if first { // "Materials | Hours | Rate" are those of a table of materials
-				much = max(much, alike(doc.FieldSpec{Title: table}, c.said())-tableLike)
+			if first { // "Materials | Hours | Rate" heads a table titled "Materials"
+				much = max(much, labelSimilarity(doc.FieldSpec{Title: table}, c.withoutNote())-tableTitlePenalty)
 			}
 			if columns[c.text] {
-				much -= columnLike
+				much -= columnLabelPenalty
 			}
-			if much > leastLike {
+			if much > minLabelScore {
 				all = append(all, told{i, c, much, quoted})
 			}
 		}
@@ -77,83 +79,86 @@ func like(captions []caption, fields []doc.FieldSpec, table string) []doc.FieldS
 	slices.SortStableFunc(all, func(a, b told) int { return cmp.Compare(b.much, a.much) })
 	for _, x := range all {
 		f := &out[x.field]
-		if form := value.Squash(x.caption.text); !done[x.field] && (x.quoted || !taken[form] || ofWords(f.Type) && covers(x.caption.text, f.Title)) {
-			f.Labels = append(x.caption.labels(), f.Labels...)
+		if form := value.Squash(x.caption.text); !done[x.field] && (x.quoted || !taken[form] || isTextType(f.Type) && labelCoversTitle(x.caption.text, f.Title)) {
+			f.Labels = append(x.caption.searchForms(), f.Labels...)
 			done[x.field], taken[form] = true, true
 		}
 	}
 	for i := range out {
 		if !done[i] {
-			out[i].Labels = append(slices.Clone(out[i].Labels), besides(out, i)...)
+			out[i].Labels = append(slices.Clone(out[i].Labels), addressOwnerLabel(out, i)...)
 		}
-		out[i].Labels = withQuoted(out[i])
+		out[i].Labels = labelsWithQuoted(out[i])
 	}
-	return spans(out)
+	return markDateRanges(out)
 }
 
 const (
-	leastLike  = 0.6  // of the words of a field's name, less what the caption has besides
-	otherWord  = 0.08 // what each of these counts
-	mostLike   = 6    // words of a caption
-	leastStem  = 3    // letters that two forms of a word have in common
-	longerStem = 0.55 // of the longer one
-	leastHead  = 4    // letters of the end of a compound
-	otherForm  = 0.05 // what each word counts less that has another ending
-	synonym    = 0.15 // and one that only means the same
+	minLabelScore      = 0.6  // score that a label must exceed
+	extraWordPenalty   = 0.08 // penalty per extra word in the label
+	maxLabelWords      = 6    // words per label
+	minStemLen         = 3    // shortest common prefix of two forms of a word
+	minStemRatio       = 0.55 // minimum common prefix as a fraction of the longer word
+	minCompoundPartLen = 4    // shortest final part of a compound word
+	inflectionPenalty  = 0.05 // penalty per word with a different ending
+	synonymPenalty     = 0.15 // penalty per word that is only a synonym
 
-	numberedLike = 1.0  // what the number of a box counts that a description names
-	columnLike   = 0.2  // and what a caption counts less that a column has
-	tableLike    = 0.03 // what the title of a table counts less for its first column than the column's own
+	boxNumberBonus     = 1.0  // bonus for a box number that the description names
+	columnLabelPenalty = 0.2  // penalty for a label that a table column uses
+	tableTitlePenalty  = 0.03 // penalty for matching a first column by the table's title
 )
 
-// alike says how much of a field's name a caption has, in whatever form of its words.
-func alike(f doc.FieldSpec, caption string) float64 {
+// labelSimilarity scores how well a printed label matches the title or any label of f, allowing for inflection and
+// synonyms. A full match scores about 1.
+func labelSimilarity(f doc.FieldSpec, caption string) float64 {
 	best := 0.0
 	for _, name := range append([]string{f.Title}, f.Labels...) {
-		words, there := wordsIn(name), wordsIn(caption)
-		stems := among(words, there, sameStem)
-		n := among(words, there, func(a, b string) bool { return sameStem(a, b) || means(a, b) })
+		words, there := significantWords(name), significantWords(caption)
+		stems := countMatching(words, there, sameStem)
+		n := countMatching(words, there, func(a, b string) bool { return sameStem(a, b) || areSynonyms(a, b) })
 		if n == 0 {
 			continue
 		}
-		less := otherForm*float64(stems-among(words, there, kin)) + synonym*float64(n-stems) // an insurer is not who is insured
-		much := float64(n)/float64(len(words)) - otherWord*float64(max(0, len(there)-n)) - less
-		if countsNumber(name) && countsNumber(caption) {
-			much += otherWord / 2 // "Invoice no.", and not "Invoice"
+		less := inflectionPenalty*float64(stems-countMatching(words, there, differsByAffix)) + synonymPenalty*float64(n-stems) // "insurer" is not "insured"
+		much := float64(n)/float64(len(words)) - extraWordPenalty*float64(max(0, len(there)-n)) - less
+		if hasNumberWord(name) && hasNumberWord(caption) {
+			much += extraWordPenalty / 2 // prefer "Invoice no." to "Invoice"
 		}
 		best = max(best, much)
 	}
 	return best
 }
 
-// undated gives a field of dates without the words that only say so: the "Date reported" may stand behind "Reported". Its
-// title is empty where no others are left, or it has other values.
-func undated(f doc.FieldSpec) doc.FieldSpec {
-	words := slices.DeleteFunc(wordsIn(f.Title), func(w string) bool { return means(w, "date") })
+// withoutDateWords returns a spec whose title is that of the date field f without words for "date", so that "Date
+// reported" matches "Reported". The title is empty if no words remain or f is not a date field.
+func withoutDateWords(f doc.FieldSpec) doc.FieldSpec {
+	words := slices.DeleteFunc(significantWords(f.Title), func(w string) bool { return areSynonyms(w, "date") })
 	if f.Type != doc.Date {
 		words = nil
 	}
 	return doc.FieldSpec{Title: strings.Join(words, " ")}
 }
 
-// isNumberWord says of a word whether it only tells that a field has a number.
+// isNumberWord reports whether w is a word for "number", such as "no".
 func isNumberWord(w string) bool { return locale.Is("numbers", w) }
 
-func countsNumber(text string) bool { return slices.ContainsFunc(plainWords(text), isNumberWord) }
+func hasNumberWord(text string) bool { return slices.ContainsFunc(normalisedWords(text), isNumberWord) }
 
-// isNumbering says whether a text is the caption of a number, and not one: "Invoice no.".
-func isNumbering(text string) bool {
-	words := plainWords(text)
+// isNumberLabel reports whether text is the label of a number rather than a value: "Invoice no.".
+func isNumberLabel(text string) bool {
+	words := normalisedWords(text)
 	return len(words) > 1 && isNumberWord(words[len(words)-1]) && !value.HasDigit(text)
 }
 
-func wordsIn(text string) []string {
+// significantWords returns the normalised words of text, without short words and words for "number". If nothing
+// else remains, the latter are returned as "number".
+func significantWords(text string) []string {
 	var out, numbers []string
-	for _, w := range plainWords(text) {
+	for _, w := range normalisedWords(text) {
 		switch {
 		case isNumberWord(w):
 			numbers = append(numbers, "number")
-		case utf8.RuneCountInString(w) >= leastStem:
+		case utf8.RuneCountInString(w) >= minStemLen:
 			out = append(out, w)
 		}
 	}
@@ -163,35 +168,35 @@ func wordsIn(text string) []string {
 	return out
 }
 
-// sameStem says whether two words begin alike, as "pay" and "payable", or one is what the other is a kind of, as "Datum" of
-// "Lieferdatum".
+// sameStem reports whether two words share a stem ("pay", "payable"), one is the final part of the other ("Datum",
+// "Lieferdatum"), or one abbreviates the other.
 func sameStem(a, b string) bool {
 	if len(a) > len(b) {
 		a, b = b, a
 	}
-	if len(a) >= leastHead && strings.HasSuffix(b, a) {
+	if len(a) >= minCompoundPartLen && strings.HasSuffix(b, a) {
 		return true
 	}
-	if len(a) == leastStem && shortFor(a, b) {
+	if len(a) == minStemLen && isAbbreviation(a, b) {
 		return true
 	}
 	n := 0
 	for n < len(a) && a[n] == b[n] {
 		n++
 	}
-	return n >= leastStem && (n == len(a) && (n > leastStem || len(b) <= 3*n) || float64(n) >= longerStem*float64(len(b)))
+	return n >= minStemLen && (n == len(a) && (n > minStemLen || len(b) <= 3*n) || float64(n) >= minStemRatio*float64(len(b)))
 }
 
-// kin says whether one of two words is the other with something before or behind it: "consignee" and "consignees".
-func kin(a, b string) bool {
+// differsByAffix reports whether one word is the other plus a prefix or suffix: "consignee" and "consignees".
+func differsByAffix(a, b string) bool {
 	if len(a) > len(b) {
 		a, b = b, a
 	}
 	return sameStem(a, b) && (strings.HasPrefix(b, a) || strings.HasSuffix(b, a))
 }
 
-// shortFor says whether a word of three letters is what is left of a longer one: "qty" of "quantity".
-func shortFor(short, long string) bool {
+// isAbbreviation reports whether the three-letter word short abbreviates long, as "qty" does "quantity".
+func isAbbreviation(short, long string) bool {
 	if len(long) <= len(short)+1 || short[0] != long[0] || short[len(short)-1] != long[len(long)-1] {
 		return false
 	}

@@ -70,13 +70,13 @@ func TestLike(t *testing.T) {
 		"of a range":             {blood, field("Normal range"), "Reference range"},
 		"who is insured":         {form, field("Insured name"), "Insured name and address"},
 	} {
-		got := forms.Like(c.page, doc.Type{Name: "x", Fields: []doc.FieldSpec{c.spec}}).Fields[0]
+		got := forms.AdaptLabels(c.page, doc.Type{Name: "x", Fields: []doc.FieldSpec{c.spec}}).Fields[0]
 		if got.Labels[0] != c.want || !slices.Contains(got.Labels, c.spec.Title) {
 			t.Errorf("%s: %q", name, got.Labels)
 		}
 	}
 	costs := sheet("Kostenrechnung", "Nummer|Gegenstand|Betrag", "14110|Eintragung|535,00", "14121|Vormerkung|435,00", "|Summe|970,00")
-	items := forms.Like(costs, doc.Type{Name: "x", Fields: []doc.FieldSpec{field("Gesamtbetrag"), field("Posten", field("Nummer"), field("Betrag"))}})
+	items := forms.AdaptLabels(costs, doc.Type{Name: "x", Fields: []doc.FieldSpec{field("Gesamtbetrag"), field("Posten", field("Nummer"), field("Betrag"))}})
 	if got := items.Fields[0].Labels; got[0] != "Summe" {
 		t.Errorf("a total is called as a column: %q", got)
 	}
@@ -87,10 +87,10 @@ func TestLike(t *testing.T) {
 		}
 	}
 	table := field("Materials", field("Description"), said(field("Rate"), "annual rent per square foot"))
-	if got := forms.Like(rents, doc.Type{Name: "x", Fields: []doc.FieldSpec{table}}).Fields[0].Columns; got[0].Labels[0] != "Materials" || got[1].Labels[0] != "Annual rent per square foot (net)" {
+	if got := forms.AdaptLabels(rents, doc.Type{Name: "x", Fields: []doc.FieldSpec{table}}).Fields[0].Columns; got[0].Labels[0] != "Materials" || got[1].Labels[0] != "Annual rent per square foot (net)" {
 		t.Errorf("a caption of two lines, and a column called as its table: %+v", got)
 	}
-	got := forms.Like(note, doc.Type{Name: "x", Fields: []doc.FieldSpec{field("Positionen", field("Artikel"), field("Menge"))}}).Fields[0]
+	got := forms.AdaptLabels(note, doc.Type{Name: "x", Fields: []doc.FieldSpec{field("Positionen", field("Artikel"), field("Menge"))}}).Fields[0]
 	if got.Columns[0].Labels[0] != "Artikelbezeichnung" || got.Columns[1].Labels[0] != "Menge in Stück" {
 		t.Errorf("columns %+v", got.Columns)
 	}

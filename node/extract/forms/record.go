@@ -11,26 +11,27 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Some tables have two rows for each entry, under a head of two rows.
+// Some tables have a two-row header and two rows per entry.
 
-// pairApart is how far the two rows of a head are apart at most, in word heights.
-const pairApart = 1.2
+// maxHeaderRowGap is the maximum gap between the rows of a two-row header, in word heights.
+const maxHeaderRowGap = 1.2
 
-// pairAt gives the columns of the two rows of such a head, of which row i is the first, and how many of them the type names: one
-// caption stands under another, and both are columns of their own.
-func (r Reader) pairAt(x *page.LabelIndex, i int) (pair [2][]column, both int) {
+// twoRowHeaderAt interprets rows i and i+1 as a header for two-row entries, where headings above each other are
+// separate columns. It returns the columns of each row and their total number, which is 0 if the rows are not such
+// a header.
+func (r Reader) twoRowHeaderAt(x *page.LabelIndex, i int) (pair [2][]column, both int) {
 	rows := r.Page.Layout.Rows
-	if i+1 >= len(rows) || !r.near(rows[i], rows[i].Box, rows[i+1], pairApart) {
+	if i+1 >= len(rows) || !r.isCloseBelow(rows[i], rows[i].Box, rows[i+1], maxHeaderRowGap) {
 		return pair, 0
 	}
 	under := false
 	for k := range pair {
 		row := rows[i+k]
-		if len(row.Text) > mostHeight || value.HasDigit(row.Text) {
+		if len(row.Text) > maxRowChars || value.HasDigit(row.Text) {
 			return pair, 0
 		}
-		pair[k] = columnsOn(row, x.InCells(row))
-		if n := named(pair[k]); n == 0 || n < len(pair[k]) {
+		pair[k] = headerColumns(row, x.InCells(row))
+		if n := countMapped(pair[k]); n == 0 || n < len(pair[k]) {
 			return pair, 0
 		}
 		both += len(pair[k])
@@ -49,71 +50,75 @@ func (r Reader) pairAt(x *page.LabelIndex, i int) (pair [2][]column, both int) {
 	return pair, both
 }
 
-// pairsUnder reads the entries under a head of two rows, of which the second is row i.
-func (r Reader) pairsUnder(spec doc.FieldSpec, pair [2][]column, i int) (out [][]doc.Field, next int) {
+// readTwoRowEntries reads the entries below a two-row header that ends at row i. next is the index of the first
+// row after them.
+func (r Reader) readTwoRowEntries(spec doc.FieldSpec, pair [2][]column, i int) (out [][]doc.Field, next int) {
 	rows := r.Page.Layout.Rows
 	for next = i + 1; next+1 < len(rows); next += 2 {
 		last, first, second := rows[next-1], rows[next], rows[next+1]
-		above, below := r.cellsOf(spec, pair[0], split(first, pair[0])), r.cellsOf(spec, pair[1], split(second, pair[1]))
-		if second.Page != last.Page || !r.near(last, last.Box, first, rowApart) || r.ends(spec, pair[0], first, 0) || len(above) == 0 || len(below) == 0 {
+		above, below := r.parseRowCells(spec, pair[0], splitIntoColumns(first, pair[0])), r.parseRowCells(spec, pair[1], splitIntoColumns(second, pair[1]))
+		if second.Page != last.Page || !r.isCloseBelow(last, last.Box, first, maxRowGap) || r.endsTable(spec, pair[0], first, 0) || len(above) == 0 || len(below) == 0 {
 			break
 		}
-		out = append(out, check.InOrder(spec, append(above, below...)))
+		out = append(out, check.SortCells(spec, append(above, below...)))
 	}
 	return out, next
 }
 
-// begins says whether the lines above row i are words of a cell that goes on beside or below the figures of that row, as these
-// stand in the middle of it. A title over a row has no line below.
-func (r Reader) begins(spec doc.FieldSpec, columns []column, above, parts [][]line, i int) bool {
-	return filledCells(above) == 1 && filled(parts, func(c int) bool { return columns[c].ofFigures(spec) }) && filled(above, func(c int) bool {
-		return columns[c].spec >= 0 && !columns[c].ofFigures(spec) && (len(parts[c]) == 0 || r.wordsBelow(i, columns[c]))
+// cellStartsAbove reports whether above is the start of a text cell that continues beside or below the vertically
+// centred figures of row i. A section title, by contrast, has no continuation.
+func (r Reader) cellStartsAbove(spec doc.FieldSpec, columns []column, above, parts [][]line, i int) bool {
+	return countFilledCells(above) == 1 && anyFilledColumn(parts, func(c int) bool { return columns[c].isFigureColumn(spec) }) && anyFilledColumn(above, func(c int) bool {
+		return columns[c].spec >= 0 && !columns[c].isFigureColumn(spec) && (len(parts[c]) == 0 || r.hasOnlyWordsBelow(i, columns[c]))
 	})
 }
 
-// wordsBelow says whether nothing but words of a column stands right below row i.
-func (r Reader) wordsBelow(i int, c column) bool {
+// hasOnlyWordsBelow reports whether the row directly below row i contains only words, in column c.
+func (r Reader) hasOnlyWordsBelow(i int, c column) bool {
 	row := r.Page.Layout.Rows[i]
 	return slices.ContainsFunc(r.Page.Layout.Below(row, 1), func(b *layout.Row) bool {
-		return r.near(row, row.Box, b, lineGap) && len(b.Cells) == 1 && layout.InColumn(b.Box, c.box) && !value.HasDigit(b.Text)
+		return r.isCloseBelow(row, row.Box, b, lineGap) && len(b.Cells) == 1 && layout.InColumn(b.Box, c.box) && !value.HasDigit(b.Text)
 	})
 }
 
-// nameRest names columns whose captions say something else than the type does: the texts at the left, as of "Materials | Hours |
-// Rate", and the last one that is left where one of the type's is left as well.
-func nameRest(spec doc.FieldSpec, columns []column) {
-	var open []int // of the type
+// mapRemainingColumns maps columns whose headings match no label: the leftmost column to a text column of spec, as
+// in "Materials | Hours | Rate", and a single remaining column to the single remaining column of spec.
+func mapRemainingColumns(spec doc.FieldSpec, columns []column) {
+	var open []int // unmapped columns of spec
 	for k := range spec.Columns {
 		if !hasColumn(columns, k) {
 			open = append(open, k)
 		}
 	}
-	if i := textLike(spec, open, strings.Join(columns[0].lines, " ")); i >= 0 && columns[0].spec < 0 {
+	if i := bestTextColumn(spec, open, strings.Join(columns[0].lines, " ")); i >= 0 && columns[0].spec < 0 {
 		columns[0].spec = open[i]
 		open = slices.Delete(open, i, i+1)
 	}
-	if len(open) == 1 && named(columns) == len(columns)-1 {
+	if len(open) == 1 && countMapped(columns) == len(columns)-1 {
 		columns[slices.IndexFunc(columns, func(c column) bool { return c.spec < 0 })].spec = open[0]
 	}
 }
 
-// textLike gives which of some columns of a type is one of texts whose name says most of a caption: the first one where none does.
-func textLike(spec doc.FieldSpec, open []int, caption string) int {
+// bestTextColumn returns the index in open of the text column whose title and description share the most words
+// with a heading. Ties go to the first column. It returns -1 if open has no text column.
+func bestTextColumn(spec doc.FieldSpec, open []int, caption string) int {
 	best, most := -1, -1
 	for i, k := range open {
 		col := spec.Columns[k]
-		if n := among(wordsIn(caption), wordsIn(col.Title+" "+col.Description), sameStem); n > most && ofWords(col.Type) {
+		if n := countMatching(significantWords(caption), significantWords(col.Title+" "+col.Description), sameStem); n > most && isTextType(col.Type) {
 			best, most = i, n
 		}
 	}
 	return best
 }
 
-// fullRow is how many cells most rows have of a table in which one of a single cell is none: a title, or a sum.
-const fullRow = 3
+// minFullRowCells is the number of cells that most rows of a table must have for single-cell rows to count as
+// titles or totals.
+const minFullRowCells = 3
 
-func withoutTitles(rows [][]doc.Field) [][]doc.Field {
-	if 2*count(rows, func(row []doc.Field) bool { return len(row) >= fullRow }) <= len(rows) {
+// dropTitleRows removes single-cell rows if most rows have at least minFullRowCells cells.
+func dropTitleRows(rows [][]doc.Field) [][]doc.Field {
+	if 2*count(rows, func(row []doc.Field) bool { return len(row) >= minFullRowCells }) <= len(rows) {
 		return rows
 	}
 	return slices.DeleteFunc(rows, func(row []doc.Field) bool { return len(row) == 1 })

@@ -9,14 +9,14 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// People call a field by one word, and papers by another or in another language. words.json has those that mean the same on
-// business papers, a group a line; a word may be in several.
+// Users and documents often use different words or languages for the same field. words.json lists synonyms in
+// business documents, one group per line. A word may be in several groups.
 
 //go:embed words.json
 var synonyms []byte
 
-// groups gives the numbers of the groups that a word is in.
-var groups = sync.OnceValue(func() map[string][]int {
+// synonymIndex returns a map from each word to the indexes of its synonym groups.
+var synonymIndex = sync.OnceValue(func() map[string][]int {
 	var all [][]string
 	if err := json.Unmarshal(synonyms, &all); err != nil {
 		panic("forms: words.json: " + err.Error())
@@ -30,18 +30,18 @@ var groups = sync.OnceValue(func() map[string][]int {
 	return out
 })
 
-// longestPlural is how many letters the ending of a word has that is left off to find it: "fees", "Mieters".
-const longestPlural = 2
+// maxEndingLen is the number of trailing letters that may be dropped to look up a word: "fees", "Mieters".
+const maxEndingLen = 2
 
-// meaning gives the groups of a word: of the end of a German compound, too, as "Tag" in "Ablesetag".
-func meaning(word string) []int {
-	known := groups()
-	for cut := 0; cut <= longestPlural && len(word)-cut >= leastStem; cut++ {
+// synonymGroups returns the synonym groups of word, or of the final part of a German compound.
+func synonymGroups(word string) []int {
+	known := synonymIndex()
+	for cut := 0; cut <= maxEndingLen && len(word)-cut >= minStemLen; cut++ {
 		if g := known[word[:len(word)-cut]]; g != nil {
 			return g
 		}
 	}
-	for from := leastStem; len(word)-from >= leastHead; from++ {
+	for from := minStemLen; len(word)-from >= minCompoundPartLen; from++ {
 		if g := known[word[from:]]; g != nil {
 			return g
 		}
@@ -49,7 +49,7 @@ func meaning(word string) []int {
 	return nil
 }
 
-// means says whether two words mean the same on a business paper.
-func means(a, b string) bool {
-	return slices.ContainsFunc(meaning(a), func(group int) bool { return slices.Contains(meaning(b), group) })
+// areSynonyms reports whether a and b mean the same in a business document.
+func areSynonyms(a, b string) bool {
+	return slices.ContainsFunc(synonymGroups(a), func(group int) bool { return slices.Contains(synonymGroups(b), group) })
 }

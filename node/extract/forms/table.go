@@ -13,25 +13,26 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// column is a column of a table on the page: where its head stands, and which of the type's it is.
+// column is a printed table column: the position of its heading and the column of the document type that it maps
+// to.
 type column struct {
 	box   doc.Box
-	spec  int      // -1 for one that the type does not name
-	unit  string   // that its head names
-	lines []string // of its head
+	spec  int      // index in the type's columns, or -1
+	unit  string   // unit named in the heading
+	lines []string // lines of the heading
 }
 
 func newColumn(l line) column {
 	return column{box: l.box(), spec: -1, unit: value.UnitSaid(l.text()), lines: []string{l.text()}}
 }
 
-// ofFigures says whether the type names a column, and wants something else than words in it.
-func (c column) ofFigures(spec doc.FieldSpec) bool {
-	return c.spec >= 0 && !ofWords(spec.Columns[c.spec].Type)
+// isFigureColumn reports whether c is mapped to a column of spec that is not a text column.
+func (c column) isFigureColumn(spec doc.FieldSpec) bool {
+	return c.spec >= 0 && !isTextType(spec.Columns[c.spec].Type)
 }
 
-// filled says whether one of the columns in which a row has something is of some kind.
-func filled(parts [][]line, is func(c int) bool) bool {
+// anyFilledColumn reports whether is returns true for any non-empty column of parts.
+func anyFilledColumn(parts [][]line, is func(c int) bool) bool {
 	for c := range parts {
 		if len(parts[c]) > 0 && is(c) {
 			return true
@@ -41,67 +42,70 @@ func filled(parts [][]line, is func(c int) bool) bool {
 }
 
 const (
-	mostRows   = 2000
-	rowApart   = 4.5 // word heights between two rows, at most
-	headLines  = 2   // lines that a head goes on for
-	aside      = 4   // letter heights behind the last head where nothing of the table begins any more
-	closer     = 0.7 // of the gap above it is that between the lines of one row, where these go on above its figures
-	beside     = 0.1 // by how much lines of one row overlap, where cells are centred beside others of two lines
-	mostHeight = 400 // letters of a row that is no running text
-	sentence   = 7   // words from which on a line that reaches over the columns is running text
+	maxTableRows     = 2000
+	maxRowGap        = 4.5 // maximum word heights between two rows
+	maxHeaderLines   = 2   // maximum continuation lines of a header
+	maxTableOverhang = 4   // text heights beyond the last heading where the table ends
+	innerGapRatio    = 0.7 // maximum line gap within a row, relative to the gap above the row
+	minLineOverlap   = 0.1 // overlap, in word heights, of a cell centred beside a two-line cell
+	maxRowChars      = 400 // a row with more characters is running text
+	maxCellLineWords = 7   // a line across columns with more words is running text
 )
 
-// sumOnly says whether a row begins with nothing but the word for the sum of those above.
-func sumOnly(row *layout.Row) bool {
+// startsWithTotalWord reports whether the first cell of row is just a word for "total" or "subtotal".
+func startsWithTotalWord(row *layout.Row) bool {
 	return locale.Is("sums", row.TextOf(row.Cells[0])) || locale.Is("subtotals", row.TextOf(row.Cells[0]))
 }
 
-// sumOf is the cell that says what of: "Total materials". So may the name of a thing begin, whose row has all its cells.
-var sumOf = locale.NewPattern(`(?i)^\W*(?:{sums}|{subtotals})\b[^0-9]{0,30}$`)
+// qualifiedTotal matches a cell such as "Total materials". An item's name can start in the same way, but an item's
+// row has all its cells.
+var qualifiedTotal = locale.NewPattern(`(?i)^\W*(?:{sums}|{subtotals})\b[^0-9]{0,30}$`)
 
-// Table reads a table by the captions of its columns: all rows under each head that has them.
+// Table extracts the table field spec by its column headings, reading the rows below every best-matching header.
+// If there is no header, it looks for a table without one.
 func (r Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 	x := page.IndexLabels(page.LabelsOf(spec.Columns))
 	var all [][]doc.Field
-	best := min(2, len(spec.Columns)) // columns that a head names
-	for i := 0; i < len(r.Page.Layout.Rows) && len(all) < mostRows; i++ {
-		columns, under := r.headAt(x, i)
-		pair, both := r.pairAt(x, i)
-		n := max(named(columns), both)
+	best := min(2, len(spec.Columns)) // columns that a header must match
+	for i := 0; i < len(r.Page.Layout.Rows) && len(all) < maxTableRows; i++ {
+		columns, under := r.headerAt(x, i)
+		pair, both := r.twoRowHeaderAt(x, i)
+		n := max(countMapped(columns), both)
 		if n < best {
 			continue
 		}
-		if named(columns) > 1 {
-			nameRest(spec, columns)
+		if countMapped(columns) > 1 {
+			mapRemainingColumns(spec, columns)
 		}
 		var rows [][]doc.Field
 		var next int
 		if both == n {
-			rows, next = r.pairsUnder(spec, pair, i+1)
+			rows, next = r.readTwoRowEntries(spec, pair, i+1)
 		}
 		if len(rows) == 0 {
-			rows, next = r.rowsUnder(spec, columns, under)
+			rows, next = r.readTableRows(spec, columns, under)
 		}
-		if len(rows) > 0 && n > best { // a better one than those before
+		if len(rows) > 0 && n > best { // a better header than the earlier ones
 			best, all = n, nil
 		}
 		all, i = append(all, rows...), max(next-1, i)
 	}
 	if len(all) == 0 {
-		return check.Table(spec, r.bare(spec), "table", check.CellDerived)
+		return check.Table(spec, r.readHeaderlessTable(spec), "table", check.CellDerived)
 	}
 	return check.Table(spec, all, "table", check.CellSure)
 }
 
-// rowsUnder reads the rows under the head on row i, and gives the row with which the table is over.
-func (r Reader) rowsUnder(spec doc.FieldSpec, columns []column, i int) (out [][]doc.Field, next int) {
+// readTableRows reads the rows below the header that ends at row i. next is the index of the first row after the
+// table.
+func (r Reader) readTableRows(spec doc.FieldSpec, columns []column, i int) (out [][]doc.Field, next int) {
 	head := r.Page.Layout.Rows[i]
 	h := float64(r.Page.Layout.Heights[head.Page])
 	last := head.Box
-	var cells [][]line   // of the row that is being read, by column
-	most, over := 0, 0.0 // cells of a row; how far its first line is from what stands above
+	var cells [][]line   // the current table row, by column
+	most, over := 0, 0.0 // most cells in a row so far; gap above the current row
 	flush := func() {
-		if row := r.cellsOf(spec, columns, cells); len(row) > 0 {
+		if row := r.parseRowCells(spec, columns, cells); len(row) > 0 {
 			out, most = append(out, row), max(most, len(row))
 		}
 		cells = nil
@@ -109,28 +113,28 @@ func (r Reader) rowsUnder(spec doc.FieldSpec, columns []column, i int) (out [][]
 	for next = i + 1; next < len(r.Page.Layout.Rows); next++ {
 		row := r.Page.Layout.Rows[next]
 		gap := float64(row.Box[1] - last[3])
-		parts := split(row, columns)
-		if row.Page == head.Page && !filled(parts, func(c int) bool { return columns[c].spec >= 0 }) {
-			continue // of what stands beside the table
+		parts := splitIntoColumns(row, columns)
+		if row.Page == head.Page && !anyFilledColumn(parts, func(c int) bool { return columns[c].spec >= 0 }) {
+			continue // text beside the table
 		}
-		if !r.near(head, last, row, rowApart) {
+		if !r.isCloseBelow(head, last, row, maxRowGap) {
 			break
 		}
-		ends := r.ends(spec, columns, row, most)
-		if ends && !r.goesOn(spec, columns, next, max(most, filledCells(cells))) || !ends && len(columns) > 1 && gap >= lineGap*h && leads(row) {
+		ends := r.endsTable(spec, columns, row, most)
+		if ends && !r.tableContinues(spec, columns, next, max(most, countFilledCells(cells))) || !ends && len(columns) > 1 && gap >= lineGap*h && isLabelledLine(row) {
 			break
 		}
-		// Figures in one column of two lines are those of two rows. Where there are none, a line goes on with what stands above
-		// if it has fewer cells, or stands half beside it.
-		twice := cells != nil && filled(parts, func(c int) bool { return len(cells[c]) > 0 && columns[c].ofFigures(spec) })
-		shorter := filledCells(parts) < filledCells(cells) && !filled(parts, func(c int) bool { return len(cells[c]) == 0 })
+		// Two lines with figures in the same column are separate rows. Otherwise a line continues the row above if
+		// it has fewer cells or overlaps that row vertically.
+		twice := cells != nil && anyFilledColumn(parts, func(c int) bool { return len(cells[c]) > 0 && columns[c].isFigureColumn(spec) })
+		shorter := countFilledCells(parts) < countFilledCells(cells) && !anyFilledColumn(parts, func(c int) bool { return len(cells[c]) == 0 })
 		switch {
 		case ends:
-			flush() // of some rows alone: what follows belongs to none of them
-		case cells == nil && len(out) == 0 && gap < lineGap*h/3 && !value.HasDigit(row.Text) && next-i <= headLines && filledCells(parts) < len(columns):
-			widen(columns, parts) // the head goes on
-		case cells != nil && gap < lineGap*h && gap < closer*over && r.begins(spec, columns, cells, parts, next),
-			cells != nil && !twice && (gap < lineGap*h && shorter || gap < -beside*h):
+			flush() // a subtotal or section title ends the current row
+		case cells == nil && len(out) == 0 && gap < lineGap*h/3 && !value.HasDigit(row.Text) && next-i <= maxHeaderLines && countFilledCells(parts) < len(columns):
+			widenColumns(columns, parts) // the header continues
+		case cells != nil && gap < lineGap*h && gap < innerGapRatio*over && r.cellStartsAbove(spec, columns, cells, parts, next),
+			cells != nil && !twice && (gap < lineGap*h && shorter || gap < -minLineOverlap*h):
 			for c := range parts {
 				cells[c] = append(cells[c], parts[c]...)
 			}
@@ -141,44 +145,45 @@ func (r Reader) rowsUnder(spec doc.FieldSpec, columns []column, i int) (out [][]
 		last = row.Box
 	}
 	flush()
-	return withoutTitles(out), next
+	return dropTitleRows(out), next
 }
 
-// leads says whether a row is nothing but a caption with its value: "Next visit: 3 May".
-func leads(row *layout.Row) bool {
-	first := row.Tokens[:min(len(row.Tokens), mostCaption)]
+// isLabelledLine reports whether row is just a label and its value: "Next visit: 3 May".
+func isLabelledLine(row *layout.Row) bool {
+	first := row.Tokens[:min(len(row.Tokens), maxInlineLabelWords)]
 	i := slices.IndexFunc(first, func(t layout.Token) bool { return strings.HasSuffix(t.Text, ":") })
 	return len(row.Cells) == 1 && i >= 0 && i+1 < len(row.Tokens)
 }
 
-func ofWords(t doc.FieldType) bool { return t == doc.Text || t == doc.Name || t == doc.Address }
+func isTextType(t doc.FieldType) bool { return t == doc.Text || t == doc.Name || t == doc.Address }
 
-// goesOn says whether a table goes on under a sum or the title of a section on row i: one of the next rows has as many cells
-// as those above.
-func (r Reader) goesOn(spec doc.FieldSpec, columns []column, i, most int) bool {
+// tableContinues reports whether the table continues below the subtotal or section title in row i: one of the next
+// rows has at least two thirds of most cells.
+func (r Reader) tableContinues(spec doc.FieldSpec, columns []column, i, most int) bool {
 	if most < 2 {
 		return false
 	}
-	for _, next := range r.Page.Layout.Below(r.Page.Layout.Rows[i], headLines) {
+	for _, next := range r.Page.Layout.Below(r.Page.Layout.Rows[i], maxHeaderLines) {
 		if len(next.Cells) > 2 && !value.HasDigit(next.Text) {
-			return false // the head of another table
+			return false // the header of another table
 		}
-		if !r.ends(spec, columns, next, most) && len(r.cellsOf(spec, columns, split(next, columns))) >= max(2, most*2/3) {
+		if !r.endsTable(spec, columns, next, most) && len(r.parseRowCells(spec, columns, splitIntoColumns(next, columns))) >= max(2, most*2/3) {
 			return true
 		}
 	}
 	return false
 }
 
-// ends says whether a row is none of a table any more: a caption of the form, or the sum of a column.
-func (r Reader) ends(spec doc.FieldSpec, columns []column, row *layout.Row, most int) bool {
+// endsTable reports whether row is not a table row: it is a form label, a total or running text. most is the
+// largest number of cells in a row so far.
+func (r Reader) endsTable(spec doc.FieldSpec, columns []column, row *layout.Row, most int) bool {
 	first := row.Cells[0]
-	sum := sumOnly(row) && len(row.Cells) < len(columns) ||
-		len(row.Cells) < most && slices.ContainsFunc(row.Cells, func(c layout.Span) bool { return sumOf.MatchString(row.TextOf(c)) })
+	sum := startsWithTotalWord(row) && len(row.Cells) < len(columns) ||
+		len(row.Cells) < most && slices.ContainsFunc(row.Cells, func(c layout.Span) bool { return qualifiedTotal.MatchString(row.TextOf(c)) })
 	if sum || strings.HasSuffix(row.TextOf(first), ":") {
 		return true
 	}
-	if len(row.Cells) == 1 && len(columns) > 1 && (row.Box[0] < columns[0].box[0]-r.Page.Layout.Heights[row.Page] || len(row.Tokens) > sentence && row.Box[2] > columns[1].box[2]) {
+	if len(row.Cells) == 1 && len(columns) > 1 && (row.Box[0] < columns[0].box[0]-r.Page.Layout.Heights[row.Page] || len(row.Tokens) > maxCellLineWords && row.Box[2] > columns[1].box[2]) {
 		return true
 	}
 	return slices.ContainsFunc(r.Page.OnLabels(row), func(m page.LabelMatch) bool {
@@ -187,11 +192,12 @@ func (r Reader) ends(spec doc.FieldSpec, columns []column, row *layout.Row, most
 	})
 }
 
-func filledCells(parts [][]line) int {
+// countFilledCells returns the number of non-empty columns in parts.
+func countFilledCells(parts [][]line) int {
 	return count(parts, func(p []line) bool { return len(p) > 0 })
 }
 
-// count says how many of a list are of some kind.
+// count returns the number of elements of list that satisfy is.
 func count[T any](list []T, is func(T) bool) (n int) {
 	for _, x := range list {
 		if is(x) {
@@ -201,8 +207,8 @@ func count[T any](list []T, is func(T) bool) (n int) {
 	return n
 }
 
-// widen takes the words of a further line of a head into its columns.
-func widen(columns []column, parts [][]line) {
+// widenColumns extends the boxes and units of columns with a further header line.
+func widenColumns(columns []column, parts [][]line) {
 	for c := range parts {
 		for _, l := range parts[c] {
 			columns[c].box, columns[c].unit = columns[c].box.Union(l.box()), cmp.Or(columns[c].unit, value.UnitSaid(l.text()))
@@ -210,21 +216,21 @@ func widen(columns []column, parts [][]line) {
 	}
 }
 
-// split gives what of a row stands in which column. A cell that reaches over several is cut between
-// its words where the next column begins.
-func split(row *layout.Row, columns []column) [][]line {
+// splitIntoColumns distributes the text of row over columns. A cell that spans several columns is split between
+// words, where the next column begins.
+func splitIntoColumns(row *layout.Row, columns []column) [][]line {
 	out := make([][]line, len(columns))
 	var left []line
 	for _, cell := range row.Cells {
-		if b := row.BoxOf(cell); b[2] < columns[0].box[0]-b.H() || b[0] > columns[len(columns)-1].box[2]+aside*b.H() {
+		if b := row.BoxOf(cell); b[2] < columns[0].box[0]-b.H() || b[0] > columns[len(columns)-1].box[2]+maxTableOverhang*b.H() {
 			if b[2] < columns[0].box[0] {
 				left = append(left, line{row, cell})
 			}
-			continue // of what stands beside the table
+			continue // text beside the table
 		}
 		from := cell.From
 		for from < cell.To {
-			c := columnOf(row.BoxOf(layout.Span{From: from, To: cell.To}), columns)
+			c := nearestColumn(row.BoxOf(layout.Span{From: from, To: cell.To}), columns)
 			to := from + 1
 			for to < cell.To && !(c+1 < len(columns) && row.Tokens[to].Box[0] >= columns[c+1].box[0]-row.Tokens[to].Box.H()/2 && row.Tokens[to].Box[0]-row.Tokens[to-1].Box[2] > row.Tokens[to].Box.H()/2) {
 				to++
@@ -233,15 +239,14 @@ func split(row *layout.Row, columns []column) [][]line {
 			from = to
 		}
 	}
-	if len(left) == 1 && len(out[0]) == 0 && filledCells(out) > 0 {
-		out[0] = left // the caption stands in the middle over a wide column
+	if len(left) == 1 && len(out[0]) == 0 && countFilledCells(out) > 0 {
+		out[0] = left // the heading is centred over a wide column
 	}
 	return out
 }
 
-// columnOf gives the column that a piece of a row belongs to: the one whose head begins, ends or has its
-// middle nearest to where it does.
-func columnOf(b doc.Box, columns []column) int {
+// nearestColumn returns the index of the column whose heading is closest to b by left edge, right edge or centre.
+func nearestColumn(b doc.Box, columns []column) int {
 	best, least := 0, 1<<30
 	for i, c := range columns {
 		off := min(value.Abs(b[0]-c.box[0]), value.Abs(b[2]-c.box[2]), value.Abs((b[0]+b[2])/2-(c.box[0]+c.box[2])/2))
@@ -255,30 +260,30 @@ func columnOf(b doc.Box, columns []column) int {
 	return best
 }
 
-// cellsOf makes the cells of a row.
-func (r Reader) cellsOf(spec doc.FieldSpec, columns []column, parts [][]line) (out []doc.Field) {
+// parseRowCells converts the text in each mapped column to a cell field, in the column order of spec.
+func (r Reader) parseRowCells(spec doc.FieldSpec, columns []column, parts [][]line) (out []doc.Field) {
 	for c, col := range columns {
 		if col.spec >= 0 && c < len(parts) && len(parts[c]) > 0 {
-			out = append(out, r.cell(spec.Columns[col.spec], col.unit, parts[c]...)...)
+			out = append(out, r.parseCell(spec.Columns[col.spec], col.unit, parts[c]...)...)
 		}
 	}
-	return check.InOrder(spec, out)
+	return check.SortCells(spec, out)
 }
 
-// cell reads some lines as a cell of a column, and gives none where they are no value of it.
-func (r Reader) cell(col doc.FieldSpec, unit string, parts ...line) []doc.Field {
-	c, l := joined(col.Type, parts...), parts[0]
-	if hasTick(l.row, l.at) {
-		c.Raw = chosen(l)
+// parseCell parses parts as one value of column col. It returns nil if they are not a valid value.
+func (r Reader) parseCell(col doc.FieldSpec, unit string, parts ...line) []doc.Field {
+	c, l := candidateFromLines(col.Type, parts...), parts[0]
+	if hasCheckbox(l.row, l.at) {
+		c.Raw = tickedText(l)
 	}
 	v, ok := value.Canonical(col.Type, c.Raw, r.Page.Hints)
 	switch {
 	case col.Type == doc.Number:
 		var q value.Quantity
-		q, ok = r.quantityIn(c.Raw)
+		q, ok = r.parseQuantity(c.Raw)
 		v, c.Unit = q.Value, cmp.Or(q.Unit, unit)
-	case !ok && col.Type == doc.YesNo && isTick(l.row, l.at.From):
-		v, ok = yesOrNo(isOn(l.row, l.at.From)), true
+	case !ok && col.Type == doc.YesNo && isCheckbox(l.row, l.at.From):
+		v, ok = yesOrNo(isChecked(l.row, l.at.From)), true
 	case !ok && (col.Type == doc.Date || col.Type == doc.Money || col.Type == doc.Percent):
 		if found := value.Find(col.Type, c.Raw, r.Page.Hints); len(found) > 0 {
 			v, ok = found[0].Value, true

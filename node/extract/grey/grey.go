@@ -1,4 +1,4 @@
-// Package grey gives the brightness of pictures, for those who look for codes, bars and boxes on them.
+// Package grey converts images to greyscale for the detection of barcodes, bars and checkboxes.
 package grey
 
 import (
@@ -7,12 +7,13 @@ import (
 	"image/draw"
 )
 
-// At gives the brightness of one pixel, 0 to 255.
+// At returns the brightness of a pixel, from 0 to 255.
 func At(img image.Image, x, y int) int {
 	return int(color.GrayModel.Convert(img.At(x, y)).(color.Gray).Y)
 }
 
-// Of gives img in grey on white, with bounds that begin at 0, 0. Where it can, it shares the pixels of img.
+// Of returns img in greyscale on a white background, with its origin at (0, 0). The result shares pixels with img
+// where possible.
 func Of(img image.Image) *image.Gray {
 	b := img.Bounds()
 	if b.Empty() {
@@ -31,7 +32,7 @@ func Of(img image.Image) *image.Gray {
 			row := src.Pix[src.PixOffset(b.Min.X, b.Min.Y+y):]
 			for x := range rect.Dx() {
 				p := row[4*x : 4*x+4 : 4*x+4]
-				luma := 19595*uint32(p[0]) + 38470*uint32(p[1]) + 7471*uint32(p[2]) // as color.GrayModel has it
+				luma := 19595*uint32(p[0]) + 38470*uint32(p[1]) + 7471*uint32(p[2]) // the weights of color.GrayModel
 				gray.Pix[y*gray.Stride+x] = uint8((0x101*luma+1<<15)>>24) + 255 - p[3]
 			}
 		}

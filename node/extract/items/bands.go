@@ -11,9 +11,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// addUnnamed makes columns of what stands outside those of the head in half of the items: amounts at its right, and texts at its left
-// where it names none.
-func (r *Reader) addUnnamed(h *head, rows []*layout.Row) {
+// addUnheadedColumns adds columns for content that lies outside the header in at least half of the item rows:
+// amounts on the right, and text on the left if the header has no description column.
+func (r *Reader) addUnheadedColumns(h *tableHeader, rows []*layout.Row) {
 	rows = rows[:min(len(rows), maxBandRows)]
 	first, last, height := h.columns[0], h.columns[len(h.columns)-1], r.page.Layout.Heights[h.page]
 	var left, right doc.Box
@@ -30,18 +30,18 @@ func (r *Reader) addUnnamed(h *head, rows []*layout.Row) {
 			left, texts = left.Union(b), texts+1
 		}
 	}
-	if amounts > 0 && 2*amounts >= items && !h.headsLeft(rows, hasFigures, height/2) {
+	if amounts > 0 && 2*amounts >= items && !h.headingsLeftAligned(rows, hasFigures, height/2) {
 		h.columns = append(h.columns, column{x0: right[0], x1: right[2]})
 	}
-	if texts > 0 && 2*texts >= items && check.Column(h.spec, "description") >= 0 && !h.names("description") {
+	if texts > 0 && 2*texts >= items && check.Column(h.spec, "description") >= 0 && !h.hasHeading("description") {
 		h.columns = slices.Insert(h.columns, 0, column{x0: left[0], x1: left[2], named: map[string]float64{"description": 1}})
 	}
 }
 
-// headsLeft says whether heads are set to the left of wide columns and figures to their right, so
-// that a figure may stand nearer to the next head than to its own: in half of the rows that count
-// each cell lies between its head's left edge and that of the next one.
-func (h *head) headsLeft(rows []*layout.Row, counts func(*layout.Row) bool, slack int) bool {
+// headingsLeftAligned reports whether headings sit at the left of wide columns, so that a right-aligned figure may
+// be closer to the next heading than to its own. That is so if, in at least half of the rows selected by counts,
+// each cell lies between the left edges of its own heading and the next.
+func (h *tableHeader) headingsLeftAligned(rows []*layout.Row, counts func(*layout.Row) bool, slack int) bool {
 	full := count(rows, func(rw *layout.Row) bool {
 		between := counts(rw) && len(rw.Cells) == len(h.columns)
 		for k := 0; between && k < len(h.columns); k++ {
@@ -53,22 +53,22 @@ func (h *head) headsLeft(rows []*layout.Row, counts func(*layout.Row) bool, slac
 	return full > 0 && 2*full >= count(rows, counts)
 }
 
-// maxBandRows bounds the rows from which the edges of columns are learned.
+// maxBandRows limits the number of rows used to find column edges.
 const maxBandRows = 400
 
-// sureRow is how many times as much the row of an item counts as one that may be none: these only decide where the others leave a choice.
-const sureRow = 50
+// itemRowWeight is the weight of a definite item row relative to other rows, which therefore only break ties.
+const itemRowWeight = 50
 
-// body cuts the rows into the columns' cells. Those for which sure holds say where
-// the columns are.
-func (r *Reader) body(h *head, rows []*layout.Row, sure func(*layout.Row) bool) []tableLine {
+// splitBodyRows sets the column edges of h and splits rows into cells. The rows for which sure returns true
+// determine the edges.
+func (r *Reader) splitBodyRows(h *tableHeader, rows []*layout.Row, sure func(*layout.Row) bool) []tableLine {
 	shown := rows[:min(len(rows), maxBandRows)]
-	left := h.headsLeft(shown, sure, r.page.Layout.Heights[h.page]/2)
+	left := h.headingsLeftAligned(shown, sure, r.page.Layout.Heights[h.page]/2)
 	h.columns[0].lo, h.columns[len(h.columns)-1].hi = math.MinInt, math.MaxInt
 	for k := 1; k < len(h.columns); k++ {
 		x := h.columns[k].x0
 		if !left {
-			x = h.edge(k, shown, sure)
+			x = h.findColumnEdge(k, shown, sure)
 		}
 		h.columns[k-1].hi, h.columns[k].lo = x, x
 	}
@@ -76,23 +76,23 @@ func (r *Reader) body(h *head, rows []*layout.Row, sure func(*layout.Row) bool) 
 	for i, rw := range rows {
 		out[i] = tableLine{row: rw, cells: make([][]layout.Piece, len(h.columns))}
 		for _, c := range rw.Cells {
-			r.cutCell(h, c, out[i])
+			r.distributeCell(h, c, out[i])
 		}
 	}
 	return out
 }
 
-// edge finds where column k begins: where between the middles of its head and that before it the fewest words of the body stand,
-// and where what stands under one of these heads alone is on that head's side.
-func (h *head) edge(k int, rows []*layout.Row, sure func(*layout.Row) bool) int {
+// findColumnEdge returns the left edge of column k: the x position between the centres of headings k-1 and k that
+// cuts the fewest words and keeps text that is below only one heading on that heading's side.
+func (h *tableHeader) findColumnEdge(k int, rows []*layout.Row, sure func(*layout.Row) bool) int {
 	a, b := h.columns[k-1], h.columns[k]
 	from := (a.x0 + a.x1) / 2
 	to := max((b.x0+b.x1)/2, from+1)
-	cost := make([]int, to-from) // of an edge at each x
+	cost := make([]int, to-from) // cost of an edge at each x
 	for _, rw := range rows {
 		weight := 1
 		if sure(rw) {
-			weight = sureRow
+			weight = itemRowWeight
 		}
 		against := func(x0, x1 int) {
 			for x := max(x0, from); x < min(x1, to); x++ {
@@ -100,9 +100,9 @@ func (h *head) edge(k int, rows []*layout.Row, sure func(*layout.Row) bool) int 
 			}
 		}
 		side := func(box doc.Box) {
-			if h.alone(box, k) {
+			if h.isOnlyUnderColumn(box, k) {
 				against(box[0]+1, to)
-			} else if h.alone(box, k-1) {
+			} else if h.isOnlyUnderColumn(box, k-1) {
 				against(from, box[2])
 			}
 		}
@@ -115,17 +115,18 @@ func (h *head) edge(k int, rows []*layout.Row, sure func(*layout.Row) bool) int 
 			side(rw.BoxOf(c))
 		}
 	}
-	return from + cheapest(cost, a.x1-from, b.x0-from)
+	return from + cheapestCut(cost, a.x1-from, b.x0-from)
 }
 
-// alone says whether a box stands under the head of column k, and under no other.
-func (h *head) alone(b doc.Box, k int) bool {
+// isOnlyUnderColumn reports whether b overlaps the heading of column k horizontally, and no other heading.
+func (h *tableHeader) isOnlyUnderColumn(b doc.Box, k int) bool {
 	under := func(c column) bool { return b[0] < c.x1 && b[2] > c.x0 }
 	return under(h.columns[k]) && count(h.columns, under) == 1
 }
 
-// cheapest gives the middle of the widest stretch of least cost; one that reaches into the gap from a to b counts more.
-func cheapest(cost []int, a, b int) (at int) {
+// cheapestCut returns the middle of the widest run of minimal cost. A run that reaches into the gap from a to b
+// counts three times.
+func cheapestCut(cost []int, a, b int) (at int) {
 	least, most := slices.Min(cost), 0
 	for i := 0; i < len(cost); i++ {
 		from := i
@@ -143,9 +144,9 @@ func cheapest(cost []int, a, b int) (at int) {
 	return at
 }
 
-// cutCell gives the words of a cell to the columns they stand in. Words that run
-// from a column of text into the next one stay together, up to the next figure.
-func (r *Reader) cutCell(h *head, c layout.Span, line tableLine) {
+// distributeCell adds the words of cell c to the columns of line that they lie in. Text that overflows into the
+// next column stays together up to the next figure.
+func (r *Reader) distributeCell(h *tableHeader, c layout.Span, line tableLine) {
 	rw := line.row
 	figure := func(k int) bool { return isFigure(rw.Tokens[k].Text) }
 	unit := func(k, column int) bool {
@@ -154,8 +155,8 @@ func (r *Reader) cutCell(h *head, c layout.Span, line tableLine) {
 	band := func(k int) int {
 		return slices.IndexFunc(h.columns, func(col column) bool { return (rw.Tokens[k].Box[0]+rw.Tokens[k].Box[2])/2 < col.hi })
 	}
-	running := c.To-c.From > 2 && !figure(c.To-1) && !figure(c.To-2) // no row of figures that were read as one piece
-	// A row that is one line of text may have a number in it, and run on under the next columns.
+	running := c.To-c.From > 2 && !figure(c.To-1) && !figure(c.To-2) // not several figures merged into one cell
+	// A single line of text may contain a number and extend below the following columns.
 	onlyText := len(rw.Cells) == 1 && value.HasLetters(rw.Tokens[0].Text, 3) && !hasFigures(rw) && r.page.AmountsOn(rw) == 0
 	from, in, text := c.From, band(c.From), false
 	for k := c.From + 1; k < c.To && !onlyText; k++ {
@@ -168,7 +169,7 @@ func (r *Reader) cutCell(h *head, c layout.Span, line tableLine) {
 			}
 		}
 		if named := h.columns[in].named; k == c.From+1 && in+1 < len(h.columns) && named["pos"] > 0 && len(named) == 1 && isPosition(rw.Tokens[c.From].Text) && value.HasLetters(t.Text, 2) {
-			n = max(n, in+1) // a text set close behind its position, under a head in the middle
+			n = max(n, in+1) // text right after the position number, under a centred heading
 		}
 		if n > in {
 			line.cells[in] = append(line.cells[in], piece(rw, from, k))

@@ -10,17 +10,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// bare reads a table that has no head printed: rows of a text and three figures, of which two multiply to the third, one under
-// the other. Two such rows make a table, with the columns in which their figures stand.
-func (r *Reader) bare(spec doc.FieldSpec, changes map[int]bool) [][]doc.Field {
+// readHeaderlessTable reads line items without a header: at least two aligned rows, each with a text and three
+// figures, two of which multiply to the third. The positions of the figures define the columns.
+func (r *Reader) readHeaderlessTable(spec doc.FieldSpec, changes map[int]bool) [][]doc.Field {
 	if !hasFigureColumns(spec) || check.Column(spec, "description") < 0 {
 		return nil
 	}
-	var h *head
+	var h *tableHeader
 	found, lastRow := 0, -1
 	for _, rw := range r.page.Layout.Rows {
 		boxes, ok := r.productRow(rw)
-		if r.tableEnds(rw) || ok && found > 0 && (rw.Page != h.page || rw.Index-lastRow > 6 || !h.under(boxes, r.page.Layout.Heights[rw.Page])) {
+		if r.tableEnds(rw) || ok && found > 0 && (rw.Page != h.page || rw.Index-lastRow > 6 || !h.alignsWithColumns(boxes, r.page.Layout.Heights[rw.Page])) {
 			if found > 1 {
 				break
 			}
@@ -30,7 +30,7 @@ func (r *Reader) bare(spec doc.FieldSpec, changes map[int]bool) [][]doc.Field {
 			continue
 		}
 		if found == 0 {
-			h = &head{spec: spec, page: rw.Page, last: rw.Index - 1}
+			h = &tableHeader{spec: spec, page: rw.Page, last: rw.Index - 1}
 			for i, name := range append(slices.Clip(figureColumns), "description") {
 				h.columns = append(h.columns, column{x0: boxes[i][0], named: map[string]float64{name: 1}})
 			}
@@ -43,13 +43,14 @@ func (r *Reader) bare(spec doc.FieldSpec, changes map[int]bool) [][]doc.Field {
 	if found < 2 {
 		return nil
 	}
-	h.sort()
-	rows, _ := r.rowsUnder(h, changes)
+	h.sortColumns()
+	rows, _ := r.readTableRows(h, changes)
 	return slices.DeleteFunc(rows, func(row []doc.Field) bool { return !check.HasField(row, "quantity") })
 }
 
-// under says whether figures begin or end, and a text begins, where those of the columns do.
-func (h *head) under(boxes [4]doc.Box, height int) bool {
+// alignsWithColumns reports whether the boxes from productRow align with the columns of h: figures at either edge,
+// and the text at its left edge.
+func (h *tableHeader) alignsWithColumns(boxes [4]doc.Box, height int) bool {
 	for i, b := range boxes {
 		if value.Abs(b[0]-h.columns[i].x0) > 2*height && (i == 3 || value.Abs(b[2]-h.columns[i].x1) > 2*height) {
 			return false
@@ -58,21 +59,21 @@ func (h *head) under(boxes [4]doc.Box, height int) bool {
 	return true
 }
 
-// productRow finds on a row the places of a quantity, a price, their product and
-// the longest text.
+// productRow returns the boxes of a quantity, a unit price, their product and the longest text in rw. ok is false
+// if the row has no such product.
 func (r *Reader) productRow(rw *layout.Row) (boxes [4]doc.Box, ok bool) {
-	if len(rw.Tokens) > mostHeadWords || figuresOn(rw) < 3 || r.page.AmountsOn(rw) < 2 {
+	if len(rw.Tokens) > maxHeaderWords || countFigures(rw) < 3 || r.page.AmountsOn(rw) < 2 {
 		return boxes, false
 	}
-	var ns []number
+	var ns []cellNumber
 	letters := 0
 	for _, c := range rw.Cells {
 		if _, n := value.Counts(rw.TextOf(c)); n > letters {
 			letters, boxes[3] = n, rw.BoxOf(c)
 		}
-		ns = append(ns, r.numbers([]layout.Piece{piece(rw, c.From, c.To)})...)
+		ns = append(ns, r.cellNumbers([]layout.Piece{piece(rw, c.From, c.To)})...)
 	}
-	values := floats(ns[:min(len(ns), maxFigureColumns)])
+	values := toFloats(ns[:min(len(ns), maxFigureColumns)])
 	for t := len(values) - 1; t > 1 && letters > 3; t-- {
 		for p := t - 1; p > 0; p-- {
 			for q := p - 1; q >= 0; q-- {

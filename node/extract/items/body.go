@@ -13,92 +13,92 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// tableLine is a row of a table's body: what stands in each column.
+// tableLine is a row of a table body, split into columns.
 type tableLine struct {
 	row   *layout.Row
 	cells [][]layout.Piece // by column
 }
 
-// in gives what stands in column c; nothing for -1.
-func (l tableLine) in(c int) []layout.Piece {
+// piecesIn returns the content of column c, or nil if c is -1.
+func (l tableLine) piecesIn(c int) []layout.Piece {
 	if c < 0 {
 		return nil
 	}
 	return l.cells[c]
 }
 
-func (l tableLine) has(c int, is func(layout.Piece) bool) bool {
-	return slices.ContainsFunc(l.in(c), is)
+// anyPiece reports whether any piece in column c satisfies is.
+func (l tableLine) anyPiece(c int, is func(layout.Piece) bool) bool {
+	return slices.ContainsFunc(l.piecesIn(c), is)
 }
 
 var (
 	sectionHead = pattern.New(`^[-–—=*\s]{2,}.*[-–—=*\s]{2,}$`) // "--- Drinks ---"
-	// noteHead names the paper with which the items under it were delivered.
-	noteHead = locale.NewPattern(`(?i)^\W*(?:{ours}\.?\s)?{delivery notes}[^\t]*\d`)
-	// taxStart begins a line of taxes.
+	// deliveryNoteHeading matches a line that names the delivery note for the items below it.
+	deliveryNoteHeading = locale.NewPattern(`(?i)^\W*(?:{ours}\.?\s)?{delivery notes}[^\t]*\d`)
+	// taxStart matches the start of a tax line.
 	taxStart = locale.NewPattern(`(?i)^\W*{before taxes-}?\W*(?:` + taxes.RateForm + `)?\W*(?:{kinds of taxes} ?)?{taxes}{behind taxes}?\.?(?:[\s:(\d]|$)`)
-	// taxWork begins a line of work on taxes, which is an item like others.
-	taxWork    = locale.NewPattern(`(?i)^\W*(?:{kinds of taxes} ?)?{taxes-}[- ]?{-tax work}`)
+	// taxService matches a line for tax services, which is an ordinary line item.
+	taxService = locale.NewPattern(`(?i)^\W*(?:{kinds of taxes} ?)?{taxes-}[- ]?{-tax work}`)
 	figureForm = pattern.New(`^[\p{Sc}(+=±–−-]*\d[\d.,'’]*[)%\p{Sc}–−-]*$`)
 )
 
-// piece gives the words of a row from one to another.
+// piece returns the tokens [from, to) of rw.
 func piece(rw *layout.Row, from, to int) layout.Piece {
 	at := layout.Span{From: from, To: to}
 	return layout.Piece{Row: rw, At: at, Text: rw.TextOf(at)}
 }
 
-// isFigure says whether a word is a number, with what may hang on it.
+// isFigure reports whether s is a number, optionally with a sign, brackets, a currency symbol or a percent sign.
 func isFigure(s string) bool { return figureForm.MatchString(s) }
 
-// figuresOn counts the figures of a row that stand for themselves.
-func figuresOn(rw *layout.Row) int {
+// countFigures returns the number of tokens in rw that are figures.
+func countFigures(rw *layout.Row) int {
 	return count(rw.Tokens, func(t layout.Token) bool { return isFigure(t.Text) })
 }
 
-// hasFigures says whether a row has enough of them to be that of an item.
-func hasFigures(rw *layout.Row) bool { return figuresOn(rw) >= 2 }
+// hasFigures reports whether rw has at least two figures, enough for a line item.
+func hasFigures(rw *layout.Row) bool { return countFigures(rw) >= 2 }
 
-// bodyRows gives the rows under a head down to the totals, over page breaks, and
-// the index at which to look for the next table.
-func (r *Reader) bodyRows(h *head) (rows []*layout.Row, next int) {
-	all, paid := r.page.Layout.Rows, slices.IndexFunc(h.columns, column.ofPayments)
+// bodyRows returns the rows from the header h down to the totals, across page breaks, and the row index at which
+// to look for the next table.
+func (r *Reader) bodyRows(h *tableHeader) (rows []*layout.Row, next int) {
+	all, paid := r.page.Layout.Rows, slices.IndexFunc(h.columns, column.isPaymentsColumn)
 	for next = h.last + 1; next < len(all); next++ {
-		rw, prev := all[next], all[max(next-1, 0)] // items may begin a page that has no head
-		if rw.Page != prev.Page && !r.goesOn(h, rw) || rw.Page == prev.Page && rw.Box[1]-prev.Box[3] > 10*r.page.Layout.Heights[rw.Page] {
+		rw, prev := all[next], all[max(next-1, 0)] // items may start a page that has no header
+		if rw.Page != prev.Page && !r.continuesOnPage(h, rw) || rw.Page == prev.Page && rw.Box[1]-prev.Box[3] > 10*r.page.Layout.Heights[rw.Page] {
 			break
 		}
-		if paid >= 0 && r.allUnder(h.columns[paid], rw) {
+		if paid >= 0 && r.allAmountsInColumn(h.columns[paid], rw) {
 			continue
 		}
 		ends := r.tableEnds(rw)
-		if ends && !r.subtotal(rw) || len(rows) > 0 && h.another(rw) {
+		if ends && !r.isSubtotal(rw) || len(rows) > 0 && h.isOtherHeader(rw) {
 			break
 		}
-		heading := sectionHead.MatchString(rw.Text) || r.page.AmountsOn(rw) == 0 && (noteHead.MatchString(rw.Text) || r.headsNumbers(rw))
-		if !ends && !heading && !(locale.Has("carried over", rw.Text) && figuresOn(rw) < 3) && len(rw.Tokens) <= 3*mostHeadWords {
+		heading := sectionHead.MatchString(rw.Text) || r.page.AmountsOn(rw) == 0 && (deliveryNoteHeading.MatchString(rw.Text) || r.isParentPosition(rw))
+		if !ends && !heading && !(locale.Has("carried over", rw.Text) && countFigures(rw) < 3) && len(rw.Tokens) <= 3*maxHeaderWords {
 			rows = append(rows, rw)
 		}
 	}
 	return rows, next
 }
 
-// allUnder says whether a row has amounts, and all of them stand under the head of one column.
-func (r *Reader) allUnder(col column, rw *layout.Row) bool {
+// allAmountsInColumn reports whether rw has amounts and all of them are below the heading of col.
+func (r *Reader) allAmountsInColumn(col column, rw *layout.Row) bool {
 	under := count(r.page.OnRow(rw.Index, doc.Money), func(c page.Candidate) bool { return c.Decimals > 0 && c.Box[2] > col.x0 && c.Box[0] < col.x1 })
 	return under > 0 && under == r.page.AmountsOn(rw)
 }
 
-// goesOn says whether the page that top begins continues the table of h: within
-// its first rows comes one with figures under the head's columns. Where the head is printed anew,
-// Table finds it as that of another table.
-func (r *Reader) goesOn(h *head, top *layout.Row) bool {
+// continuesOnPage reports whether the table of h continues on the page that starts with top: one of the first rows
+// has figures in the columns of h. If the header is repeated, Table treats it as another table.
+func (r *Reader) continuesOnPage(h *tableHeader, top *layout.Row) bool {
 	if top.Page > h.page+maxTablePages {
 		return false
 	}
 	last := h.columns[len(h.columns)-1]
-	for _, rw := range append([]*layout.Row{top}, r.page.Layout.Below(top, letterhead)...) {
-		if r.tableEnds(rw) || h.another(rw) {
+	for _, rw := range append([]*layout.Row{top}, r.page.Layout.Below(top, maxLetterheadRows)...) {
+		if r.tableEnds(rw) || h.isOtherHeader(rw) {
 			return false
 		}
 		if r.page.AmountsOn(rw) > 0 && hasFigures(rw) && rw.Box[2] > last.x0 && rw.Box[0] < h.columns[max(0, len(h.columns)-2)].x0 {
@@ -109,45 +109,46 @@ func (r *Reader) goesOn(h *head, top *layout.Row) bool {
 }
 
 const (
-	maxTablePages = 50 // how far one table goes without its head being found anew
-	letterhead    = 14 // rows that may stand on a further page before the table goes on
+	maxTablePages     = 50 // pages that a table may span without repeating its header
+	maxLetterheadRows = 14 // rows on a later page before the table continues
 )
 
-// tableEnds says whether the totals or the table of taxes begin at a row. Each amount under a row may ask, so the answer is kept.
+// tableEnds is a cached startsTotals. The cache matters because every amount below a row may trigger the check.
 func (r *Reader) tableEnds(rw *layout.Row) bool {
 	ends, known := r.ends[rw]
 	if !known {
-		ends = r.beginsSums(rw)
+		ends = r.startsTotals(rw)
 		r.ends[rw] = ends
 	}
 	return ends
 }
 
-func (r *Reader) beginsSums(rw *layout.Row) bool {
+// startsTotals reports whether the totals or the tax table begin at rw.
+func (r *Reader) startsTotals(rw *layout.Row) bool {
 	amounts := r.page.AmountsOn(rw)
-	if amounts == 0 || taxWork.MatchString(rw.Text) {
-		return amounts == 0 && r.headsTotals(rw)
+	if amounts == 0 || taxService.MatchString(rw.Text) {
+		return amounts == 0 && r.isTotalsHeader(rw)
 	}
 	if taxStart.MatchString(rw.Text) && (amounts > 1 || len(r.page.OnRow(rw.Index, doc.Percent)) > 0 || len(r.taxes.BareRates(rw)) > 0) {
 		return true
 	}
-	few := figuresOn(rw) <= 3
+	few := countFigures(rw) <= 3
 	for _, m := range r.page.OnLabels(rw) {
 		if r.page.Fields[m.Field].Type != doc.Money || m.Sim < 1 || strings.HasPrefix(rw.Tokens[m.At.From].Text, "(") {
-			continue // in brackets it tells which price a price is
+			continue // a bracketed label only qualifies a price
 		}
 		if _, priced := r.productRow(rw); priced && !m.Edge {
-			continue // "Total cell count", at so much each
+			continue // an item such as "Total cell count" with a unit price
 		}
-		if few && m.At.From <= 1 || m.At == rw.Cells[0] { // a row of totals has the label alone in its first cell
+		if few && m.At.From <= 1 || m.At == rw.Cells[0] { // a totals row has only the label in its first cell
 			return true
 		}
 	}
 	return false
 }
 
-// headsTotals says whether nothing but names of sums and taxes stand on a row, over their amounts.
-func (r *Reader) headsTotals(rw *layout.Row) bool {
+// isTotalsHeader reports whether rw contains only labels of totals and taxes, with their amounts in the next row.
+func (r *Reader) isTotalsHeader(rw *layout.Row) bool {
 	if len(rw.Cells) < 2 || rw.Index+1 >= len(r.page.Layout.Rows) || r.page.AmountsOn(r.page.Layout.Rows[rw.Index+1]) < 2 {
 		return false
 	}
@@ -159,9 +160,9 @@ func (r *Reader) headsTotals(rw *layout.Row) bool {
 	})
 }
 
-// another says whether a row looks like the head of another table: several
-// short texts over the width of this one, and no digit.
-func (h *head) another(rw *layout.Row) bool {
+// isOtherHeader reports whether rw looks like the header of another table: several short texts without digits
+// across the width of h.
+func (h *tableHeader) isOtherHeader(rw *layout.Row) bool {
 	if value.HasDigit(rw.Text) || len(rw.Cells) < 3 || len(rw.Tokens) > min(len(rw.Cells), 5)*len(rw.Cells)*9/10 || strings.HasSuffix(rw.Tokens[0].Text, ":") {
 		return false
 	}
@@ -169,13 +170,13 @@ func (h *head) another(rw *layout.Row) bool {
 	return rw.Box.W() > (right-left)*2/3
 }
 
-// mostSectionWords is how many words head a part of a table: "Labour", "Spare parts".
-const mostSectionWords = 4
+// maxSectionWords is the maximum number of words in a section title: "Labour", "Spare parts".
+const maxSectionWords = 4
 
-// withoutSections leaves out lines that only head a part of the table, as "Labour" and "Material" do.
-// They can be told where most items have one line: then a short text right over an item, and farther
-// from the one above it, speaks of those below. Anchored are the lines with an item's amount.
-func (r *Reader) withoutSections(rows []*layout.Row, anchored map[*layout.Row]bool) []*layout.Row {
+// dropSectionTitles removes section titles such as "Labour" and "Material" from rows. Titles are detectable only
+// if most items have one line: a title is then a short text that is closer to the item below than to the row
+// above. anchored marks the rows with an item's amount.
+func (r *Reader) dropSectionTitles(rows []*layout.Row, anchored map[*layout.Row]bool) []*layout.Row {
 	follow := 0
 	for i := 1; i < len(rows); i++ {
 		if anchored[rows[i]] && anchored[rows[i-1]] {
@@ -187,7 +188,7 @@ func (r *Reader) withoutSections(rows []*layout.Row, anchored map[*layout.Row]bo
 	}
 	var out []*layout.Row
 	for i, rw := range rows {
-		if i+1 == len(rows) || anchored[rw] || !anchored[rows[i+1]] || !r.headsSection(rw, rows[i+1]) ||
+		if i+1 == len(rows) || anchored[rw] || !anchored[rows[i+1]] || !r.looksLikeSectionTitle(rw, rows[i+1]) ||
 			i > 0 && rows[i-1].Page == rw.Page && rw.Box[1]-rows[i-1].Box[3] <= rows[i+1].Box[1]-rw.Box[3] {
 			out = append(out, rw)
 		}
@@ -195,18 +196,18 @@ func (r *Reader) withoutSections(rows []*layout.Row, anchored map[*layout.Row]bo
 	return out
 }
 
-// headsSection says whether a line is a short text without a figure that begins where that of the next
-// line does.
-func (r *Reader) headsSection(rw, next *layout.Row) bool {
-	return len(rw.Cells) == 1 && len(rw.Tokens) <= mostSectionWords && !value.HasDigit(rw.Text) && value.HasLetters(rw.Text, 3) && rw.Page == next.Page &&
+// looksLikeSectionTitle reports whether rw is a short text without digits that is left-aligned with a text in
+// next.
+func (r *Reader) looksLikeSectionTitle(rw, next *layout.Row) bool {
+	return len(rw.Cells) == 1 && len(rw.Tokens) <= maxSectionWords && !value.HasDigit(rw.Text) && value.HasLetters(rw.Text, 3) && rw.Page == next.Page &&
 		slices.ContainsFunc(next.Cells, func(c layout.Span) bool {
 			return value.HasLetters(next.TextOf(c), 3) && value.Abs(next.BoxOf(c)[0]-rw.Box[0]) < r.page.Layout.Heights[rw.Page]/2
 		})
 }
 
-// headsNumbers says whether a row has a position of which that under it is a part:
-// "2 Roof" over "2.1".
-func (r *Reader) headsNumbers(rw *layout.Row) bool {
+// isParentPosition reports whether the next row's position number is a sub-position of that of rw: "2 Roof" above
+// "2.1".
+func (r *Reader) isParentPosition(rw *layout.Row) bool {
 	if rw.Index+1 == len(r.page.Layout.Rows) {
 		return false
 	}
@@ -214,11 +215,11 @@ func (r *Reader) headsNumbers(rw *layout.Row) bool {
 	return isPosition(first) && isPosition(next) && strings.HasPrefix(next, strings.TrimRight(first, ".")+".")
 }
 
-// subtotal says whether the table goes on under a sum: soon comes a row with a
-// text and three figures, the last of them in the column of the sum.
-func (r *Reader) subtotal(sum *layout.Row) bool {
+// isSubtotal reports whether the table continues below the row sum: one of the next rows has a text and three
+// figures, the last aligned with the sum.
+func (r *Reader) isSubtotal(sum *layout.Row) bool {
 	if r.page.AmountsOn(sum) == 0 {
-		return false // names of sums alone
+		return false // only labels of totals
 	}
 	height := r.page.Layout.Heights[sum.Page]
 	bottom := sum.Box[3]
@@ -227,7 +228,7 @@ func (r *Reader) subtotal(sum *layout.Row) bool {
 			return false
 		}
 		bottom = rw.Box[3]
-		if value.HasLetters(rw.Text, 4) && figuresOn(rw) >= 3 && r.page.AmountsOn(rw) >= 2 && value.Abs(rw.Box[2]-sum.Box[2]) < height {
+		if value.HasLetters(rw.Text, 4) && countFigures(rw) >= 3 && r.page.AmountsOn(rw) >= 2 && value.Abs(rw.Box[2]-sum.Box[2]) < height {
 			return true
 		}
 	}

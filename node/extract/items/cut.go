@@ -7,23 +7,20 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// How the lines under the head of a table are divided between its items.
-
-// cut finds the lines that carry an item's amount and divides the lines between
-// them.
-func (r *Reader) cut(lines []tableLine, g columnRoles) []item {
-	anchors := r.anchors(lines, g)
+// splitIntoItems finds the lines that carry an item's amount and assigns the remaining lines to those items.
+func (r *Reader) splitIntoItems(lines []tableLine, g columnRoles) []item {
+	anchors := r.findAnchorLines(lines, g)
 	if len(anchors) == 0 {
 		return nil
 	}
 	starts := []int{0}
 	last := anchors[len(anchors)-1]
-	if len(anchors) > 2 && last-anchors[0] < len(anchors) && !slices.ContainsFunc(anchors, func(a int) bool { return len(lines[a].in(g.text)) == 0 }) {
-		starts[0] = anchors[0] // each has one line, so that what stands above speaks of all
+	if len(anchors) > 2 && last-anchors[0] < len(anchors) && !slices.ContainsFunc(anchors, func(a int) bool { return len(lines[a].piecesIn(g.text)) == 0 }) {
+		starts[0] = anchors[0] // every item has one line, so the text above applies to all
 	}
-	above := r.textAbove(lines[starts[0]:anchors[0]], lines[anchors[0]], g)
+	above := r.descriptionStartsAbove(lines[starts[0]:anchors[0]], lines[anchors[0]], g)
 	for k := 1; k < len(anchors); k++ {
-		starts = append(starts, r.divide(lines, starts[k-1], anchors[k-1], anchors[k], g, above))
+		starts = append(starts, r.findItemStart(lines, starts[k-1], anchors[k-1], anchors[k], g, above))
 	}
 	for last+1 < len(lines) && lines[last+1].row.Page == lines[last].row.Page && r.lineGap(lines, last+1) < 4*r.page.Layout.Heights[lines[last].row.Page] {
 		last++
@@ -36,11 +33,12 @@ func (r *Reader) cut(lines []tableLine, g columnRoles) []item {
 	return out
 }
 
-// anchors gives the lines with an item's amount, and those that have the other
-// figures of an item whose amount was not read. Where all lines with an amount have a position and a text, each such line is one.
-func (r *Reader) anchors(lines []tableLine, g columnRoles) []int {
+// findAnchorLines returns the index of each item's main line: lines with an amount, and lines with the other
+// figures of an item whose amount was not read. If all lines with an amount have a position number and a text, any
+// line with both also qualifies.
+func (r *Reader) findAnchorLines(lines []tableLine, g columnRoles) []int {
 	var out, lost []int
-	begins := func(i int) bool { return positioned(g.pos, lines[i]) && len(lines[i].in(g.text)) > 0 }
+	begins := func(i int) bool { return hasPositionNumber(g.pos, lines[i]) && len(lines[i].piecesIn(g.text)) > 0 }
 	for i, l := range lines {
 		if r.hasAmount(l, g.total) {
 			out = append(out, i)
@@ -49,31 +47,31 @@ func (r *Reader) anchors(lines []tableLine, g columnRoles) []int {
 	numbered := len(out) > 0 && count(out, begins) == len(out)
 	for i, l := range lines {
 		k, found := slices.BinarySearch(out, i)
-		if !found && (numbered && begins(i) || r.filled(g.quantity, l) && r.filled(g.price, l) &&
-			(k == 0 || r.filled(g.quantity, lines[max(out[k-1], i-maxItemLines):i]...)) && (k == len(out) || r.filled(g.quantity, lines[out[k]]))) {
+		if !found && (numbered && begins(i) || r.hasFigureIn(g.quantity, l) && r.hasFigureIn(g.price, l) &&
+			(k == 0 || r.hasFigureIn(g.quantity, lines[max(out[k-1], i-maxItemLines):i]...)) && (k == len(out) || r.hasFigureIn(g.quantity, lines[out[k]]))) {
 			lost = append(lost, i)
 		}
 	}
 	return slices.Sorted(slices.Values(append(out, lost...)))
 }
 
-// hasAmount says whether a line has an amount in column c: with decimals, where any amounts of the document have them.
+// hasAmount reports whether l has an amount in column c. The amount must have decimals if any amount in the
+// document does.
 func (r *Reader) hasAmount(l tableLine, c int) bool {
-	return l.has(c, func(p layout.Piece) bool {
+	return l.anyPiece(c, func(p layout.Piece) bool {
 		a, ok := value.ParseMoney(p.Text, r.page.Hints)
 		return ok && (a.Decimals > 0 || r.page.Largest == 0)
 	})
 }
 
-// filled says whether one of some lines has a figure in column c.
-func (r *Reader) filled(c int, lines ...tableLine) bool {
+// hasFigureIn reports whether any of lines has a figure in column c.
+func (r *Reader) hasFigureIn(c int, lines ...tableLine) bool {
 	return slices.ContainsFunc(lines, func(l tableLine) bool {
-		return l.has(c, func(p layout.Piece) bool { return r.figure(p.Text) != nil })
+		return l.anyPiece(c, func(p layout.Piece) bool { return r.parseFigure(p.Text) != nil })
 	})
 }
 
-// lineGap gives how far line i stands below those before it, in pixels; the
-// edge of a page counts as one line.
+// lineGap returns the vertical gap above line i, in pixels. A page break counts as one line height.
 func (r *Reader) lineGap(lines []tableLine, i int) int {
 	if i == 0 || lines[i].row.Page != lines[i-1].row.Page {
 		return r.page.Layout.Heights[lines[i].row.Page]
@@ -81,14 +79,14 @@ func (r *Reader) lineGap(lines []tableLine, i int) int {
 	return lines[i].row.Box[1] - lines[i-1].row.Box[3]
 }
 
-// textAbove says whether the description of an item begins above its figures.
-func (r *Reader) textAbove(above []tableLine, anchor tableLine, g columnRoles) bool {
+// descriptionStartsAbove reports whether an item's description begins in the lines above its figures.
+func (r *Reader) descriptionStartsAbove(above []tableLine, anchor tableLine, g columnRoles) bool {
 	height := r.page.Layout.Heights[anchor.row.Page]
 	for _, l := range above {
-		if r.filled(g.quantity, l) || r.filled(g.price, l) || r.filled(g.rate, l) {
+		if r.hasFigureIn(g.quantity, l) || r.hasFigureIn(g.price, l) || r.hasFigureIn(g.rate, l) {
 			return false
 		}
-		if l.has(g.text, func(p layout.Piece) bool {
+		if l.anyPiece(g.text, func(p layout.Piece) bool {
 			return value.HasLetters(p.Text, 3) && p.Row.BoxOf(p.At)[3] < anchor.row.Box[1]+height/3
 		}) {
 			return true
@@ -97,22 +95,22 @@ func (r *Reader) textAbove(above []tableLine, anchor tableLine, g columnRoles) b
 	return false
 }
 
-// maxItemLines bounds how far from its amount an item begins, in lines.
+// maxItemLines is the maximum number of lines from the start of an item to its amount.
 const maxItemLines = 40
 
-// divide gives the first line of the item whose amount is on line b, when the one
-// before has its amount on line a: not after the first figure that must be of the
-// second, and where the gap is widest if text stands above the figures in this
-// table; else it begins with that figure's line.
-func (r *Reader) divide(lines []tableLine, start, a, b int, g columnRoles, above bool) int {
+// findItemStart returns the first line of the item whose amount is on line b, given the previous item, which
+// begins at start and has its amount on line a. Normally that is the first line with a figure that must belong to
+// the new item. If descriptions start above the figures (above), it is the line after the widest gap up to that
+// point.
+func (r *Reader) findItemStart(lines []tableLine, start, a, b int, g columnRoles, above bool) int {
 	start, a = max(start, b-maxItemLines), max(a, b-maxItemLines)
 	limit := a + 1
-	for limit < b && !r.startsNext(lines[start:limit], lines[limit], g) {
+	for limit < b && !r.startsNextItem(lines[start:limit], lines[limit], g) {
 		limit++
 	}
 	if !above {
-		for limit-1 > a && layout.Overlap(lines[limit-1].row.Box, lines[limit].row.Box) > overlapping && lines[limit-1].row.Box[1] > lines[a].row.Box[3] {
-			limit-- // a line that stands beside it, but a little higher
+		for limit-1 > a && layout.Overlap(lines[limit-1].row.Box, lines[limit].row.Box) > minOverlap && lines[limit-1].row.Box[1] > lines[a].row.Box[3] {
+			limit-- // a line beside it that sits slightly higher
 		}
 		return limit
 	}
@@ -125,18 +123,18 @@ func (r *Reader) divide(lines []tableLine, start, a, b int, g columnRoles, above
 	return best
 }
 
-// startsNext says whether a line has a figure in a column in which those before it
-// have theirs already, so that it belongs to the next item.
-func (r *Reader) startsNext(before []tableLine, l tableLine, g columnRoles) bool {
+// startsNextItem reports whether l has a quantity, tax rate or position number although the lines before already
+// have one, so that l belongs to the next item.
+func (r *Reader) startsNextItem(before []tableLine, l tableLine, g columnRoles) bool {
 	for _, c := range []int{g.quantity, g.rate} {
-		if l.has(c, func(p layout.Piece) bool { return p.Whole() && r.figure(p.Text) != nil }) && r.filled(c, before...) { // not within running text
+		if l.anyPiece(c, func(p layout.Piece) bool { return p.Whole() && r.parseFigure(p.Text) != nil }) && r.hasFigureIn(c, before...) { // not within running text
 			return true
 		}
 	}
-	return positioned(g.pos, l) && positioned(g.pos, before...)
+	return hasPositionNumber(g.pos, l) && hasPositionNumber(g.pos, before...)
 }
 
-// positioned says whether one of some lines begins column c with a position.
-func positioned(c int, lines ...tableLine) bool {
-	return slices.ContainsFunc(lines, func(l tableLine) bool { return len(l.in(c)) > 0 && isPosition(l.in(c)[0].Text) })
+// hasPositionNumber reports whether column c of any of lines starts with a position number.
+func hasPositionNumber(c int, lines ...tableLine) bool {
+	return slices.ContainsFunc(lines, func(l tableLine) bool { return len(l.piecesIn(c)) > 0 && isPosition(l.piecesIn(c)[0].Text) })
 }

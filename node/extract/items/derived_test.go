@@ -19,7 +19,7 @@ func TestThirdKeepsOrderOfColumns(t *testing.T) {
 		return out
 	}
 	rows := [][]doc.Field{row("6.00", "2.00", "3"), row("8.00", "2.00")}
-	New(page.New(doc.Reading{}, doc.Type{}, nil, false), nil).third(spec, rows)
+	New(page.New(doc.Reading{}, doc.Type{}, nil, false), nil).deriveMissingFigure(spec, rows)
 	if got := rows[1]; len(got) != 3 || got[2].Name != "quantity" || got[2].Value != "4" {
 		t.Errorf("row %+v, want a quantity of 4 at its end", got)
 	}

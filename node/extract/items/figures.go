@@ -16,31 +16,32 @@ import (
 
 var (
 	quantityUnit = pattern.New(`^([-–−]?\s?[\d.,' ]*\d)\s*(?:x\b)?\s*([\p{L}²³.]{1,14}(?:\(\p{L}{1,3}\))?|[cdk]?m[23])?$`)
-	// apiece stands before the price of one: "3 Std. à 46,00 €".
-	apiece = locale.NewPattern(`^\s*(?:@|{apiece})\s+`)
-	// rateBehind follows a quantity or a price where the column of rates or discounts is close: "10 pcs 19 %", "18,90 5%".
-	rateBehind = pattern.New(`(?:^|\s)[-–−]?` + taxes.RateForm)
-	// packSize is how much a can or a sack holds; the l of litres is easily read as a digit.
-	packSize = pattern.New(`^(?:x\s?)?(\d+(?:[.,]\d+)?)\s?([\p{L}²³]{1,4}\d?|1)$`)
-	offKey   = locale.NewPattern(`(?i){-discounts-}|{short discounts}`)
+	// perUnitPrefix matches the word before a unit price: "3 Std. à 46,00 €".
+	perUnitPrefix = locale.NewPattern(`^\s*(?:@|{apiece})\s+`)
+	// trailingRate matches a tax or discount rate that runs into a quantity or price from the next column: "10 pcs
+	// 19 %", "18,90 5%".
+	trailingRate = pattern.New(`(?:^|\s)[-–−]?` + taxes.RateForm)
+	// packSize matches the content of a pack, such as a can or sack. OCR easily reads the l for litres as 1.
+	packSize    = pattern.New(`^(?:x\s?)?(\d+(?:[.,]\d+)?)\s?([\p{L}²³]{1,4}\d?|1)$`)
+	discountKey = locale.NewPattern(`(?i){-discounts-}|{short discounts}`)
 )
 
-// unitBehind gives the unit behind a number; "" where a text has none, or is no number.
-func unitBehind(s string) string {
+// trailingUnit returns the unit after the number in s, or "" if s is not a number with a unit.
+func trailingUnit(s string) string {
 	if m := quantityUnit.FindStringSubmatch(strings.TrimSpace(s)); m != nil {
 		return m[2]
 	}
 	return ""
 }
 
-// columnValue reads the text of a cell as a value of a type.
-func (r *Reader) columnValue(t doc.FieldType, s string) (string, bool) {
+// parseCellValue parses the text of a cell as a canonical value of type t.
+func (r *Reader) parseCellValue(t doc.FieldType, s string) (string, bool) {
 	s, h := s[strings.LastIndex(s, "=")+1:], r.page.Hints
 	if t != doc.Number {
 		return value.Canonical(t, s, h)
 	}
-	s = strings.TrimSpace(apiece.ReplaceAllString(s, ""))
-	if at := rateBehind.FindStringIndex(s); at != nil && at[0] > 0 && at[1] == len(s) {
+	s = strings.TrimSpace(perUnitPrefix.ReplaceAllString(s, ""))
+	if at := trailingRate.FindStringIndex(s); at != nil && at[0] > 0 && at[1] == len(s) {
 		s = s[:at[0]]
 	}
 	if m := quantityUnit.FindStringSubmatch(s); m != nil {
@@ -55,118 +56,120 @@ func (r *Reader) columnValue(t doc.FieldType, s string) (string, bool) {
 	return value.CanonicalNumber(s, h)
 }
 
-// figure reads the number in the text of a cell, whatever stands beside it; nil where there is none.
-func (r *Reader) figure(s string) *big.Rat {
-	if v, ok := r.columnValue(doc.Number, s); ok {
-		return exact(v)
+// parseFigure returns the number in the text of a cell, ignoring units and currency, or nil if there is none.
+func (r *Reader) parseFigure(s string) *big.Rat {
+	if v, ok := r.parseCellValue(doc.Number, s); ok {
+		return parseRat(v)
 	}
 	return nil
 }
 
-// exact reads a canonical number; nil where it is none.
-func exact(s string) *big.Rat {
+// parseRat parses a canonical number. It returns nil if s is invalid.
+func parseRat(s string) *big.Rat {
 	v, _ := new(big.Rat).SetString(s)
 	return v
 }
 
-// decimalOf writes a number without zeros that add nothing.
-func decimalOf(v *big.Rat) string { return value.TrimZeros(v.FloatString(6)) }
+// formatRat formats v with up to six decimals and no trailing zeros.
+func formatRat(v *big.Rat) string { return value.TrimZeros(v.FloatString(6)) }
 
-// isProduct says whether q times p is t, rounded to two digits.
-func isProduct(q, p, t *big.Rat) bool { return times(q, p).FloatString(2) == t.FloatString(2) }
+// isProduct reports whether q times p equals t, rounded to two decimals.
+func isProduct(q, p, t *big.Rat) bool { return mulRat(q, p).FloatString(2) == t.FloatString(2) }
 
-func times(a, b *big.Rat) *big.Rat { return new(big.Rat).Mul(a, b) }
-func over(a, b *big.Rat) *big.Rat  { return new(big.Rat).Quo(a, b) }
+func mulRat(a, b *big.Rat) *big.Rat { return new(big.Rat).Mul(a, b) }
+func divRat(a, b *big.Rat) *big.Rat { return new(big.Rat).Quo(a, b) }
 
-// number is one way to read a cell: its value and where it stands.
-type number struct {
+// cellNumber is a candidate number in a cell: its value and its position.
+type cellNumber struct {
 	v *big.Rat
 	p layout.Piece
 }
 
-// mostNumbers bounds the ways to read one cell.
-const mostNumbers = 4
+// maxCellNumbers limits the candidate numbers per cell.
+const maxCellNumbers = 4
 
-// numbers gives the ways to read the figures of a cell. What follows an equals
-// sign is what remains after a discount, and comes first.
-func (r *Reader) numbers(ps []layout.Piece) (out []number) {
+// cellNumbers returns the candidate numbers in a cell. A number after an equals sign is the value after a discount
+// and comes first.
+func (r *Reader) cellNumbers(ps []layout.Piece) (out []cellNumber) {
 	for _, p := range ps {
-		switch v := r.figure(p.Text); {
-		case v == nil || len(out) == mostNumbers:
+		switch v := r.parseFigure(p.Text); {
+		case v == nil || len(out) == maxCellNumbers:
 		case strings.Contains(p.Text, "="):
-			out = slices.Insert(out, 0, number{v, p})
+			out = slices.Insert(out, 0, cellNumber{v, p})
 		default:
-			out = append(out, number{v, p})
+			out = append(out, cellNumber{v, p})
 		}
 	}
 	return out
 }
 
-// figures chooses quantity, price and amount among all ways to read them: those
-// whose product holds, else what stands first.
-func (m *rowMaker) figures(of map[string][]layout.Piece) {
-	ps, ts := m.r.numbers(netFirst(of["unit_price"])), m.r.numbers(of["line_total"])
-	m.cutPack(of["quantity"], ps, ts)
-	qs := m.r.numbers(of["quantity"])
-	if len(qs) > 0 && len(ts) > 0 { // a deduction below the price is no price
-		ps = slices.DeleteFunc(ps, func(p number) bool { return p.v.Sign()*qs[0].v.Sign()*ts[0].v.Sign() < 0 })
+// addFigures adds the quantity, unit price and line total cells. It prefers candidates whose product matches, and
+// otherwise takes the first of each.
+func (m *rowBuilder) addFigures(of map[string][]layout.Piece) {
+	ps, ts := m.r.cellNumbers(netPriceFirst(of["unit_price"])), m.r.cellNumbers(of["line_total"])
+	m.splitPackSize(of["quantity"], ps, ts)
+	qs := m.r.cellNumbers(of["quantity"])
+	if len(qs) > 0 && len(ts) > 0 { // a deduction below the price is not a price
+		ps = slices.DeleteFunc(ps, func(p cellNumber) bool { return p.v.Sign()*qs[0].v.Sign()*ts[0].v.Sign() < 0 })
 	}
 	if len(ps) == 0 {
-		ps = m.priceNamed()
+		ps = m.labelledPrice()
 	}
-	chosen, sure := m.product(qs, ps, ts), check.CellProven
+	chosen, sure := m.findProduct(qs, ps, ts), check.CellProven
 	if chosen == nil {
-		chosen, sure = []number{first(qs), first(ps), first(ts)}, check.CellSure
-		if misreadOne(chosen[0], chosen[1], chosen[2]) {
+		chosen, sure = []cellNumber{firstOrZero(qs), firstOrZero(ps), firstOrZero(ts)}, check.CellSure
+		if isMisreadOne(chosen[0], chosen[1], chosen[2]) {
 			chosen[0].v = big.NewRat(1, 1)
 		}
 	}
 	for i, name := range []string{"quantity", "unit_price"} {
 		if n := chosen[i]; n.v != nil {
-			m.put(name, decimalOf(n.v), n.p, sure)
+			m.addCell(name, formatRat(n.v), n.p, sure)
 		}
 	}
 	if t := chosen[2]; t.v != nil {
-		if c := m.put("line_total", t.v.FloatString(2), t.p, sure); sure == check.CellProven && !isProduct(chosen[0].v, chosen[1].v, t.v) {
+		if c := m.addCell("line_total", t.v.FloatString(2), t.p, sure); sure == check.CellProven && !isProduct(chosen[0].v, chosen[1].v, t.v) {
 			c.Checks = append(c.Checks, check.Product)
 		}
 	}
 }
 
-// misreadOne says whether a quantity is a 7 that OCR was unsure of, where the price is the amount: it takes a 1 for one.
-func misreadOne(q, p, t number) bool {
+// isMisreadOne reports whether the quantity q is a low-confidence 7 while the price p equals the total t. OCR
+// tends to read 1 as 7.
+func isMisreadOne(q, p, t cellNumber) bool {
 	return q.v != nil && p.v != nil && t.v != nil && q.p.Text == "7" && q.p.Row.ConfOf(q.p.At) < value.CertainWord && p.v.Cmp(t.v) == 0
 }
 
-func first(ns []number) number {
+func firstOrZero(ns []cellNumber) cellNumber {
 	if len(ns) == 0 {
-		return number{}
+		return cellNumber{}
 	}
 	return ns[0]
 }
 
-// product gives a quantity and a price that make an amount; nil where none do.
-func (m *rowMaker) product(qs, ps, ts []number) []number {
+// findProduct returns a quantity, price and total from the candidates such that quantity times price gives the
+// total, or nil. It allows for discounts and for a missed decimal separator.
+func (m *rowBuilder) findProduct(qs, ps, ts []cellNumber) []cellNumber {
 	if len(qs) == 0 || len(ps) == 0 || len(ts) == 0 {
 		return nil
 	}
 	for _, q := range qs {
 		for _, p := range ps {
-			if k := slices.IndexFunc(ts, func(t number) bool { return isProduct(q.v, p.v, t.v) }); k >= 0 {
-				return []number{q, p, ts[k]}
+			if k := slices.IndexFunc(ts, func(t cellNumber) bool { return isProduct(q.v, p.v, t.v) }); k >= 0 {
+				return []cellNumber{q, p, ts[k]}
 			}
 		}
 	}
-	for _, t := range ts { // the discount may stand in the column of the amount
-		if m.makes(qs[0].v, ps[0].v, t.v) {
-			return []number{qs[0], ps[0], t}
+	for _, t := range ts { // the discount may be in the total's column
+		if m.isAdjustedProduct(qs[0].v, ps[0].v, t.v) {
+			return []cellNumber{qs[0], ps[0], t}
 		}
 	}
-	for _, i := range []int{1, 0, 2} { // a mark that was not read: 1250 for 12,50
-		x := []number{qs[0], ps[0], ts[0]}
+	for _, i := range []int{1, 0, 2} { // a missed decimal separator: 1250 for 12,50
+		x := []cellNumber{qs[0], ps[0], ts[0]}
 		digits, _ := value.Counts(x[i].p.Text)
 		for n := 0; n < priceDigits && digits > 2 && !strings.ContainsAny(x[i].p.Text, ".,"); n++ {
-			if x[i].v = over(x[i].v, big.NewRat(10, 1)); isProduct(x[0].v, x[1].v, x[2].v) {
+			if x[i].v = divRat(x[i].v, big.NewRat(10, 1)); isProduct(x[0].v, x[1].v, x[2].v) {
 				return x
 			}
 		}
@@ -174,20 +177,20 @@ func (m *rowMaker) product(qs, ps, ts []number) []number {
 	return nil
 }
 
-// makes says whether a quantity and a price make an amount with another figure on its line: a percentage, taken off as a discount
-// or put on as a tax, or the 10, 100 or 1000 pieces that the price is for.
-func (m *rowMaker) makes(q, p, t *big.Rat) bool {
+// isAdjustedProduct reports whether q times p gives t once another figure on the item's line is applied: a
+// discount or tax percentage, or a price basis of 10, 100 or 1000 units.
+func (m *rowBuilder) isAdjustedProduct(q, p, t *big.Rat) bool {
 	hundred := big.NewRat(100, 1)
-	for _, tok := range m.it.line().row.Tokens {
-		if slices.Contains([]string{"10", "100", "1000"}, tok.Text) && isProduct(q, over(p, exact(tok.Text)), t) {
+	for _, tok := range m.it.anchorLine().row.Tokens {
+		if slices.Contains([]string{"10", "100", "1000"}, tok.Text) && isProduct(q, divRat(p, parseRat(tok.Text)), t) {
 			return true
 		}
 		v, ok := value.CanonicalPercent(strings.Trim(tok.Text, "()[]-–−"), m.r.page.Hints)
-		percent := exact(v)
+		percent := parseRat(v)
 		if !ok || !isFigure(tok.Text) || percent == nil || percent.Sign() <= 0 || percent.Cmp(hundred) >= 0 || percent.Cmp(q) == 0 && !strings.Contains(tok.Text, "%") {
 			continue
 		}
-		part := times(p, over(percent, hundred))
+		part := mulRat(p, divRat(percent, hundred))
 		if isProduct(q, new(big.Rat).Sub(p, part), t) || isProduct(q, new(big.Rat).Add(p, part), t) {
 			return true
 		}
@@ -195,14 +198,14 @@ func (m *rowMaker) makes(q, p, t *big.Rat) bool {
 	return false
 }
 
-// cutPack parts a quantity from the size of the pack behind it ("8 12,5 l"), where the number before
-// that makes the amount.
-func (m *rowMaker) cutPack(qs []layout.Piece, ps, ts []number) {
+// splitPackSize separates a quantity from the pack size that follows it ("8 12,5 l"), if the first number times
+// the price gives the total.
+func (m *rowBuilder) splitPackSize(qs []layout.Piece, ps, ts []cellNumber) {
 	if len(qs) == 0 || len(ps) == 0 || len(ts) == 0 {
 		return
 	}
-	count, size := cutAt(qs[0], 1)
-	if q, s := m.r.figure(count.Text), packSize.FindStringSubmatch(size.Text); q != nil && s != nil && (isProduct(q, ps[0].v, ts[0].v) || m.makes(q, ps[0].v, ts[0].v)) {
+	count, size := splitPiece(qs[0], 1)
+	if q, s := m.r.parseFigure(count.Text), packSize.FindStringSubmatch(size.Text); q != nil && s != nil && (isProduct(q, ps[0].v, ts[0].v) || m.isAdjustedProduct(q, ps[0].v, ts[0].v)) {
 		if s[2] == "1" {
 			s[2] = "l"
 		}
@@ -211,46 +214,44 @@ func (m *rowMaker) cutPack(qs []layout.Piece, ps, ts []number) {
 	}
 }
 
-// priceNamed finds a price that the item's own lines name ("Einzelpreis: 10,00").
-func (m *rowMaker) priceNamed() []number {
+// labelledPrice returns a unit price that is labelled within the item's lines ("Einzelpreis: 10,00"), or nil.
+func (m *rowBuilder) labelledPrice() []cellNumber {
 	for _, l := range m.it.lines {
 		for _, c := range l.row.Cells {
-			if key, text, ok := keyed(l.row.TextOf(c)); ok && locale.Has("prices", key) && m.r.figure(text) != nil {
-				return []number{{m.r.figure(text), piece(l.row, c.From, c.To)}}
+			if key, text, ok := splitKey(l.row.TextOf(c)); ok && locale.Has("prices", key) && m.r.parseFigure(text) != nil {
+				return []cellNumber{{m.r.parseFigure(text), piece(l.row, c.From, c.To)}}
 			}
 		}
 	}
 	return nil
 }
 
-// netFirst takes the keys off prices that are printed as several ("Gross: 65.00, Discount:
-// 5.00, Net: 60.00"): the net one comes first, what is taken off is none, and the quantity
-// that the price is for ("3 pcs") comes last.
-func netFirst(ps []layout.Piece) []layout.Piece {
+// netPriceFirst strips the keys from prices such as "Gross: 65.00, Discount: 5.00, Net: 60.00" and reorders them.
+// The net price comes first, discounts are dropped, and a price basis ("3 pcs") comes last.
+func netPriceFirst(ps []layout.Piece) []layout.Piece {
 	var net, rest, last []layout.Piece
 	for _, p := range ps {
-		key, text, ok := keyed(strings.NewReplacer("(", "", ")", "").Replace(p.Text))
+		key, text, ok := splitKey(strings.NewReplacer("(", "", ")", "").Replace(p.Text))
 		if ok {
 			p.Text = text
 		}
 		switch {
-		case !ok && value.IsUnit(unitBehind(p.Text)):
+		case !ok && value.IsUnit(trailingUnit(p.Text)):
 			last = append(last, p)
-		case locale.Begins("net prices", key) && !offKey.MatchString(key):
+		case locale.Begins("net prices", key) && !discountKey.MatchString(key):
 			net = append(net, p)
-		case !offKey.MatchString(key):
+		case !discountKey.MatchString(key):
 			rest = append(rest, p)
 		}
 	}
 	return slices.Concat(net, rest, last)
 }
 
-// splitRate takes tax rates from among quantities, where the two columns stand so close
-// that their words run together.
+// splitRate separates tax rates from quantities where the two columns are so close that their text runs together.
 func splitRate(ps []layout.Piece) (quantities, rates []layout.Piece) {
 	for _, p := range ps {
-		if at := rateBehind.FindStringIndex(p.Text); at != nil {
-			before, rate := cutAt(p, len(strings.Fields(p.Text[:at[0]])))
+		if at := trailingRate.FindStringIndex(p.Text); at != nil {
+			before, rate := splitPiece(p, len(strings.Fields(p.Text[:at[0]])))
 			if p = before; strings.IndexFunc(rate.Text, value.IsDigit) == 0 { // with a minus it is a discount
 				rates = append(rates, rate)
 			}
@@ -265,9 +266,9 @@ func splitRate(ps []layout.Piece) (quantities, rates []layout.Piece) {
 	return quantities, rates
 }
 
-// rateOf reads the text of a cell as a tax rate; "" where it is none.
-func (r *Reader) rateOf(s string) string {
-	if strings.HasPrefix(strings.ToUpper(strings.Replace(s, " ", "", 1)), "O%") { // a nought read as a letter
+// parseTaxRate parses the text of a cell as a tax rate. It returns "" if there is none.
+func (r *Reader) parseTaxRate(s string) string {
+	if strings.HasPrefix(strings.ToUpper(strings.Replace(s, " ", "", 1)), "O%") { // a zero read as the letter O
 		return "0"
 	}
 	if v, ok := taxes.RateIn(s, r.page.Hints); ok {

@@ -14,17 +14,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// column is a column of a table as its head shows it, and what it was found to hold.
+// column is a column of a line item table: its heading, its extent and its role.
 type column struct {
-	x0, x1 int                // of its head
-	lo, hi int                // of its band: a word belongs to the column its middle lies in
-	named  map[string]float64 // how well its head names a column of the type: up to 1
-	words  string             // its head
-	role   string             // the column of the type that it holds, if any
+	x0, x1 int                // extent of the heading
+	lo, hi int                // extent of the column; a word belongs to it by its centre
+	named  map[string]float64 // match score of the heading per column name, up to 1
+	words  string             // text of the heading
+	role   string             // name of the type's column that it holds, if any
 }
 
-// head is the head of a table: one or several rows that name columns.
-type head struct {
+// tableHeader is the header of a table: one or more rows of column headings.
+type tableHeader struct {
 	spec    doc.FieldSpec
 	columns []column // left to right
 	page    int
@@ -32,74 +32,76 @@ type head struct {
 }
 
 const (
-	mostHeadRows  = 6  // most rows that the head of a table has
-	mostHeadWords = 40 // a row with more words is running text
+	maxHeaderRows  = 6  // rows in a table header
+	maxHeaderWords = 40 // a row with more words is running text
 
-	overlapping = 0.3 // of the smaller one: pieces that have more of their width in common are of one column, of their height of one line
-	sameRow     = 0.5 // of the lower one: two lines of a head that overlap more are one
-	furtherLine = 0.9 // what a label counts on a further line of a head, so that the first one wins
+	minOverlap      = 0.3 // overlap, relative to the smaller piece, that implies one column or line
+	sameRow         = 0.5 // vertical overlap at which two header lines are one row
+	laterLineWeight = 0.9 // weight of a label on a later header line, so the first line wins
 )
 
-// headAt reads the head of a table that row i belongs to, if it does.
-func (r *Reader) headAt(spec doc.FieldSpec, x *page.LabelIndex, i int) (*head, bool) {
+// headerAt returns the table header that row i belongs to, if any.
+func (r *Reader) headerAt(spec doc.FieldSpec, x *page.LabelIndex, i int) (*tableHeader, bool) {
 	rw := r.page.Layout.Rows[i]
-	if len(rw.Tokens) > mostHeadWords || r.page.AmountsOn(rw) > 0 {
+	if len(rw.Tokens) > maxHeaderWords || r.page.AmountsOn(rw) > 0 {
 		return nil, false
 	}
-	ms := certain(x, rw)
-	if !several(ms) {
+	ms := reliableLabels(x, rw)
+	if !matchesSeveralColumns(ms) {
 		return nil, false
 	}
-	h := &head{spec: spec, page: rw.Page, last: i}
-	h.add(rw, ms, true)
+	h := &tableHeader{spec: spec, page: rw.Page, last: i}
+	h.mergeRow(rw, ms, true)
 	r.extendUp(h, x)
 	r.extendDown(h, x)
-	for _, c := range h.columns { // a label may be broken over the lines
+	for _, c := range h.columns { // a label may be broken across lines
 		for _, l := range x.Exact[value.Squash(c.words)] {
-			h.name(c, page.LabelMatch{Label: l, Sim: 1, Edge: true})
+			h.recordMatch(c, page.LabelMatch{Label: l, Sim: 1, Edge: true})
 		}
 	}
-	h.sort()
-	return h, h.fits()
+	h.sortColumns()
+	return h, h.matchesSpec()
 }
 
-// certain gives the labels on a row, but for short ones that do not stand there letter by letter.
-func certain(x *page.LabelIndex, rw *layout.Row) []page.LabelMatch {
+// reliableLabels returns the label matches in rw, except inexact matches of short labels.
+func reliableLabels(x *page.LabelIndex, rw *layout.Row) []page.LabelMatch {
 	return slices.DeleteFunc(x.InCells(rw), func(m page.LabelMatch) bool { return m.Sim < 1 && len(m.Form) < 7 })
 }
 
-// several says whether labels name more than one column.
-func several(ms []page.LabelMatch) bool {
+// matchesSeveralColumns reports whether ms match more than one column.
+func matchesSeveralColumns(ms []page.LabelMatch) bool {
 	return slices.ContainsFunc(ms, func(m page.LabelMatch) bool { return m.Field != ms[0].Field })
 }
 
-func (h *head) name(c column, m page.LabelMatch) {
+// recordMatch records in c that its heading matches the label m, keeping the best score per column name.
+func (h *tableHeader) recordMatch(c column, m page.LabelMatch) {
 	name := h.spec.Columns[m.Field].Name
 	c.named[name] = max(c.named[name], m.Weight())
 }
 
-// names says whether the head of any column may be that of a column of the type.
-func (h *head) names(name string) bool {
+// hasHeading reports whether any heading matches the named column of the document type.
+func (h *tableHeader) hasHeading(name string) bool {
 	return slices.ContainsFunc(h.columns, func(c column) bool { return c.named[name] > 0 })
 }
 
-func (h *head) sort() {
+// sortColumns orders the columns from left to right.
+func (h *tableHeader) sortColumns() {
 	slices.SortFunc(h.columns, func(a, b column) int { return a.x0 + a.x1 - b.x0 - b.x1 })
 }
 
-// add puts the pieces of a row into the columns that they stand in. Others are columns of their own where they have a label,
-// or the row is the first.
-func (h *head) add(rw *layout.Row, ms []page.LabelMatch, first bool) {
-	for _, at := range forms.Heads(rw, ms) {
+// mergeRow merges the headings in rw into the columns that they overlap. Any other heading becomes a new column if
+// it matches a label or first is true.
+func (h *tableHeader) mergeRow(rw *layout.Row, ms []page.LabelMatch, first bool) {
+	for _, at := range forms.SplitHeadings(rw, ms) {
 		box := rw.BoxOf(at)
 		u := column{x0: box[0], x1: box[2], words: rw.TextOf(at), named: map[string]float64{}}
 		for _, m := range ms {
 			if m.At.From >= at.From && m.At.From < at.To {
-				h.name(u, m)
+				h.recordMatch(u, m)
 			}
 		}
 		var best *column
-		most := overlapping
+		most := minOverlap
 		for i, c := range h.columns {
 			if o := float64(min(u.x1, c.x1)-max(u.x0, c.x0)) / float64(max(1, min(box.W(), c.x1-c.x0))); o > most {
 				best, most = &h.columns[i], o
@@ -108,7 +110,7 @@ func (h *head) add(rw *layout.Row, ms []page.LabelMatch, first bool) {
 		if best != nil {
 			best.x0, best.x1, best.words = min(best.x0, u.x0), max(best.x1, u.x1), best.words+" "+u.words
 			for name, w := range u.named {
-				best.named[name] = max(best.named[name], w*furtherLine)
+				best.named[name] = max(best.named[name], w*laterLineWeight)
 			}
 		} else if first || len(u.named) > 0 {
 			h.columns = append(h.columns, u)
@@ -116,9 +118,9 @@ func (h *head) add(rw *layout.Row, ms []page.LabelMatch, first bool) {
 	}
 }
 
-// extendUp takes in the words right above the head that stand over its columns, and further columns
-// where both are one row, of which a part stands higher.
-func (r *Reader) extendUp(h *head, x *page.LabelIndex) {
+// extendUp merges the words directly above the header into its columns. It adds columns only if the upper row
+// overlaps the header so much that both form one row.
+func (r *Reader) extendUp(h *tableHeader, x *page.LabelIndex) {
 	for i := h.last - 1; i >= max(0, h.last-2); i-- {
 		rw, under := r.page.Layout.Rows[i], r.page.Layout.Rows[i+1]
 		if rw.Page != h.page || value.HasDigit(rw.Text) || under.Box[1]-rw.Box[3] > r.page.Layout.Heights[h.page]/2 || len(rw.Cells) > len(h.columns) || len(rw.Tokens) > 8 || strings.Contains(rw.Text, ":") {
@@ -126,47 +128,47 @@ func (r *Reader) extendUp(h *head, x *page.LabelIndex) {
 		}
 		var ms []page.LabelMatch
 		if layout.Overlap(rw.Box, under.Box) > sameRow {
-			ms = certain(x, rw)
+			ms = reliableLabels(x, rw)
 		}
-		h.add(rw, ms, false)
+		h.mergeRow(rw, ms, false)
 	}
 }
 
-// extendDown takes in the further rows of a head that is several lines high.
-func (r *Reader) extendDown(h *head, x *page.LabelIndex) {
+// extendDown merges the following rows of a multi-line header into h.
+func (r *Reader) extendDown(h *tableHeader, x *page.LabelIndex) {
 	height, first := r.page.Layout.Heights[h.page], r.page.Layout.Rows[h.last]
 	bottom := first.Box[3]
-	for _, b := range r.page.Layout.Below(first, mostHeadRows) {
+	for _, b := range r.page.Layout.Below(first, maxHeaderRows) {
 		gap := b.Box[1] - bottom
 		d, _ := value.Counts(b.Text)
-		if gap > height*6/5 || r.page.AmountsOn(b) > 0 || d > 3 || len(b.Tokens) > mostHeadWords {
+		if gap > height*6/5 || r.page.AmountsOn(b) > 0 || d > 3 || len(b.Tokens) > maxHeaderWords {
 			return
 		}
-		ms := certain(x, b)
+		ms := reliableLabels(x, b)
 		whole := count(ms, func(m page.LabelMatch) bool { return m.Sim == 1 && m.At == b.CellOf(m.At.From) })
-		if gap > height*4/5 && whole < len(b.Cells) { // as far apart only labels go on
+		if gap > height*4/5 && whole < len(b.Cells) { // at this distance, only labels continue the header
 			return
 		}
-		if whole == 0 && !several(ms) {
+		if whole == 0 && !matchesSeveralColumns(ms) {
 			ms = nil
 			if tight := gap <= -height/8 && len(b.Tokens) <= 3*len(b.Cells) && d == 0; !tight {
 				if b.Index > h.last+1 {
 					return
 				}
-				continue // it belongs to the head if the next one does
+				continue // part of the header only if the next row is
 			}
 		}
 		if b.Index > h.last+1 {
-			h.add(r.page.Layout.Rows[b.Index-1], nil, false)
+			h.mergeRow(r.page.Layout.Rows[b.Index-1], nil, false)
 		}
-		h.add(b, ms, false)
+		h.mergeRow(b, ms, false)
 		h.last, bottom = b.Index, max(bottom, b.Box[3])
 	}
 }
 
-// fits says whether the columns are those of the type's table: three that the type names, a price or quantity among them,
-// or a text and its amount.
-func (h *head) fits() bool {
+// matchesSpec reports whether h is the header of the table h.spec. Typically it must match three columns,
+// including a price or quantity, or else a description and an amount.
+func (h *tableHeader) matchesSpec() bool {
 	has := map[string]bool{}
 	for _, c := range h.columns {
 		best := ""
@@ -182,17 +184,20 @@ func (h *head) fits() bool {
 		return len(has) >= 3
 	}
 	text, amount, quantity, price := has["description"], has["line_total"], has["quantity"], has["unit_price"]
-	if !quantity && !price && count(h.columns, column.ofTax) > 1 {
-		return false // a table of taxes by rate
+	if !quantity && !price && count(h.columns, column.isTaxColumn) > 1 {
+		return false // a table of taxes per rate
 	}
 	priced := price && quantity || (price || quantity) && (text || amount)
-	return len(has) >= 3 && (priced || text && amount) || text && amount && (len(h.columns) <= 3 || slices.ContainsFunc(h.columns, column.ofPayments))
+	return len(has) >= 3 && (priced || text && amount) || text && amount && (len(h.columns) <= 3 || slices.ContainsFunc(h.columns, column.isPaymentsColumn))
 }
 
-func (c column) ofPayments() bool { return len(c.named) == 0 && locale.Begins("payments", c.words) }
+// isPaymentsColumn reports whether c lists payments rather than item data.
+func (c column) isPaymentsColumn() bool {
+	return len(c.named) == 0 && locale.Begins("payments", c.words)
+}
 
-// ofTax says whether a head speaks of a tax, and not of amounts with or without it.
-func (c column) ofTax() bool {
+// isTaxColumn reports whether the heading names a tax itself, rather than amounts with or without tax.
+func (c column) isTaxColumn() bool {
 	words := strings.Fields(c.words)
 	for i, w := range words {
 		if taxes.Named(w) && (i == 0 || !locale.Is("with or without", words[i-1])) {

@@ -14,16 +14,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// columnRoles says which columns hold the figures of an item, by index; -1 where none does.
+// columnRoles holds the index of the column for each part of an item, or -1 if there is none.
 type columnRoles struct {
 	pos, text, quantity, price, rate, total int
 }
 
-// rolesByHead takes the roles from the head alone, as far as the lines hold
-// figures there.
-func (r *Reader) rolesByHead(h *head, lines []tableLine) columnRoles {
+// rolesFromHeader assigns column roles by their headings. A figure column must also contain figures.
+func (r *Reader) rolesFromHeader(h *tableHeader, lines []tableLine) columnRoles {
 	lines = lines[:min(len(lines), maxBandRows)]
-	figures := func(c int) int { return count(lines, func(l tableLine) bool { return r.filled(c, l) }) }
+	figures := func(c int) int { return count(lines, func(l tableLine) bool { return r.hasFigureIn(c, l) }) }
 	amounts := func(c int) int { return count(lines, func(l tableLine) bool { return r.hasAmount(l, c) }) }
 	taken := map[int]bool{}
 	best := func(name string, share func(c int) float64) int {
@@ -42,15 +41,15 @@ func (r *Reader) rolesByHead(h *head, lines []tableLine) columnRoles {
 	all := func(int) float64 { return 1 }
 	some := func(c int) float64 { return float64(min(figures(c), 1)) }
 	g := columnRoles{pos: best("pos", all), text: best("description", all)}
-	g.total = best("line_total", func(c int) float64 { return float64(amounts(c)) }) // another currency's stand on some rows only
+	g.total = best("line_total", func(c int) float64 { return float64(amounts(c)) }) // amounts in a second currency are on some rows only
 	g.price, g.quantity = best("unit_price", some), best("quantity", some)
-	g.rate = best("tax_rate", func(c int) float64 { // "VAT" stands over rates and over amounts of tax
+	g.rate = best("tax_rate", func(c int) float64 { // "VAT" can head rates or tax amounts
 		rates := count(lines, func(l tableLine) bool {
-			return percentIn(l, c) || l.has(c, func(p layout.Piece) bool { return r.rateOf(p.Text) != "" })
+			return hasPercentIn(l, c) || l.anyPiece(c, func(p layout.Piece) bool { return r.parseTaxRate(p.Text) != "" })
 		})
 		return float64(rates) / float64(max(figures(c), rates, 1))
 	})
-	for c := len(h.columns) - 1; g.total < 0 && c >= 0; c-- { // no head over the amounts: they stand rightmost
+	for c := len(h.columns) - 1; g.total < 0 && c >= 0; c-- { // no heading for the totals: take the rightmost amounts
 		if !taken[c] && amounts(c) > 0 {
 			g.total = c
 		}
@@ -58,47 +57,47 @@ func (r *Reader) rolesByHead(h *head, lines []tableLine) columnRoles {
 	return g
 }
 
-// Bounds of the search for roles: columns, and items on which they are tried.
+// Limits of the role search: the columns considered and the items sampled.
 const (
 	maxFigureColumns = 8
-	maxTried         = 40
+	maxSampledItems  = 40
 )
 
-// What speaks for a choice of columns. A head that names its column counts up to 1.
+// Scores for an assignment of column roles. A matching heading scores up to 1.
 const (
-	productsHold = 2.5  // in all rows: more than two heads
-	amountLast   = 0.1  // the amount stands right of the others
-	usualOrder   = 0.05 // the quantity stands before the price; as much speaks for the choice of the head
-	emptyFit     = 0.3  // how well a column fits in which nothing stands
-	leastFit     = 0.1  // and one in which nothing is of its kind: its head still counts
+	productsHold = 2.5  // products match in all rows; outweighs two headings
+	amountLast   = 0.1  // the total is right of the other figures
+	usualOrder   = 0.05 // quantity precedes price; also the bonus for the header's assignment
+	emptyFit     = 0.3  // score of an empty column
+	leastFit     = 0.1  // score of a column with no valid value; its heading still counts
 )
 
-// rolesByValues tries which columns are quantity, price and amount, and takes
-// those under which most products hold, unless the head says otherwise.
-func (r *Reader) rolesByValues(h *head, its []item, g columnRoles) columnRoles {
+// rolesFromArithmetic tries all assignments of the quantity, price and total columns and returns the one that
+// scores best by matching products and headings.
+func (r *Reader) rolesFromArithmetic(h *tableHeader, its []item, g columnRoles) columnRoles {
 	if !hasFigureColumns(h.spec) {
 		return g
 	}
-	its = its[:min(len(its), maxTried)]
+	its = its[:min(len(its), maxSampledItems)]
 	var columns []int
 	values := make([][][]float64, len(h.columns)) // by column and item
 	for c := range h.columns {
 		for _, it := range its {
-			values[c] = append(values[c], floats(r.numbers(it.pieces(c, true))))
+			values[c] = append(values[c], toFloats(r.cellNumbers(it.columnPieces(c, true))))
 		}
 		n := count(values[c], func(v []float64) bool { return len(v) > 0 })
-		if n*3 >= len(its) && n > 0 && c != g.pos && c != g.text && c != g.rate && !percents(its, c) && len(columns) < maxFigureColumns {
+		if n*3 >= len(its) && n > 0 && c != g.pos && c != g.text && c != g.rate && !isPercentColumn(its, c) && len(columns) < maxFigureColumns {
 			columns = append(columns, c)
 		}
 	}
-	best, most := g, h.fit(values, g)+usualOrder
+	best, most := g, h.scoreRoles(values, g)+usualOrder
 	for _, g.quantity = range columns {
 		for _, g.price = range columns {
 			for _, g.total = range columns {
 				if g.quantity == g.price || g.price == g.total || g.quantity == g.total {
 					continue
 				}
-				if f := h.fit(values, g); f > most {
+				if f := h.scoreRoles(values, g); f > most {
 					best, most = g, f
 				}
 			}
@@ -109,12 +108,13 @@ func (r *Reader) rolesByValues(h *head, its []item, g columnRoles) columnRoles {
 
 var figureColumns = []string{"quantity", "unit_price", "line_total"}
 
+// hasFigureColumns reports whether spec has quantity, unit price and line total columns.
 func hasFigureColumns(spec doc.FieldSpec) bool {
 	return !slices.ContainsFunc(figureColumns, func(name string) bool { return check.Column(spec, name) < 0 })
 }
 
-// fit says how well head and arithmetic agree with a choice of columns.
-func (h *head) fit(values [][][]float64, g columnRoles) (score float64) {
+// scoreRoles scores how well the headings and the arithmetic agree with the assignment g.
+func (h *tableHeader) scoreRoles(values [][][]float64, g columnRoles) (score float64) {
 	for i, c := range []int{g.quantity, g.price, g.total} {
 		if c < 0 {
 			continue
@@ -122,7 +122,7 @@ func (h *head) fit(values [][][]float64, g columnRoles) (score float64) {
 		named := h.columns[c].named
 		if w := named[figureColumns[i]]; w > 0 {
 			score += w
-		} else if len(named) > 0 { // it is named as another one
+		} else if len(named) > 0 { // the heading names a different column
 			score -= slices.Max(slices.Collect(maps.Values(named)))
 		}
 	}
@@ -146,8 +146,8 @@ func (h *head) fit(values [][][]float64, g columnRoles) (score float64) {
 	return score + productsHold*float64(held)/float64(max(all, 1))
 }
 
-// floats gives numbers in the form in which many products are tried quickly.
-func floats(ns []number) (out []float64) {
+// toFloats converts ns to float64, so that many products can be tested quickly.
+func toFloats(ns []cellNumber) (out []float64) {
 	for _, n := range ns {
 		f, _ := n.v.Float64()
 		out = append(out, f)
@@ -155,9 +155,10 @@ func floats(ns []number) (out []float64) {
 	return out
 }
 
-// halfCent is how far a product may be from its rounded amount, and a little for the error of floats.
+// halfCent is the tolerance between a product and its rounded amount, including floating-point error.
 const halfCent = 0.00501
 
+// anyProduct reports whether some quantity in qs times some price in ps equals a total in ts, within halfCent.
 func anyProduct(qs, ps, ts []float64) bool {
 	for _, q := range qs {
 		for _, p := range ps {
@@ -169,20 +170,20 @@ func anyProduct(qs, ps, ts []float64) bool {
 	return false
 }
 
-func percentIn(l tableLine, c int) bool {
-	return l.has(c, func(p layout.Piece) bool { return strings.Contains(p.Text, "%") })
+func hasPercentIn(l tableLine, c int) bool {
+	return l.anyPiece(c, func(p layout.Piece) bool { return strings.Contains(p.Text, "%") })
 }
 
-// percents says whether a column holds percentages.
-func percents(its []item, c int) bool {
-	return 2*count(its, func(it item) bool { return percentIn(it.line(), c) }) >= len(its)
+// isPercentColumn reports whether at least half of the items have a percentage in column c.
+func isPercentColumn(its []item, c int) bool {
+	return 2*count(its, func(it item) bool { return hasPercentIn(it.anchorLine(), c) }) >= len(its)
 }
 
-// giveRoles writes into the head which column holds what: the figures as found,
-// then the others, the best named and fitting first.
-func (r *Reader) giveRoles(h *head, its []item, g columnRoles) {
+// assignRoles sets the role of each column in h: first the figure columns from g, then the others in order of how
+// well their heading and content match.
+func (r *Reader) assignRoles(h *tableHeader, its []item, g columnRoles) {
 	for c, col := range slices.Backward(h.columns) {
-		if g.rate < 0 && c != g.quantity && c != g.price && c != g.total && len(col.named) == 0 && percents(its, c) && !offKey.MatchString(col.words) {
+		if g.rate < 0 && c != g.quantity && c != g.price && c != g.total && len(col.named) == 0 && isPercentColumn(its, c) && !discountKey.MatchString(col.words) {
 			g.rate = c
 		}
 	}
@@ -195,7 +196,7 @@ func (r *Reader) giveRoles(h *head, its []item, g columnRoles) {
 	for c, col := range h.columns {
 		for _, spec := range h.spec.Columns {
 			if w := col.named[spec.Name]; w > 0 {
-				others = append(others, option{c, spec.Name, w * r.holds(spec, its, c)})
+				others = append(others, option{c, spec.Name, w * r.scoreContent(spec, its, c)})
 			}
 		}
 	}
@@ -208,11 +209,11 @@ func (r *Reader) giveRoles(h *head, its []item, g columnRoles) {
 	}
 }
 
-// holds says how well what stands in a column is of the kind of a column of the type.
-func (r *Reader) holds(col doc.FieldSpec, its []item, c int) float64 {
+// scoreContent scores, up to 1, how well the content of column c suits the column col of the document type.
+func (r *Reader) scoreContent(col doc.FieldSpec, its []item, c int) float64 {
 	var cells [][]layout.Piece
-	for _, it := range its[:min(len(its), maxTried)] {
-		if ps := it.pieces(c, true); len(ps) > 0 {
+	for _, it := range its[:min(len(its), maxSampledItems)] {
+		if ps := it.columnPieces(c, true); len(ps) > 0 {
 			cells = append(cells, ps)
 		}
 	}
@@ -228,9 +229,9 @@ func (r *Reader) holds(col doc.FieldSpec, its []item, c int) float64 {
 		case col.Name == "unit":
 			return page.Unitish.MatchString(text)
 		case col.Type == doc.Text || col.Type == doc.Name:
-			return value.HasLetters(text, 1) && (col.Name != "description" || !isCode(text)) // a head may name both the code and the text
+			return value.HasLetters(text, 1) && (col.Name != "description" || !isArticleCode(text)) // a heading may name both the code and the description
 		}
-		_, ok := r.columnValue(col.Type, ps[0].Text)
+		_, ok := r.parseCellValue(col.Type, ps[0].Text)
 		return ok
 	})
 	return leastFit + (1-leastFit)*float64(fit)/float64(len(cells))

@@ -12,16 +12,16 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Services are often billed without a table's head: a text and its amount a line, and the sum under
-// them. What shows them is that they come to the sum.
+// Services are often billed without a table header: each line has a text and an amount, and the total follows.
+// Such lines are recognised by adding up to the total.
 
-// mostSummed bounds how many lines a sum is sought over.
-const mostSummed = 40
+// maxSummedLines limits the number of lines that are added up.
+const maxSummedLines = 40
 
-// summed gives the rows of a table that has no head and no quantities: texts with amounts in one
-// column that come to the amount under them. Of several such sums it takes that of the most lines,
-// and of those the first on the page, which is the net one.
-func (r *Reader) summed(spec doc.FieldSpec) (rows [][]doc.Field) {
+// readSummedList returns the rows of a list without header or quantities: texts with amounts in one column that
+// add up to the amount below them. Of several such sums it takes the one with the most lines, and then the first,
+// which is the net amount.
+func (r *Reader) readSummedList(spec doc.FieldSpec) (rows [][]doc.Field) {
 	text, total := check.Column(spec, "description"), check.Column(spec, "line_total")
 	if text < 0 || total < 0 {
 		return nil
@@ -29,31 +29,31 @@ func (r *Reader) summed(spec doc.FieldSpec) (rows [][]doc.Field) {
 	var best []page.Candidate
 	amounts := taxes.WithCents(r.page.Candidates)
 	for i, c := range amounts {
-		if parts := r.partsOf(c, amounts[:i]); len(parts) > len(best) {
+		if parts := r.findAddends(c, amounts[:i]); len(parts) > len(best) {
 			best = parts
 		}
 	}
 	for _, c := range slices.Backward(best) {
 		if !taxes.Adjusts(r.page.Layout.Rows[c.Row].Text) {
-			rows = append(rows, []doc.Field{r.page.NewCell(spec.Columns[text], r.textBefore(c), check.CellSure, "sum"), r.page.NewCell(spec.Columns[total], c, check.CellProven, "sum")})
+			rows = append(rows, []doc.Field{r.page.NewCell(spec.Columns[text], r.descriptionOf(c), check.CellSure, "sum"), r.page.NewCell(spec.Columns[total], c, check.CellProven, "sum")})
 		}
 	}
 	return rows
 }
 
-// partsOf gives those of the amounts before a sum that stand in its column and come to it, nearest first: two at
-// least, each with a text on its row that is no label of a sum or a tax.
-func (r *Reader) partsOf(sum page.Candidate, before []page.Candidate) (parts []page.Candidate) {
+// findAddends returns the amounts before sum, nearest first, that are in its column and add up to it, or nil.
+// There must be at least two, each on a row with a text that is not the label of a total or tax.
+func (r *Reader) findAddends(sum page.Candidate, before []page.Candidate) (parts []page.Candidate) {
 	h, left, last := r.page.Layout.Heights[sum.Page], sum.Minor(), sum
 	for _, c := range slices.Backward(before) {
-		if sum.Minor() <= 0 || len(parts) == mostSummed || c.Page != sum.Page || last.Box[1]-c.Box[3] > 6*h {
+		if sum.Minor() <= 0 || len(parts) == maxSummedLines || c.Page != sum.Page || last.Box[1]-c.Box[3] > 6*h {
 			break
 		}
 		rw := r.page.Layout.Rows[c.Row]
-		if c.Row == last.Row || min(value.Abs(c.Box[0]-sum.Box[0]), value.Abs(c.Box[2]-sum.Box[2])) > h && !endsLine(rw, c) {
+		if c.Row == last.Row || min(value.Abs(c.Box[0]-sum.Box[0]), value.Abs(c.Box[2]-sum.Box[2])) > h && !endsTextLine(rw, c) {
 			continue
 		}
-		if text, _ := textCell(rw, c); r.tableEnds(rw) || !value.HasLetters(rw.TextOf(text), 4) || text.To > c.At.From {
+		if text, _ := leadingText(rw, c); r.tableEnds(rw) || !value.HasLetters(rw.TextOf(text), 4) || text.To > c.At.From {
 			break
 		}
 		n := c.Minor()
@@ -67,16 +67,17 @@ func (r *Reader) partsOf(sum page.Candidate, before []page.Candidate) (parts []p
 	return nil
 }
 
-// endsLine says whether an amount ends the one text of a row, as in a letter: "Album, 40 pages: 180.00".
-func endsLine(rw *layout.Row, c page.Candidate) bool {
+// endsTextLine reports whether the amount c ends a row that is a single text, as in a letter: "Album, 40 pages:
+// 180.00".
+func endsTextLine(rw *layout.Row, c page.Candidate) bool {
 	return len(rw.Cells) == 1 && c.At.To == len(rw.Tokens) && c.At.From > 0
 }
 
-// textCell gives the text that begins the row of an amount, with the position before it in a cell of
-// its own, and where it begins behind a position.
-func textCell(rw *layout.Row, c page.Candidate) (text layout.Span, left int) {
+// leadingText returns the span of the text that starts the row of the amount c, including a position number. left
+// is the x position of the text after that number.
+func leadingText(rw *layout.Row, c page.Candidate) (text layout.Span, left int) {
 	text = rw.Cells[0]
-	if endsLine(rw, c) {
+	if endsTextLine(rw, c) {
 		text.To = c.At.From
 	}
 	if len(rw.Cells) > 1 && isFigure(rw.TextOf(text)) {
@@ -88,15 +89,15 @@ func textCell(rw *layout.Row, c page.Candidate) (text layout.Span, left int) {
 	return text, rw.Tokens[text.From].Box[0]
 }
 
-// textBefore gives the text of an amount's row, with lines that go on right under it.
-func (r *Reader) textBefore(c page.Candidate) page.Candidate {
+// descriptionOf returns the text on the row of the amount c, with its continuation lines.
+func (r *Reader) descriptionOf(c page.Candidate) page.Candidate {
 	rw := r.page.Layout.Rows[c.Row]
-	at, left := textCell(rw, c)
+	at, left := leadingText(rw, c)
 	out := page.Candidate{Page: c.Page, Row: c.Row, Box: rw.BoxOf(at), Conf: rw.ConfOf(at), At: at}
 	lines := []string{rw.TextOf(at)}
 	for _, b := range r.page.Layout.Below(rw, 3) {
 		if b.Box[2] < left {
-			continue // it stands beside the lines
+			continue // the row is beside the text
 		}
 		if len(b.Cells) > 1 || r.page.AmountsOn(b) > 0 && value.HasLetters(b.Text, 4) || b.Box[2] > c.Box[0] || b.Box[1]-out.Box[3] > r.page.Layout.Heights[c.Page]*4/5 || value.Abs(b.Box[0]-left) > r.page.Layout.Heights[c.Page] {
 			break

@@ -10,45 +10,46 @@ import (
 	"github.com/recto-edge/recto/node/extract/linear"
 )
 
-// matchNames name what a type's own words say about a document, in the order of
-// matchVector: one set of weights serves all types, those of tomorrow too.
+// matchNames names the features that compare a type's keywords and labels with a document, in the order used by
+// matchVectors. One set of weights serves all types, including future ones.
 var matchNames = []string{
 	"always", "keywords", "labels", "fields_labelled", "required_labelled", "title",
 	"keywords_lead", "labels_lead", "machine_zone",
 }
 
-// typeWords is a type's words as phrases, each with its share: 1 for a word of this type alone.
+// typeWords holds the keywords and labels of a type as weighted phrases. A phrase unique to the type has weight 1.
 type typeWords struct {
 	keywords map[string]float64
-	labels   []map[string]float64 // of each field that has any
+	labels   []map[string]float64 // per field that has labels
 	required []bool
 	zone     bool
 }
 
-// lastWords holds the words of the types that were asked about last: types change seldom, and have thousands.
-var lastWords atomic.Pointer[wordsOfRevisions]
+// typeWordsCache holds the phrases of the most recently used types. Types rarely change and have thousands of
+// phrases.
+var typeWordsCache atomic.Pointer[cachedTypeWords]
 
-type wordsOfRevisions struct {
+// cachedTypeWords holds the phrases of a list of types, keyed by the types' revisions.
+type cachedTypeWords struct {
 	revisions []string
 	words     []typeWords
 }
 
-// wordsOfTypes gives the words of each type; the caller does not change them.
+// wordsOfTypes returns the weighted phrases of each type. The result is cached and must not be modified.
 func wordsOfTypes(types []doc.Type) []typeWords {
 	revisions := make([]string, len(types))
 	for i, t := range types {
 		revisions[i] = t.Revision()
 	}
-	last := lastWords.Load()
+	last := typeWordsCache.Load()
 	if last == nil || !slices.Equal(last.revisions, revisions) {
-		last = &wordsOfRevisions{revisions, weighWords(types)}
-		lastWords.Store(last)
+		last = &cachedTypeWords{revisions, weighWords(types)}
+		typeWordsCache.Store(last)
 	}
 	return last.words
 }
 
-// weighWords gathers the words of each type. A word that several types have says
-// less about each.
+// weighWords collects the keywords and labels of each type. A phrase that n types share has weight 1/n.
 func weighWords(types []doc.Type) []typeWords {
 	owners := map[string]float64{}
 	out := make([]typeWords, len(types))
@@ -57,7 +58,7 @@ func weighWords(types []doc.Type) []typeWords {
 		phrases := func(words []string) map[string]float64 {
 			set := map[string]float64{}
 			for _, w := range words {
-				if p := phrase(w); p != "" {
+				if p := normalisePhrase(w); p != "" {
 					set[p], own[p] = 1, true
 				}
 			}
@@ -85,8 +86,8 @@ func weighWords(types []doc.Type) []typeWords {
 	return out
 }
 
-// ownLabels gives the labels of a field, or its title where nobody named any; of
-// a table those of its columns.
+// ownLabels returns the labels of f, or its title if it has none, followed by the labels of its table columns.
+// Negative labels are skipped.
 func ownLabels(f doc.FieldSpec) []string {
 	out := slices.DeleteFunc(slices.Clone(f.Labels), func(l string) bool { return strings.HasPrefix(l, "!") })
 	if len(out) == 0 && f.Title != "" {
@@ -98,41 +99,42 @@ func ownLabels(f doc.FieldSpec) []string {
 	return out
 }
 
-// matchVectors gives for each type how well its own words fit the document.
+// matchVectors returns for each type the feature vector (see matchNames) of how well its keywords and labels match
+// the document.
 func matchVectors(s *features, types []doc.Type) [][]float64 {
 	out := make([][]float64, len(types))
 	words := make([]float64, len(types))
 	labels := make([]float64, len(types))
 	for i, o := range wordsOfTypes(types) {
 		for p, share := range o.keywords {
-			if s.has(p) {
-				words[i] += share * (1 + furtherWord*float64(min(strings.Count(p, " ")-2, 2)))
+			if s.containsPhrase(p) {
+				words[i] += share * (1 + extraWordWeight*float64(min(strings.Count(p, " ")-2, 2)))
 			}
 		}
 		var labelled, required, wanted float64
 		for j, set := range o.labels {
-			best := bestShare(set, s.labels)
+			best := maxFoundWeight(set, s.startsCell)
 			labels[i] += best
 			labelled += linear.Flag(best > 0)
 			wanted += linear.Flag(o.required[j])
 			required += linear.Flag(o.required[j] && best > 0)
 		}
-		title := bestShare(o.keywords, func(p string) bool { return s.titles[p] })
+		title := maxFoundWeight(o.keywords, func(p string) bool { return s.titles[p] })
 		zone := linear.Flag(o.zone) * s.zoneLines
 		words[i], labels[i] = math.Log1p(words[i]), math.Log1p(labels[i])
 		out[i] = []float64{1, words[i], labels[i], labelled / max(float64(len(o.labels)), 1), required / max(wanted, 1), title, 0, 0, zone}
 	}
 	for i := range out {
-		out[i][6], out[i][7] = lead(words, i), lead(labels, i)
+		out[i][6], out[i][7] = marginOverOthers(words, i), marginOverOthers(labels, i)
 	}
 	return out
 }
 
-// furtherWord is what the second and the third word of a keyword add to the first.
-const furtherWord = 0.5
+// extraWordWeight is the weight that the second and the third word each add to a keyword.
+const extraWordWeight = 0.5
 
-// bestShare gives the largest share of the phrases that are found, 0 for none.
-func bestShare(phrases map[string]float64, found func(string) bool) (best float64) {
+// maxFoundWeight returns the highest weight among the phrases that satisfy found, or 0.
+func maxFoundWeight(phrases map[string]float64, found func(string) bool) (best float64) {
 	for p, share := range phrases {
 		if share > best && found(p) {
 			best = share
@@ -141,16 +143,16 @@ func bestShare(phrases map[string]float64, found func(string) bool) (best float6
 	return best
 }
 
-// lead is by how much value i is larger than the largest of the others.
-func lead(values []float64, i int) float64 {
+// marginOverOthers returns values[i] minus the largest of the other values.
+func marginOverOthers(values []float64, i int) float64 {
 	others := slices.Clone(values)
 	others[i] = 0
 	return values[i] - slices.Max(others)
 }
 
-// matches gives for each type the log-odds of its own words that the document is
-// one.
-func (m *Classes) matches(s *features, types []doc.Type) []float64 {
+// keywordLogOdds returns for each type the log-odds that the document has that type, based on its keywords and
+// labels alone.
+func (m *Classes) keywordLogOdds(s *features, types []doc.Type) []float64 {
 	out := make([]float64, len(types))
 	for i, x := range matchVectors(s, types) {
 		out[i] = linear.Dot(m.Match, x)

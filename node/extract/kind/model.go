@@ -68,7 +68,7 @@ const matchScale = 4
 // describe gives the inputs of the model for a document.
 func (m *Classes) describe(s *features, matches []float64, types []doc.Type) []float64 {
 	x := append(make([]float64, 0, m.inputs()), 1)
-	x = append(x, s.shape()...)
+	x = append(x, s.shapeFeatures()...)
 	for _, name := range m.Names {
 		if i := indexOf(types, name); i >= 0 {
 			x = append(x, min(max(matches[i]/matchScale, -linear.Cap), linear.Cap))

@@ -11,17 +11,18 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Notice is the name of the type of papers that look like invoices and are none: they are filed, and never booked.
+// Notice is the name of the type for documents that resemble invoices but are not. They are archived and never
+// booked.
 const Notice = "notice"
 
-// Files says whether a type is the shipped one of notices, and not one of that name that an admin made.
+// Files reports whether t is the built-in notice type, rather than a custom type of the same name.
 func Files(t doc.Type) bool {
 	_, paper := t.Field("paper")
 	_, about := t.Field("about_invoice")
 	return t.Name == Notice && paper && about
 }
 
-// Paper is what a paper calls itself.
+// Paper is the kind of non-invoice document that a heading declares, with the heading's position and text.
 type Paper struct {
 	Name string // reminder, statement …
 	Page int    // 1 for the first
@@ -36,9 +37,9 @@ const (
 	OrderConfirmation = "order confirmation"
 )
 
-// papers are the kinds of words that head papers which are no invoices. Those that are combined are invoices if their
-// heading says that too: a delivery note that is the invoice as well.
-var papers = []struct {
+// nonInvoiceHeadings lists the headings of documents that are not invoices. A combined kind counts as an invoice
+// if the heading also says so, as on a delivery note that doubles as the invoice.
+var nonInvoiceHeadings = []struct {
 	name     string
 	heading  locale.Kind
 	combined bool
@@ -50,33 +51,33 @@ var papers = []struct {
 	{"delivery note", "delivery papers", true},
 }
 
-// Headings that may have other words before them.
+// Patterns for headings that may be preceded by other words.
 var (
-	headsReminder = locale.NewPattern(`(?i)^\W*(?:\d+\W+|\pL+\s)?{reminders}`)
-	headsProforma = locale.NewPattern(`(?i)^\W*(?:\pL*(?:{invoices}|{bills})\W+)?{proforma}(?:\W*{invoices})?`)
-	headsInvoice  = locale.NewPattern(`(?i)^\W*(?:\pL+\W+){0,2}(?:{invoices}|{credit notes}|{corrected invoices}|{part invoices})`)
-	onlyInvoice   = locale.NewPattern(`(?i)^\W*(?:\pL+\W+)?{invoices}\W*$`)
-	copied        = locale.NewPattern(`(?i){copies}`) // is said of an invoice that was printed again
+	reminderHeading = locale.NewPattern(`(?i)^\W*(?:\d+\W+|\pL+\s)?{reminders}`)
+	proformaHeading = locale.NewPattern(`(?i)^\W*(?:\pL*(?:{invoices}|{bills})\W+)?{proforma}(?:\W*{invoices})?`)
+	invoiceHeading  = locale.NewPattern(`(?i)^\W*(?:\pL+\W+){0,2}(?:{invoices}|{credit notes}|{corrected invoices}|{part invoices})`)
+	onlyInvoice     = locale.NewPattern(`(?i)^\W*(?:\pL+\W+)?{invoices}\W*$`)
+	copyMarker      = locale.NewPattern(`(?i){copies}`) // marks a reprinted invoice
 )
 
-// namesInvoice says whether a text has a word for an invoice of any kind.
+// namesInvoice reports whether text contains a word for any kind of invoice or credit note.
 func namesInvoice(text string) bool {
 	return slices.ContainsFunc([]locale.Kind{"invoices", "credit notes", "corrected invoices", "part invoices"}, func(k locale.Kind) bool { return locale.Has(k, text) })
 }
 
-// copyWords is how many words a heading has that speaks of a copy, with a number and a date.
-const copyWords = 5
+// maxCopyHeadingWords is the maximum number of words, including number and date, in a heading that marks a copy.
+const maxCopyHeadingWords = 5
 
-// cell is a cell of the first page, which may be a heading.
-type cell struct {
-	row  *layout.Row
-	text string
-	box  doc.Box
-	high float64 // how many times as high as the text it is printed; 1 where that is too little to tell
+// headingCell is a cell on the first page that may be a heading.
+type headingCell struct {
+	row       *layout.Row
+	text      string
+	box       doc.Box
+	relHeight float64 // height relative to the body text; 1 if below minHeadingRatio
 }
 
-// firstPage gives the cells of the first page; with upper only those of its upper three quarters.
-func firstPage(l *layout.Text, upper bool) (out []cell) {
+// firstPageCells returns the cells of the first page, or only of its top three quarters if upper is true.
+func firstPageCells(l *layout.Text, upper bool) (out []headingCell) {
 	for _, r := range l.Rows {
 		if r.Page > 0 {
 			break
@@ -85,9 +86,9 @@ func firstPage(l *layout.Text, upper bool) (out []cell) {
 			continue
 		}
 		for _, span := range r.Cells {
-			c := cell{r, r.TextOf(span), r.BoxOf(span), 1}
-			if high := float64(c.box.H()) / float64(l.Heights[0]); high >= taller {
-				c.high = high
+			c := headingCell{r, r.TextOf(span), r.BoxOf(span), 1}
+			if high := float64(c.box.H()) / float64(l.Heights[0]); high >= minHeadingRatio {
+				c.relHeight = high
 			}
 			out = append(out, c)
 		}
@@ -95,16 +96,16 @@ func firstPage(l *layout.Text, upper bool) (out []cell) {
 	return out
 }
 
-// CopyOf gives the heading by which an invoice calls itself a copy of one that was sent before: "Rechnungskopie", "COPY".
+// CopyOf returns the heading that marks an invoice as a copy of an earlier one, if any: "Rechnungskopie", "COPY".
 func CopyOf(pages []doc.Page) (string, bool) {
-	for _, c := range firstPage(layout.Of(doc.Reading{Pages: pages}), true) {
+	for _, c := range firstPageCells(layout.Of(doc.Reading{Pages: pages}), true) {
 		text := strings.Trim(c.text, " .:-–*()")
-		at := copied.FindStringIndex(text)
-		if at == nil || len(strings.Fields(text)) > copyWords || locale.Has("originals", c.row.Text) { // "Original / copy" stands on a form that serves as both
+		at := copyMarker.FindStringIndex(text)
+		if at == nil || len(strings.Fields(text)) > maxCopyHeadingWords || locale.Has("originals", c.row.Text) { // "Original / copy" is printed on forms that serve as both
 			continue
 		}
 		whole := at[0] == 0 && at[1] == len(text) || at[0] > 0 && !strings.Contains(text[:at[0]], " ") // "Rechnungskopie"
-		if whole && (len(c.row.Cells) == 1 || c.high > 1) || headsInvoice.MatchString(text) {
+		if whole && (len(c.row.Cells) == 1 || c.relHeight > 1) || invoiceHeading.MatchString(text) {
 			return text, true
 		}
 	}
@@ -112,85 +113,87 @@ func CopyOf(pages []doc.Page) (string, bool) {
 }
 
 const (
-	headingWords   = 7   // of a heading, with number and date; more are a sentence
-	subjectWords   = 4   // of the subject of a letter
-	headingLetters = 5   // fewer are a mark or a logo
-	taller         = 1.3 // than the text: what is printed so is a heading, whatever stands beside it
+	headingWords    = 7   // maximum, including number and date
+	subjectWords    = 4   // maximum words in a letter's subject
+	headingLetters  = 5   // minimum; shorter text is a mark or logo
+	minHeadingRatio = 1.3 // text this much taller than the body is always a heading
 )
 
-// Disclaims says whether the first page says that the paper is no invoice, whatever heads it.
+// Disclaims reports whether the first page states that the document is not an invoice, whatever its heading.
 func Disclaims(pages []doc.Page) bool {
 	return slices.ContainsFunc(layout.Of(doc.Reading{Pages: pages}).Rows, func(r *layout.Row) bool { return r.Page == 0 && locale.Has("disclaimers", r.Text) })
 }
 
-// OtherHeading gives the large words that stand where the subject of a letter does, between the heights from and to of the first
-// page, on a paper that no heading calls an invoice. It may be a reminder or an offer, in words that no list has.
+// OtherHeading returns large text in the position of a letter's subject, between the y positions from and to of
+// the first page, provided that no heading calls the document an invoice. Such text may mark a reminder or quote
+// in unlisted words.
 func OtherHeading(pages []doc.Page, t doc.Type, from, to int) (string, bool) {
 	l, other := layout.Of(doc.Reading{Pages: pages}), ""
-	for _, c := range firstPage(l, false) {
-		if c.high > 1 && (namesInvoice(c.text) || locale.Has("bills", c.text)) || onlyInvoice.MatchString(c.text) {
+	for _, c := range firstPageCells(l, false) {
+		if c.relHeight > 1 && (namesInvoice(c.text) || locale.Has("bills", c.text)) || onlyInvoice.MatchString(c.text) {
 			return "", false
 		}
-		if c.high > 1 && other == "" && len(c.row.Cells) == 1 && c.box[1] > from && c.box[3] < to && isSubject(c.text) && !isCaption(t, c.text) {
+		if c.relHeight > 1 && other == "" && len(c.row.Cells) == 1 && c.box[1] > from && c.box[3] < to && isSubject(c.text) && !isFieldLabel(t, c.text) {
 			other = c.text
 		}
 	}
-	return other, other != "" && !narrow(l)
+	return other, other != "" && !isNarrowColumn(l)
 }
 
-// isSubject says whether a text is a few words without a number or a colon.
+// isSubject reports whether text is a few words without a digit or colon.
 func isSubject(text string) bool {
 	return value.HasLetters(text, headingLetters) && len(strings.Fields(text)) <= subjectWords && !strings.ContainsAny(text, ":0123456789")
 }
 
-// isCaption says whether a text is the caption of one of a type's fields: "Amount due" is printed large, too.
-func isCaption(t doc.Type, text string) bool {
+// isFieldLabel reports whether text is a label of a field of t. Labels such as "Amount due" are printed large too.
+func isFieldLabel(t doc.Type, text string) bool {
 	text = value.Squash(text)
 	return slices.ContainsFunc(t.Fields, func(f doc.FieldSpec) bool {
 		return slices.ContainsFunc(f.Labels, func(l string) bool { return value.Squash(l) == text })
 	})
 }
 
-// HeadsOther says whether a line begins as the heading of a paper that is no invoice.
+// HeadsOther reports whether line begins with the heading of a non-invoice document.
 func HeadsOther(line string) bool {
-	name, _ := headingOf(line)
+	name, _ := parseHeading(line)
 	return name != ""
 }
 
-// headingOf names the paper whose heading a text begins with, "" for none, and says whether that is all of the text.
-func headingOf(text string) (name string, alone bool) {
+// parseHeading returns the kind of non-invoice document whose heading starts text, or "". alone reports whether
+// the heading is the entire text.
+func parseHeading(text string) (name string, alone bool) {
 	bare, caption := strings.TrimRight(text, " .:-–#"), strings.HasSuffix(strings.TrimSpace(text), ":")
-	if at := headsReminder.FindStringIndex(text); at != nil {
+	if at := reminderHeading.FindStringIndex(text); at != nil {
 		return Reminder, at[1] >= len(bare) && !caption || strings.HasPrefix(text[at[1]:], ",") // "Deuxième relance, réf. client 4711"
 	}
-	if at := headsProforma.FindStringIndex(text); at != nil {
+	if at := proformaHeading.FindStringIndex(text); at != nil {
 		return Proforma, at[1] >= len(bare) && !caption
 	}
-	for _, p := range papers {
+	for _, p := range nonInvoiceHeadings {
 		if locale.Begins(p.heading, text) && !(p.combined && namesInvoice(text)) {
-			last, _ := utf8.DecodeLastRuneInString(bare) // a line to write on makes a caption of it, too
+			last, _ := utf8.DecodeLastRuneInString(bare) // a fill-in line also makes it a label
 			return p.name, locale.Is(p.heading, bare) && value.IsAlnum(last) && !caption
 		}
 	}
 	return "", false
 }
 
-// PaperOf gives what a paper calls itself in its heading, where that is no invoice. A word in a sentence, or beside a
-// number among others, says nothing: invoices name the delivery note and the order that they are about.
+// PaperOf returns the kind of non-invoice document that the heading of the first page declares. Words in a
+// sentence or in a row of references are ignored, because invoices cite their delivery note and order.
 func PaperOf(pages []doc.Page) (best Paper, found bool) {
-	var tallest float64 // of all headings
-	for _, c := range firstPage(layout.Of(doc.Reading{Pages: pages}), true) {
+	var tallest float64 // height of the tallest heading so far
+	for _, c := range firstPageCells(layout.Of(doc.Reading{Pages: pages}), true) {
 		if len(strings.Fields(c.text)) > headingWords {
 			continue
 		}
-		name, alone := headingOf(c.text)
+		name, alone := parseHeading(c.text)
 		switch paper := (Paper{Name: name, Page: 1, Box: c.box, Raw: c.text}); {
-		case name == Proforma && alone && c.high > 1: // stamped on the form of an invoice
+		case name == Proforma && alone && c.relHeight > 1: // stamped on an invoice form
 			return paper, true
-		case c.high <= tallest, name == "" && !headsInvoice.MatchString(c.text):
-		case name != "" && c.high == 1 && (!alone || len(c.row.Cells) > 1 && !(name == Proforma && namesInvoice(c.text))): // it may be a term of payment
+		case c.relHeight <= tallest, name == "" && !invoiceHeading.MatchString(c.text):
+		case name != "" && c.relHeight == 1 && (!alone || len(c.row.Cells) > 1 && !(name == Proforma && namesInvoice(c.text))): // may be a payment term
 		default:
-			best, tallest = paper, c.high
+			best, tallest = paper, c.relHeight
 		}
 	}
 	return best, best.Name != ""

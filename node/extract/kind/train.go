@@ -13,39 +13,38 @@ import (
 	"github.com/recto-edge/recto/node/extract/linear"
 )
 
-// Sample is a document whose type is known.
+// Sample is a training document with a known type.
 type Sample struct {
 	Reading doc.Reading
 	Type    string // "" when it is none of the types
-	Group   string // who made it: documents of one group are never on both sides of a fold
+	Group   string // its issuer; a group is never split across folds
 }
 
-// Answer is what a model that had not seen a sample's group said of it.
+// Answer is the verdict on a sample by a model that was trained without the sample's group.
 type Answer struct {
-	Sample  int // index
+	Sample  int // index in the samples
 	Verdict Verdict
 }
 
 const (
-	classFolds    = 5   // into how many parts the groups are dealt
-	minWordGroups = 4   // in how many groups a word must occur to be learned: fewer would be a name
-	maxWords      = 400 // that are learned
+	classFolds    = 5   // cross-validation folds
+	minWordGroups = 4   // groups in which a word must occur; rarer words are probably names
+	maxWords      = 400 // size of the learned vocabulary
 
 	trainSteps, trainDecay = 400, 0.001 // see linear.Fit
 )
 
-// Train trains a model that tells names apart, which are among types, and
-// gives the answers about all samples by cross-validation over groups, from which
-// its confidence was calibrated.
+// Train trains a classifier for the types in names, which must be among types. It also returns each sample's
+// verdict from cross-validation over groups, on which the confidence is calibrated.
 func Train(samples []Sample, types []doc.Type, names []string) (*Classes, []Answer) {
-	prepared := prepare(samples, types)
+	prepared := prepareSamples(samples, types)
 	var held []linear.Example
 	models := make([]*Classes, classFolds)
 	for f := range models {
 		models[f] = fitClasses(slices.DeleteFunc(slices.Clone(prepared), func(p preparedSample) bool { return p.fold == f }), types, names)
 	}
 	for _, p := range prepared {
-		e := models[p.fold].example(p, types)
+		e := models[p.fold].trainingExample(p, types)
 		e.X = linear.LogOdds(models[p.fold].Weights, e.X)
 		held = append(held, e)
 	}
@@ -60,18 +59,18 @@ func Train(samples []Sample, types []doc.Type, names []string) (*Classes, []Answ
 	return m, answers
 }
 
+// preparedSample is a Sample with its features, cross-validation fold and training weight.
 type preparedSample struct {
 	Sample
 	s       *features
-	vectors [][]float64 // of matches with the types
+	vectors [][]float64 // from matchVectors, one per type
 	fold    int
 	weight  float64
 }
 
-// prepare looks at every sample once and weighs it: types weigh the same however
-// many documents there are of each, and a vendor with many documents counts as a
-// few.
-func prepare(samples []Sample, types []doc.Type) []preparedSample {
+// prepareSamples computes the features, fold and weight of each sample. All types get the same total weight, and a
+// group with many documents counts as only a few.
+func prepareSamples(samples []Sample, types []doc.Type) []preparedSample {
 	out := make([]preparedSample, len(samples))
 	inGroup := map[string]float64{}
 	for _, c := range samples {
@@ -79,7 +78,7 @@ func prepare(samples []Sample, types []doc.Type) []preparedSample {
 	}
 	total := map[string]float64{}
 	for i, c := range samples {
-		s := featuresOf(layout.Of(c.Reading))
+		s := extractFeatures(layout.Of(c.Reading))
 		h := fnv.New32a()
 		_, _ = h.Write([]byte(c.Group))
 		w := 1 / math.Sqrt(inGroup[c.Type+"/"+c.Group])
@@ -92,23 +91,23 @@ func prepare(samples []Sample, types []doc.Type) []preparedSample {
 	return out
 }
 
-// fitClasses trains a model that is not calibrated yet.
+// fitClasses trains an uncalibrated model.
 func fitClasses(samples []preparedSample, types []doc.Type, names []string) *Classes {
 	m := &Classes{Names: names, Match: fitMatch(samples, types), Words: commonWords(samples)}
 	rows := make([]linear.Example, len(samples))
 	for i, p := range samples {
-		rows[i] = m.example(p, types)
+		rows[i] = m.trainingExample(p, types)
 	}
 	m.Weights = linear.Fit(rows, len(names), trainSteps, trainDecay)
 	return m
 }
 
-func (m *Classes) example(p preparedSample, types []doc.Type) linear.Example {
-	return linear.Example{X: m.describe(p.s, m.matches(p.s, types), types), Class: 1 + slices.Index(m.Names, p.Type), Weight: p.weight}
+// trainingExample converts p to a training example for m.
+func (m *Classes) trainingExample(p preparedSample, types []doc.Type) linear.Example {
+	return linear.Example{X: m.describe(p.s, m.keywordLogOdds(p.s, types), types), Class: 1 + slices.Index(m.Names, p.Type), Weight: p.weight}
 }
 
-// commonWords gives the words that occur with most groups, but for those that
-// occur with few.
+// commonWords returns, sorted, up to maxWords words that occur in the most groups, and in at least minWordGroups.
 func commonWords(in []preparedSample) []string {
 	groups := map[string]map[string]bool{}
 	for _, p := range in {
@@ -127,14 +126,13 @@ func commonWords(in []preparedSample) []string {
 	return words
 }
 
-// fitMatch trains the weights that all types share, on every pair of a document
-// and a type. Types are also thinned at random, because those an admin writes have
-// fewer words than those that ship.
+// fitMatch trains the keyword-match weights that all types share, on every pair of document and type. It also
+// trains on randomly thinned types, because custom types have fewer keywords and labels than built-in ones.
 func fitMatch(in []preparedSample, types []doc.Type) []float64 {
 	rng := rand.New(rand.NewPCG(7, 11))
 	thin := make([][]doc.Type, 8)
 	for i := range thin {
-		thin[i] = thinned(types, rng)
+		thin[i] = thinTypes(types, rng)
 	}
 	var rows []linear.Example
 	for i, p := range in {
@@ -148,21 +146,21 @@ func fitMatch(in []preparedSample, types []doc.Type) []float64 {
 	return linear.Fit(rows, 1, trainSteps, trainDecay)[0]
 }
 
-// Shares of its fields, and of the labels of each, that a thinned type keeps.
+// Fractions of its fields, and of each field's labels, that a thinned type keeps.
 const (
 	fewestFields             = 0.3
 	fewestLabels, mostLabels = 0.2, 0.7
 )
 
-// thinned gives the types with a part of their words and fields each.
-func thinned(types []doc.Type, rng *rand.Rand) []doc.Type {
+// thinTypes returns copies of types with a random subset of their keywords, fields and labels.
+func thinTypes(types []doc.Type, rng *rand.Rand) []doc.Type {
 	out := make([]doc.Type, len(types))
 	for i, t := range types {
 		keep := rng.Float64()
-		t.Keywords = some(t.Keywords, keep*keep, rng)
-		fields := some(t.Fields, fewestFields+(1-fewestFields)*rng.Float64(), rng)
+		t.Keywords = randomSubset(t.Keywords, keep*keep, rng)
+		fields := randomSubset(t.Fields, fewestFields+(1-fewestFields)*rng.Float64(), rng)
 		for j := range fields {
-			fields[j].Labels = some(fields[j].Labels, fewestLabels+(mostLabels-fewestLabels)*rng.Float64(), rng)
+			fields[j].Labels = randomSubset(fields[j].Labels, fewestLabels+(mostLabels-fewestLabels)*rng.Float64(), rng)
 		}
 		t.Fields = fields
 		out[i] = t
@@ -170,6 +168,7 @@ func thinned(types []doc.Type, rng *rand.Rand) []doc.Type {
 	return out
 }
 
-func some[T any](all []T, share float64, rng *rand.Rand) []T {
+// randomSubset returns a copy of all in which each element is kept with probability share.
+func randomSubset[T any](all []T, share float64, rng *rand.Rand) []T {
 	return slices.DeleteFunc(slices.Clone(all), func(T) bool { return rng.Float64() >= share })
 }

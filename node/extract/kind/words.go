@@ -11,24 +11,25 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// featurePages is how many pages, from the first with words on it, decide about
-// the type: what follows are conditions and tables.
+// featurePages is the number of pages used for classification, counted from the first page with text. Later pages
+// hold terms and tables.
 const featurePages = 2
 
-// features is a document as seen by who only wants to know what it is.
+// features is the view of a document that the classifier uses.
 type features struct {
 	l      *layout.Text
-	rows   []*layout.Row   // of the pages looked at
-	words  map[string]bool // words and pairs of words, as compared with labels
-	text   string          // all words in order, with blanks around each
-	glued  string          // the same without blanks inside a row: readers lose blanks
-	starts string          // the first words of every cell, cells apart by "|"
-	titles map[string]bool // what stands alone in the upper part of the first page
+	rows   []*layout.Row   // rows of the pages used
+	words  map[string]bool // normalised words and word pairs
+	text   string          // all words in order, each surrounded by spaces
+	glued  string          // text without spaces inside rows, since OCR drops spaces
+	starts string          // the first words of every cell, separated by "|"
+	titles map[string]bool // short cells in the top half of the first page
 
-	zoneLines float64 // of a machine-readable zone, on all pages: two at most
+	zoneLines float64 // machine-readable zone lines on all pages, at most 2
 }
 
-func featuresOf(l *layout.Text) *features {
+// extractFeatures computes the classifier's features from the text of a document.
+func extractFeatures(l *layout.Text) *features {
 	s := &features{l: l, words: map[string]bool{}, titles: map[string]bool{}, zoneLines: min(mrzLines(l), 2)}
 	var text, glued, starts strings.Builder
 	text.WriteByte(' ')
@@ -39,11 +40,11 @@ func featuresOf(l *layout.Text) *features {
 		}
 		s.rows = append(s.rows, r)
 		before := ""
-		for _, w := range strings.FieldsFunc(r.Text, partsWords) {
+		for _, w := range strings.FieldsFunc(r.Text, isWordSeparator) {
 			w = value.Squash(w)
 			text.WriteString(w + " ")
 			glued.WriteString(w)
-			if !speaks(w) {
+			if !isFeatureWord(w) {
 				before = ""
 				continue
 			}
@@ -56,7 +57,7 @@ func featuresOf(l *layout.Text) *features {
 		glued.WriteByte(' ')
 		top := r.Page == first && r.Box[3] < l.Pages[first].Height/2
 		for _, c := range r.Cells {
-			start := phrase(r.TextOf(layout.Span{From: c.From, To: min(c.To, c.From+labelWords)}))
+			start := normalisePhrase(r.TextOf(layout.Span{From: c.From, To: min(c.To, c.From+labelWords)}))
 			starts.WriteString("|" + start)
 			if top && c.To-c.From <= labelWords {
 				s.titles[start] = true
@@ -68,21 +69,21 @@ func featuresOf(l *layout.Text) *features {
 	return s
 }
 
-func partsWords(r rune) bool { return !unicode.IsLetter(r) && !value.IsDigit(r) }
+func isWordSeparator(r rune) bool { return !unicode.IsLetter(r) && !value.IsDigit(r) }
 
-// labelWords is the most words a label or a title has.
+// labelWords is the maximum number of words in a label or title.
 const labelWords = 5
 
-// speaks says whether a word may say what a document is: words with digits and
-// single letters say only which one it is.
-func speaks(w string) bool {
+// isFeatureWord reports whether w can indicate a document's type. Single letters and words with digits only
+// identify an individual document.
+func isFeatureWord(w string) bool {
 	return len(w) >= 2 && strings.IndexFunc(w, func(r rune) bool { return !unicode.IsLetter(r) }) < 0
 }
 
-// phrase gives the words of s as they stand in features.text.
-func phrase(s string) string {
+// normalisePhrase returns the words of s in the form used by features.text.
+func normalisePhrase(s string) string {
 	var b strings.Builder
-	for _, w := range strings.FieldsFunc(s, partsWords) {
+	for _, w := range strings.FieldsFunc(s, isWordSeparator) {
 		if w = value.Squash(w); w != "" {
 			b.WriteByte(' ')
 			b.WriteString(w)
@@ -94,9 +95,9 @@ func phrase(s string) string {
 	return b.String() + " "
 }
 
-// has says whether a phrase stands on the document. One that is long enough to
-// mean nothing else is found without its blanks too.
-func (s *features) has(phrase string) bool {
+// containsPhrase reports whether a normalised phrase occurs in the document. A phrase that is long enough to be
+// unambiguous also matches without its spaces.
+func (s *features) containsPhrase(phrase string) bool {
 	if phrase == "" {
 		return false
 	}
@@ -107,20 +108,19 @@ func (s *features) has(phrase string) bool {
 	return len(together) >= 9 && strings.Count(phrase, " ") > 2 && strings.Contains(s.glued, together)
 }
 
-// labels says whether a cell begins with the phrase, as a label does.
-func (s *features) labels(phrase string) bool {
+// startsCell reports whether a cell begins with phrase, as a label does.
+func (s *features) startsCell(phrase string) bool {
 	return phrase != "" && strings.Contains(s.starts, "|"+phrase)
 }
 
-// shapeNames name what shape gives, in its order.
+// shapeNames names the values that shapeFeatures returns, in order.
 var shapeNames = []string{
 	"narrow", "row_chars", "words", "words_a_row", "prose_rows", "amount_rows", "amounts", "amount_words",
 	"digit_words", "tall", "sheet", "pages", "cells_a_row", "label_rows", "percent", "bank", "till", "zone",
 }
 
-// shape gives what can be said of a document without understanding a word, each
-// about 0..1.
-func (s *features) shape() []float64 {
+// shapeFeatures returns the language-independent layout features of the document, each roughly in 0..1.
+func (s *features) shapeFeatures() []float64 {
 	tall := usualSheet
 	if len(s.l.Pages) > 0 && s.l.Pages[0].Width > 0 {
 		tall = float64(s.l.Pages[0].Height) / float64(s.l.Pages[0].Width)
@@ -140,20 +140,20 @@ func (s *features) shape() []float64 {
 		labels += linear.Flag(strings.Contains(r.Text, ":"))
 		percent += linear.Flag(strings.Contains(r.Text, "%"))
 	}
-	n, words, roll := float64(max(len(s.rows), 1)), max(words, 1), linear.Flag(narrow(s.l))
+	n, words, roll := float64(max(len(s.rows), 1)), max(words, 1), linear.Flag(isNarrowColumn(s.l))
 	return []float64{
 		roll, min(widest/100, linear.Cap), math.Log1p(words) / 6, min(words/n/10, linear.Cap), prose / n, amountRows / n,
 		math.Log1p(amounts) / 4, amounts / words, digits / words, min(tall/3, longRoll), linear.Flag(tall > lowSheet && tall < highSheet),
 		math.Log1p(float64(len(s.l.Pages))) / 2, min(cells/n/4, linear.Cap), labels / n, math.Log1p(percent) / 2,
-		linear.Flag(s.has(" iban ") || s.has(" bic ")), roll * min(amounts/4, 1), s.zoneLines / 2,
+		linear.Flag(s.containsPhrase(" iban ") || s.containsPhrase(" bic ")), roll * min(amounts/4, 1), s.zoneLines / 2,
 	}
 }
 
-// How many times as high as it is wide a paper is.
+// Page aspect ratios (height to width).
 const (
-	lowSheet, usualSheet, highSheet = 1.25, 1.4, 1.6 // from Letter to below Legal; A4 is the usual one
-	longRoll                        = 1.2            // a third of it, beyond which a longer till roll says no more
-	lowestRoll                      = 0.8            // of the print on a till roll
+	lowSheet, usualSheet, highSheet = 1.25, 1.4, 1.6 // from Letter to just below Legal; A4 is the default
+	longRoll                        = 1.2            // cap on a third of the ratio, for long till rolls
+	lowestRoll                      = 0.8            // minimum for the printed area of a till roll
 )
 
 // mrzLines counts the rows that have the length and the characters of a machine-readable zone.
@@ -167,9 +167,9 @@ func mrzLines(l *layout.Text) (n float64) {
 	return n
 }
 
-// narrow says whether the text of the first page is one narrow column, as on a
-// receipt, however large the page is it lies on.
-func narrow(l *layout.Text) bool {
+// isNarrowColumn reports whether the text of the first page forms one narrow column, as on a receipt, regardless
+// of the page size.
+func isNarrowColumn(l *layout.Text) bool {
 	var b doc.Box
 	widest := 0
 	for _, r := range l.Rows {

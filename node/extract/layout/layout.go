@@ -1,8 +1,8 @@
-// Package layout turns the words of a reading into rows of cells, page after page, top to
-// bottom, as a person sees them: on crooked pages too, and beside lines that run up the edge.
+// Package layout arranges the words of a reading into rows of cells, in page order and from top to bottom. It
+// handles skewed pages and vertical text along the margins.
 //
-// Of makes the text, which nobody changes afterwards. Each token keeps its box and how surely
-// it was read, so that whatever is found can be shown on the page.
+// Of builds the Text, which is read-only afterwards. Each token keeps its bounding box and OCR confidence, so that
+// extracted values can be shown on the page.
 package layout
 
 import (
@@ -14,38 +14,37 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Text is a reading as rows of cells, page after page, top to bottom.
+// Text is a reading arranged into rows of cells, in page order and from top to bottom.
 type Text struct {
 	Pages   []doc.Page
 	Rows    []*Row
-	Heights []int // median height of the words of each page, pixels
+	Heights []int // median word height of each page, in pixels
 }
 
-// Row is what stands side by side on a page, cut into cells where the gap is
-// wider than a blank.
+// Row is one horizontal line of text on a page, split into cells at gaps wider than a space.
 type Row struct {
 	Page   int // index of the page
-	Index  int // in layout.rows
+	Index  int // index in Text.Rows
 	Tokens []Token
 	Cells  []Span
-	Text   string // tokens joined by a blank, cells by a tab
-	Starts []int  // byte offset of each token in text
+	Text   string // tokens joined by spaces, cells by tabs
+	Starts []int  // byte offset of each token in Text
 	Box    doc.Box
 }
 
-// Token is a word, or a part of one where a label is glued to its value.
+// Token is a word, or part of a word in which a label and its value run together.
 type Token struct {
 	Text   string
-	Squash string // as compared with labels
+	Squash string // normalised form for matching labels
 	Box    doc.Box
 	Conf   float64
 	Cell   int // index of its cell in the row
 }
 
-// Span is tokens [from, to) of a row.
+// Span is the token range [From, To) of a row.
 type Span struct{ From, To int }
 
-// Of lays out the words of a reading.
+// Of arranges the words of r into rows and cells.
 func Of(r doc.Reading) *Text {
 	l := &Text{Pages: r.Pages}
 	for i, p := range r.Pages {
@@ -56,7 +55,7 @@ func Of(r doc.Reading) *Text {
 			rw.Index = len(l.Rows)
 			l.Rows = append(l.Rows, rw)
 		}
-		for _, w := range rowsOf(level, h, SourceOf(p) == doc.FromText) {
+		for _, w := range groupIntoRows(level, h, SourceOf(p) == doc.FromText) {
 			add(newRow(i, w, h))
 		}
 		for _, w := range edge {
@@ -66,9 +65,10 @@ func Of(r doc.Reading) *Text {
 	return l
 }
 
-// SourceOf says whether the words of a page were recognised or come from its text layer.
+// SourceOf returns where the words of p come from: its text layer, or OCR by default.
 func SourceOf(p doc.Page) doc.Source { return cmp.Or(p.Source, doc.FromOCR) }
 
+// medianHeight returns the median height in pixels of the words longer than one byte, or 20 if there are none.
 func medianHeight(words []doc.Word) int {
 	hs := make([]int, 0, len(words))
 	for _, w := range words {
@@ -83,7 +83,7 @@ func medianHeight(words []doc.Word) int {
 	return hs[len(hs)/2]
 }
 
-// Overlap is the share of the lower box's height that both have in common.
+// Overlap returns the vertical overlap of two boxes as a fraction of the shorter box's height.
 func Overlap(a, b doc.Box) float64 {
 	common := min(a[3], b[3]) - max(a[1], b[1])
 	least := min(a.H(), b.H())
@@ -93,19 +93,19 @@ func Overlap(a, b doc.Box) float64 {
 	return float64(common) / float64(least)
 }
 
-// InColumn says whether one box stands over or under a part of the other.
+// InColumn reports whether a and b overlap horizontally.
 func InColumn(a, b doc.Box) bool { return a[0] < b[2] && b[0] < a[2] }
 
-// Overlaps says whether both have a token in common.
+// Overlaps reports whether s and o share a token.
 func (s Span) Overlaps(o Span) bool { return s.From < o.To && o.From < s.To }
 
-// Within says whether all tokens of s are of o.
+// Within reports whether s lies entirely within o.
 func (s Span) Within(o Span) bool { return o.From <= s.From && s.To <= o.To }
 
-// With is the span from the first to the last token of both.
+// With returns the smallest span that covers s and o.
 func (s Span) With(o Span) Span { return Span{min(s.From, o.From), max(s.To, o.To)} }
 
-// TextOf gives the tokens of s, joined by blanks.
+// TextOf returns the tokens of s, joined by spaces.
 func (r *Row) TextOf(s Span) string {
 	if s.From >= s.To {
 		return ""
@@ -117,7 +117,7 @@ func (r *Row) TextOf(s Span) string {
 	return strings.Join(parts, " ")
 }
 
-// BoxOf gives the box around the tokens of s.
+// BoxOf returns the bounding box of the tokens of s.
 func (r *Row) BoxOf(s Span) doc.Box {
 	var b doc.Box
 	for _, t := range r.Tokens[s.From:s.To] {
@@ -126,7 +126,7 @@ func (r *Row) BoxOf(s Span) doc.Box {
 	return b
 }
 
-// ConfOf is how surely the worst of the tokens of s was read.
+// ConfOf returns the lowest OCR confidence among the tokens of s.
 func (r *Row) ConfOf(s Span) float64 {
 	least := 1.0
 	for _, t := range r.Tokens[s.From:s.To] {
@@ -135,7 +135,7 @@ func (r *Row) ConfOf(s Span) float64 {
 	return least
 }
 
-// CertainWords gives the words of a span that were read beyond doubt, in the form of squash.
+// CertainWords returns the set of normalised words in s whose confidence is at least value.CertainWord.
 func (r *Row) CertainWords(s Span) map[string]bool {
 	out := map[string]bool{}
 	for _, t := range r.Tokens[s.From:s.To] {
@@ -146,7 +146,7 @@ func (r *Row) CertainWords(s Span) map[string]bool {
 	return out
 }
 
-// SpanAt gives the tokens that bytes [start, end) of the row's text touch.
+// SpanAt returns the tokens that overlap the bytes [start, end) of r.Text.
 func (r *Row) SpanAt(start, end int) Span {
 	var s Span
 	for i, at := range r.Starts {
@@ -160,10 +160,10 @@ func (r *Row) SpanAt(start, end int) Span {
 	return s
 }
 
-// CellOf gives the cell of token i.
+// CellOf returns the cell that contains token i.
 func (r *Row) CellOf(i int) Span { return r.Cells[r.Tokens[i].Cell] }
 
-// Below gives the rows of the same page under r, nearest first, at most n.
+// Below returns up to n rows below r on the same page, nearest first.
 func (l *Text) Below(r *Row, n int) []*Row {
 	var out []*Row
 	for i := r.Index + 1; i < len(l.Rows) && l.Rows[i].Page == r.Page && len(out) < n; i++ {
@@ -172,7 +172,7 @@ func (l *Text) Below(r *Row, n int) []*Row {
 	return out
 }
 
-// TextOver gives the text of the cell right over another one; "" when there is none.
+// TextOver returns the text of the cell directly above cell c of r, or "" if there is none.
 func (l *Text) TextOver(r *Row, c Span) string {
 	if r.Index == 0 || l.Rows[r.Index-1].Page != r.Page {
 		return ""
@@ -186,12 +186,12 @@ func (l *Text) TextOver(r *Row, c Span) string {
 	return ""
 }
 
-// Piece is a cell or part of one with its text.
+// Piece is a cell, or part of a cell, with its text.
 type Piece struct {
 	Row  *Row
 	At   Span
 	Text string
 }
 
-// Whole says whether a piece is a cell of its own, not a part of running text.
+// Whole reports whether p is an entire cell rather than part of a longer text.
 func (p Piece) Whole() bool { return p.Row.CellOf(p.At.From) == p.At }

@@ -10,10 +10,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Shares of their height that things side by side have in common.
+// Minimum vertical overlaps, as fractions of the height.
 const (
-	rowOverlap  = 0.5 // pieces of one row: no other row can have more
-	wordOverlap = 0.3 // words that the reader gave to one line: less will do
+	rowOverlap  = 0.5 // segments of one row; no other row can overlap more
+	wordOverlap = 0.3 // words that the reader already assigned to one line
 )
 
 // segment is a run of words of one text line without a wide gap.
@@ -22,15 +22,14 @@ type segment struct {
 	box   doc.Box
 }
 
-// sameLine says whether both are of one line of the source.
+// sameLine reports whether s and o belong to the same source line.
 func (s segment) sameLine(o segment) bool { return s.words[0].Line == o.words[0].Line }
 
-// rowsOf joins segments that stand side by side, following the slope of a
-// crooked page: each segment is compared with the nearest one of a row, not
-// with the row as a whole. lined says that the source knows which words are one line, as a text
-// layer does: these stay together. Lines of OCR are pieces of print, and say less.
-func rowsOf(words []doc.Word, h int, lined bool) [][]doc.Word {
-	segs := segmentsOf(words, h)
+// groupIntoRows groups words into rows. To follow the slope of a skewed page, each segment is compared with the
+// nearest segment of a row rather than with the whole row. h is the median word height. If lined is true, the
+// source's lines are reliable, as in a text layer, and are kept together; OCR lines are only fragments.
+func groupIntoRows(words []doc.Word, h int, lined bool) [][]doc.Word {
+	segs := splitIntoSegments(words, h)
 	slices.SortStableFunc(segs, func(a, b segment) int { return a.box[0] - b.box[0] })
 	page := slopesOf(words, func(s slope) bool { return s.long < float64(slopeOver*h) })
 	var rows [][]segment
@@ -48,7 +47,7 @@ func rowsOf(words []doc.Word, h int, lined bool) [][]doc.Word {
 			o := Overlap(beside, s.box)
 			same := lined && o > rowOverlap && slices.ContainsFunc(r, s.sameLine)
 			d := value.Abs(beside[1] + beside[3] - s.box[1] - s.box[3])
-			if same && !own || same == own && (o > most || o == most && d < off) { // what is written by hand reaches over several rows
+			if same && !own || same == own && (o > most || o == most && d < off) { // handwriting can span several rows
 				best, most, off, own = i, o, d, same
 			}
 		}
@@ -64,11 +63,11 @@ func rowsOf(words []doc.Word, h int, lined bool) [][]doc.Word {
 			out[i] = append(out[i], s.words...)
 		}
 	}
-	return besideBoth(out, h)
+	return mergeCentredRows(out, h)
 }
 
-// linesOf gives the words by the lines of the source, in the order in which these begin.
-func linesOf(words []doc.Word) (lines [][]doc.Word) {
+// groupBySourceLine groups words by their source line, in order of first appearance.
+func groupBySourceLine(words []doc.Word) (lines [][]doc.Word) {
 	at := map[int]int{}
 	for _, w := range words {
 		if _, ok := at[w.Line]; !ok {
@@ -81,9 +80,10 @@ func linesOf(words []doc.Word) (lines [][]doc.Word) {
 
 func leftToRight(a, b doc.Word) int { return a.Box[0] - b.Box[0] }
 
-func segmentsOf(words []doc.Word, h int) []segment {
+// splitIntoSegments splits the source lines at gaps wider than twice the word height h, and at vertical jumps.
+func splitIntoSegments(words []doc.Word, h int) []segment {
 	var out []segment
-	for _, line := range linesOf(slices.DeleteFunc(slices.Clone(words), func(w doc.Word) bool { return strings.TrimSpace(w.Text) == "" })) {
+	for _, line := range groupBySourceLine(slices.DeleteFunc(slices.Clone(words), func(w doc.Word) bool { return strings.TrimSpace(w.Text) == "" })) {
 		slices.SortStableFunc(line, leftToRight)
 		for i, w := range line {
 			if i == 0 || w.Box[0]-out[len(out)-1].box[2] > 2*h || Overlap(line[i-1].Box, w.Box) < wordOverlap {
@@ -96,12 +96,13 @@ func segmentsOf(words []doc.Word, h int) []segment {
 	return out
 }
 
+// newRow builds a Row from words, splitting them into tokens and cells. h is the page's median word height.
 func newRow(page int, words []doc.Word, h int) *Row {
 	slices.SortStableFunc(words, leftToRight)
 	r := &Row{Page: page}
 	var b strings.Builder
 	for i, w := range words {
-		wide := i > 0 && w.Box[0]-words[i-1].Box[2] > max(h, w.Box.H())*blank(words[i-1].Text)/10
+		wide := i > 0 && w.Box[0]-words[i-1].Box[2] > max(h, w.Box.H())*maxGapAfter(words[i-1].Text)/10
 		for j, t := range splitWord(w) {
 			switch {
 			case len(r.Tokens) == 0:
@@ -124,21 +125,21 @@ func newRow(page int, words []doc.Word, h int) *Row {
 	return r
 }
 
-// blank is how wide the gap behind a word may be within a cell, in tenths of the height of letters:
-// with letters of one width, as typewriters have, a comma leaves more room than it takes.
-func blank(word string) int {
+// maxGapAfter returns the widest gap after word that stays within a cell, in tenths of the text height. The gap is
+// wider after a comma, which leaves more space in monospaced type.
+func maxGapAfter(word string) int {
 	if strings.HasSuffix(word, ",") {
 		return 16
 	}
 	return 12
 }
 
-// glued is a word with an amount behind it that has its sign, or with a rate in brackets: "GST(6%)".
-var glued = locale.NewPattern(`^(\p{L}{3,}?)(?:{money signs}|\p{Sc})\d[\d,.]*[.,]\d\d$|^(\p{L}{2,})\(@?\d{1,2}(?:[.,]\d+)?%\)`)
+// wordWithAmount matches a word joined to an amount with a currency symbol, or to a bracketed rate: "GST(6%)".
+var wordWithAmount = locale.NewPattern(`^(\p{L}{3,}?)(?:{money signs}|\p{Sc})\d[\d,.]*[.,]\d\d$|^(\p{L}{2,})\(@?\d{1,2}(?:[.,]\d+)?%\)`)
 
-// splitWord cuts a word behind a colon, an equals sign or a hash, so that
-// "DATE:11/01/2019" is a label and a value, and before an amount with a sign, as in
-// "TotalRM21.85", or a rate in brackets. Times and ratios stay whole.
+// splitWord splits a word into tokens after a colon, equals sign or hash, so that "DATE:11/01/2019" becomes a
+// label and a value. It also splits before an amount with a currency symbol ("TotalRM21.85") or a bracketed rate.
+// Times and ratios are not split.
 func splitWord(w doc.Word) []Token {
 	rs := []rune(w.Text)
 	var out []Token
@@ -155,13 +156,13 @@ func splitWord(w doc.Word) []Token {
 	}
 	for i := 1; i < len(rs)-1; i++ {
 		letterBefore := unicode.IsLetter(rs[i-1]) || strings.ContainsRune(".)%", rs[i-1])
-		colon := strings.ContainsRune(":=：", rs[i]) && !strings.HasPrefix(string(rs[i+1:min(i+3, len(rs))]), "//") // not of http://
+		colon := strings.ContainsRune(":=：", rs[i]) && !strings.HasPrefix(string(rs[i+1:min(i+3, len(rs))]), "//") // not in http://
 		if colon && !value.IsDigit(rs[i+1]) || letterBefore && (colon || rs[i] == '#') {
 			put(i + 1)
 		}
 	}
 	if value.HasDigit(w.Text) {
-		if m := glued.FindStringSubmatch(string(rs[from:])); m != nil {
+		if m := wordWithAmount.FindStringSubmatch(string(rs[from:])); m != nil {
 			put(from + len([]rune(m[1]+m[2])))
 		}
 	}

@@ -27,7 +27,7 @@ type slopes []slope
 // slopesOf takes the slopes of the lines of the source, without those that are too short to tell.
 func slopesOf(words []doc.Word, short func(slope) bool) slopes {
 	var out slopes
-	for _, line := range linesOf(words) {
+	for _, line := range groupBySourceLine(words) {
 		first := slices.MinFunc(line, leftToRight).Box
 		ax, ay := middle(first)
 		bx, by := middle(slices.MaxFunc(line, leftToRight).Box)

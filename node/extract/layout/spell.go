@@ -4,8 +4,8 @@ import (
 	"strings"
 )
 
-// SpellOut follows want along whole words of a row, from a word on: to where, and what is left of
-// it. A mark is no beginning: the next word is tried by itself.
+// SpellOut matches whole tokens of r, starting at from, against a prefix of the normalised text want. It returns
+// the index after the last matching token and the unmatched rest of want. A match cannot start at punctuation.
 func SpellOut(r *Row, from int, want string) (to int, rest string) {
 	if r.Tokens[from].Squash == "" {
 		return from, want

@@ -7,9 +7,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// besideBoth puts what stands beside two lines at once on the row of the upper one: the value of a caption that is printed in
-// two languages, one under the other.
-func besideBoth(rows [][]doc.Word, h int) [][]doc.Word {
+// mergeCentredRows moves text that is centred beside two lines to the row of the upper line. Such text is the
+// value of a label printed in two languages, one above the other.
+func mergeCentredRows(rows [][]doc.Word, h int) [][]doc.Word {
 	for i := 1; i+1 < len(rows); i++ {
 		upper, between, lower := boxOf(rows[i-1]), boxOf(rows[i]), boxOf(rows[i+1])
 		if between[0] > max(upper[2], lower[2]) && value.Abs(upper[0]-lower[0]) < h &&

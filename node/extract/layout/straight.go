@@ -11,59 +11,61 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// On a photograph taken askew neither rows nor columns stand where they do on paper. A page that falls by more than rows can
-// follow is turned until its lines are level; what is found there is told by its place on the photograph.
+// In a skewed photograph, rows and columns are displaced. A page that slopes more than row grouping can follow is
+// rotated until its lines are level. Extracted values are then mapped back to their positions in the photograph.
 
-// Bounds of what is turned.
+// Limits for deskewing.
 const (
-	leastSkew  = 0.035 // slope, two degrees: rows follow less by themselves
-	mostSkew   = 0.7   // thirty-five degrees: the box around a word tells its size no more
-	skewLines  = 4     // lines that have to agree
-	skewSpread = 0.05  // by which the slopes of the middle half of them may differ, beside half of what they say
-	skewOver   = 2     // word heights from the first to the last word of a line that is asked
+	minSkew    = 0.035 // slope of 2°; row grouping copes with less
+	maxSkew    = 0.7   // 35°; beyond it a word's box no longer indicates its size
+	skewLines  = 4     // minimum number of lines that must agree
+	skewSpread = 0.05  // maximum interquartile range of slopes, plus half the median
+	skewOver   = 2     // minimum length of a measured line, in word heights
 )
 
-// Turn says how the pages of a reading were turned.
-type Turn struct{ pages map[int]turn } // by number
+// Turn records how Straight transformed the pages of a reading.
+type Turn struct{ pages map[int]pageTransform } // by page number
 
-type turn struct {
+// pageTransform is the rotation and mirroring applied to one page.
+type pageTransform struct {
 	sin, cos float64
-	x, y     float64 // the middle, around which it was turned
-	mirrored bool    // it is written from right to left: seen in a mirror, captions stand before their values here too
+	x, y     float64 // centre of rotation
+	mirrored bool    // right-to-left page, mirrored so that labels precede values
 }
 
-// Straight gives a reading with level lines that are written from left to right.
+// Straight returns a copy of r with skewed pages rotated level and right-to-left pages mirrored, and the Turn that
+// undoes this.
 func Straight(r doc.Reading) (doc.Reading, Turn) {
-	t := Turn{map[int]turn{}}
+	t := Turn{map[int]pageTransform{}}
 	r.Pages = slices.Clone(r.Pages)
 	for i, p := range r.Pages {
-		fall, mirrored := skew(p.Words), leftwards(p.Words)
-		if SourceOf(p) == doc.FromText || math.Abs(fall) < leastSkew || math.Abs(fall) > mostSkew {
+		fall, mirrored := estimateSkew(p.Words), isRightToLeft(p.Words)
+		if SourceOf(p) == doc.FromText || math.Abs(fall) < minSkew || math.Abs(fall) > maxSkew {
 			fall = 0
 		}
 		if fall == 0 && !mirrored {
 			continue
 		}
 		angle := math.Atan(fall)
-		by := turn{math.Sin(angle), math.Cos(angle), float64(p.Width) / 2, float64(p.Height) / 2, mirrored}
+		by := pageTransform{math.Sin(angle), math.Cos(angle), float64(p.Width) / 2, float64(p.Height) / 2, mirrored}
 		words := slices.Clone(p.Words)
 		for k := range words {
-			words[k].Box = by.level(words[k].Box)
+			words[k].Box = by.toStraight(words[k].Box)
 		}
 		ticks := slices.Clone(p.Ticks)
 		for k := range ticks {
-			ticks[k].Box = by.level(ticks[k].Box)
+			ticks[k].Box = by.toStraight(ticks[k].Box)
 		}
 		r.Pages[i].Words, r.Pages[i].Ticks, t.pages[p.Number] = words, ticks, by
 	}
 	return r, t
 }
 
-// Back gives fields that were found on level pages their place on the real ones.
+// Back maps the boxes of fs from the straightened pages to the original pages. It modifies and returns fs.
 func (t Turn) Back(fs []doc.Field) []doc.Field {
 	for i := range fs {
 		if by, ok := t.pages[fs[i].Page]; ok && fs[i].Box != nil {
-			box := by.back(*fs[i].Box)
+			box := by.toOriginal(*fs[i].Box)
 			fs[i].Box = &box
 		}
 		for _, row := range fs[i].Rows {
@@ -73,8 +75,9 @@ func (t Turn) Back(fs []doc.Field) []doc.Field {
 	return fs
 }
 
-// skew is by how many pixels the lines of a page fall in one pixel to the right: the middle of what they say, where they agree.
-func skew(words []doc.Word) float64 {
+// estimateSkew returns the slope of the text lines on a page, in pixels down per pixel right. It is the
+// length-weighted median, or 0 if the lines are too few or disagree.
+func estimateSkew(words []doc.Word) float64 {
 	lines := slopesOf(words, func(s slope) bool { return s.long <= float64(skewOver*s.high) })
 	if len(lines) < skewLines {
 		return 0
@@ -84,7 +87,7 @@ func skew(words []doc.Word) float64 {
 	for _, l := range lines {
 		all += l.long
 	}
-	at := func(share float64) float64 { // long lines tell more than short ones
+	at := func(share float64) float64 { // long lines weigh more than short ones
 		sum := 0.0
 		for _, l := range lines {
 			if sum += l.long; sum >= share*all {
@@ -100,33 +103,35 @@ func skew(words []doc.Word) float64 {
 	return median
 }
 
-// level gives the box of a word as it is on the page turned back. The box around a crooked word is higher than its letters.
-func (t turn) level(b doc.Box) doc.Box {
+// toStraight maps a word's box to the straightened page. It also shrinks the box, since the box around a skewed
+// word is taller than its letters.
+func (t pageTransform) toStraight(b doc.Box) doc.Box {
 	s, c := math.Abs(t.sin), t.cos
 	w, h := float64(b.W()), float64(b.H())
 	least := min(w, h) / 3 // of small words rounding is a large part
 	wide, high := max(least, (w*c-h*s)/(c*c-s*s)), max(least, (h*c-w*s)/(c*c-s*s))
 	x, y := middle(b)
 	x, y = x-t.x, y-t.y
-	return t.mirror(around(t.x+x*t.cos+y*t.sin, t.y+y*t.cos-x*t.sin, wide, high))
+	return t.mirror(boxAround(t.x+x*t.cos+y*t.sin, t.y+y*t.cos-x*t.sin, wide, high))
 }
 
-// back gives the box on the real page around one on the level page.
-func (t turn) back(b doc.Box) doc.Box {
+// toOriginal returns the box on the original page that encloses box b of the straightened page.
+func (t pageTransform) toOriginal(b doc.Box) doc.Box {
 	b = t.mirror(b)
 	s := math.Abs(t.sin)
 	w, h := float64(b.W()), float64(b.H())
 	x, y := middle(b)
 	x, y = x-t.x, y-t.y
-	return around(t.x+x*t.cos-y*t.sin, t.y+y*t.cos+x*t.sin, w*t.cos+h*s, h*t.cos+w*s)
+	return boxAround(t.x+x*t.cos-y*t.sin, t.y+y*t.cos+x*t.sin, w*t.cos+h*s, h*t.cos+w*s)
 }
 
-func around(x, y, w, h float64) doc.Box {
+// boxAround returns the w×h box centred on (x, y).
+func boxAround(x, y, w, h float64) doc.Box {
 	return doc.Box{int(math.Round(x - w/2)), int(math.Round(y - h/2)), int(math.Round(x + w/2)), int(math.Round(y + h/2))}
 }
 
-// mirror gives the box where it is seen in a mirror, on pages that are written from right to left.
-func (t turn) mirror(b doc.Box) doc.Box {
+// mirror flips b horizontally if the page is mirrored.
+func (t pageTransform) mirror(b doc.Box) doc.Box {
 	if !t.mirrored {
 		return b
 	}
@@ -134,8 +139,8 @@ func (t turn) mirror(b doc.Box) doc.Box {
 	return doc.Box{edges - b[2], b[1], edges - b[0], b[3]}
 }
 
-// leftwards says whether most words of a page are written from right to left.
-func leftwards(words []doc.Word) bool {
+// isRightToLeft reports whether most words are in Hebrew or Arabic script.
+func isRightToLeft(words []doc.Word) bool {
 	n, all := 0, 0
 	for _, w := range words {
 		if i := strings.IndexFunc(w.Text, unicode.IsLetter); i >= 0 {

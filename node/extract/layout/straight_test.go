@@ -19,7 +19,7 @@ func TestStraight(t *testing.T) {
 				w, h := float64(12*len(text)), 20.0
 				cx, cy := float64(120+220*x)-400, float64(100+40*y)-400
 				p.Words = append(p.Words, doc.Word{Text: text, Line: y, Confidence: 1,
-					Box: around(400+cx*cos-cy*sin, 400+cx*sin+cy*cos, w*cos+h*math.Abs(sin), h*cos+w*math.Abs(sin))})
+					Box: boxAround(400+cx*cos-cy*sin, 400+cx*sin+cy*cos, w*cos+h*math.Abs(sin), h*cos+w*math.Abs(sin))})
 			}
 		}
 		was := p.Words[5].Box

@@ -27,7 +27,7 @@ func uprights(words []doc.Word) (level []doc.Word, lines [][]doc.Word) {
 			upright = append(upright, w)
 		}
 	}
-	return level, linesOf(upright)
+	return level, groupBySourceLine(upright)
 }
 
 // leastUpright is how many letters a word has at least that is higher than wide only in such a line.

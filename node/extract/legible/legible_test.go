@@ -66,7 +66,7 @@ func TestWrong(t *testing.T) {
 				img.(*image.Gray).Pix[i] = 255
 			}
 		}
-		got := Wrong(img, c.words)
+		got := Defects(img, c.words)
 		if !slices.Equal(got, c.want) {
 			t.Errorf("%s: %q, want %q", c.what, got, c.want)
 		}

@@ -9,22 +9,24 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// What stands over the columns of a table that a person confirmed leads to these columns on the next document, as captions
-// lead to other fields. Wording keeps it under the names of both: "deductions.amount".
-
-// learnsColumns says whether a table is read by the captions of its columns: line items and taxes have words and sums of their own.
+// learnsColumns reports whether column headings are learned for table. Line item and tax tables are excluded,
+// because they have their own vocabulary and arithmetic.
+//
+// The headings of a table that a reviewer confirmed identify its columns in later documents, as labels do for
+// other fields. Wording stores them under the table and column name: "deductions.amount".
 func learnsColumns(table doc.FieldSpec) bool { return table.Type == doc.Table && table.Hint == "" }
 
+// columnKey returns the Wording key of a table column.
 func columnKey(table, column string) string { return table + "." + column }
 
-// learnColumns adds what heads the tables of a document as a person confirmed them.
+// learnColumns records the column headings of the confirmed tables in l.
 func (w Wording) learnColumns(t doc.Type, l Lesson) {
 	for _, table := range l.Tables {
 		spec, ok := t.Field(table.Name)
 		if !ok || !learnsColumns(spec) {
 			continue
 		}
-		for name, label := range columnLabels(l.Reading, table) {
+		for name, label := range findColumnHeadings(l.Reading, table) {
 			if _, known := (doc.Type{Fields: spec.Columns}).Field(name); known {
 				w.note(columnKey(spec.Name, name), CaptionStats{Label: label, Right: 1, Of: 1})
 			}
@@ -32,8 +34,8 @@ func (w Wording) learnColumns(t doc.Type, l Lesson) {
 	}
 }
 
-// labelColumns gives the columns of a table with the captions that were learned for them behind their own.
-func (w Wording) labelColumns(table doc.FieldSpec) []doc.FieldSpec {
+// withLearnedHeadings returns the columns of table with the learned headings appended to their labels.
+func (w Wording) withLearnedHeadings(table doc.FieldSpec) []doc.FieldSpec {
 	out := slices.Clone(table.Columns)
 	for i, c := range out {
 		forms := w[columnKey(table.Name, c.Name)]
@@ -48,10 +50,10 @@ func (w Wording) labelColumns(table doc.FieldSpec) []doc.FieldSpec {
 	return out
 }
 
-// columnLabels gives the words over each column of a table whose cells have their places on a page, by the column's name:
-// none where no row heads at least two columns, or the only one.
-func columnLabels(reading doc.Reading, table doc.Field) map[string]string {
-	top := firstRow(table)
+// findColumnHeadings returns the heading above each column of a table whose cells have page positions, keyed by
+// column name. It returns nil unless some row has headings for at least two columns, or for the only column.
+func findColumnHeadings(reading doc.Reading, table doc.Field) map[string]string {
+	top := firstPositionedCells(table)
 	if top == nil {
 		return nil
 	}
@@ -61,7 +63,7 @@ func columnLabels(reading doc.Reading, table doc.Field) map[string]string {
 	if page < 0 {
 		page = top[0].Page - 1
 	}
-	spans := spansOf(table, top[0].Page)
+	spans := columnBoxes(table, top[0].Page)
 	var first doc.Box
 	for _, f := range top {
 		first = first.Union(*f.Box)
@@ -72,10 +74,10 @@ func columnLabels(reading doc.Reading, table doc.Field) map[string]string {
 		if rw.Page != page || (rw.Box[1]+rw.Box[3])/2 >= first[1] {
 			continue
 		}
-		if first[1]-rw.Box[3] > headApart*text.Heights[rw.Page] {
+		if first[1]-rw.Box[3] > maxHeaderGap*text.Heights[rw.Page] {
 			return nil
 		}
-		if out := headed(text, rw, spans); len(out) >= wanted {
+		if out := headingsInRow(text, rw, spans); len(out) >= wanted {
 			return out
 		}
 	}
@@ -83,12 +85,12 @@ func columnLabels(reading doc.Reading, table doc.Field) map[string]string {
 }
 
 const (
-	headApart = 5 // heights of letters from a table's first row to its head, at most
-	headGoes  = 2 // lines above that a head may go on for
+	maxHeaderGap        = 5 // maximum text heights from the header to the first row
+	maxExtraHeaderLines = 2 // further header lines above
 )
 
-// firstRow gives the cells of the first row that stand on a page.
-func firstRow(table doc.Field) []doc.Field {
+// firstPositionedCells returns the cells with a page position from the first row of table that has any.
+func firstPositionedCells(table doc.Field) []doc.Field {
 	for _, row := range table.Rows {
 		placed := slices.DeleteFunc(slices.Clone(row), func(f doc.Field) bool { return f.Box == nil || f.Page == 0 })
 		if len(placed) > 0 {
@@ -98,8 +100,8 @@ func firstRow(table doc.Field) []doc.Field {
 	return nil
 }
 
-// spansOf gives the box around the cells of each column on a page.
-func spansOf(table doc.Field, page int) map[string]doc.Box {
+// columnBoxes returns the bounding box of each column's cells on the given page.
+func columnBoxes(table doc.Field, page int) map[string]doc.Box {
 	out := map[string]doc.Box{}
 	for _, row := range table.Rows {
 		for _, f := range row {
@@ -111,36 +113,38 @@ func spansOf(table doc.Field, page int) map[string]doc.Box {
 	return out
 }
 
-// headed gives the caption that a row has over each of the columns, with what stands right above it.
-func headed(text *layout.Text, rw *layout.Row, spans map[string]doc.Box) map[string]string {
+// headingsInRow returns the heading that rw has above each of the columns in spans, joined with any lines directly
+// above it.
+func headingsInRow(text *layout.Text, rw *layout.Row, spans map[string]doc.Box) map[string]string {
 	out := map[string]string{}
 	for name, s := range spans {
-		label, box := over(rw, s)
+		label, box := headingOver(rw, s)
 		if label == "" {
 			continue
 		}
-		for k := rw.Index - 1; k >= max(0, rw.Index-headGoes) && text.Rows[k].Page == rw.Page; k-- {
-			more, at := over(text.Rows[k], box)
+		for k := rw.Index - 1; k >= max(0, rw.Index-maxExtraHeaderLines) && text.Rows[k].Page == rw.Page; k-- {
+			more, at := headingOver(text.Rows[k], box)
 			if more == "" || box[1]-at[3] > text.Heights[rw.Page]/2 {
 				break
 			}
 			label, box = more+" "+label, box.Union(at)
 		}
-		if n := len(value.Squash(label)); n >= leastHead && n <= longestHead {
+		if n := len(value.Squash(label)); n >= minHeadingLen && n <= maxHeadingLen {
 			out[name] = label
 		}
 	}
 	return out
 }
 
-// Bounds of the caption of a column, in letters.
+// Length limits of a column heading.
 const (
-	leastHead   = 2
-	longestHead = 40
+	minHeadingLen = 2
+	maxHeadingLen = 40
 )
 
-// over gives the cell of a row that stands over a span, where it is a caption and stands over no other.
-func over(rw *layout.Row, span doc.Box) (string, doc.Box) {
+// headingOver returns the text and box of the cell of rw above span, provided that it is the only such cell and
+// has letters but no digits.
+func headingOver(rw *layout.Row, span doc.Box) (string, doc.Box) {
 	found := cellsOver(rw, span)
 	if len(found) != 1 {
 		return "", doc.Box{}
@@ -152,14 +156,15 @@ func over(rw *layout.Row, span doc.Box) (string, doc.Box) {
 	return label, rw.BoxOf(found[0])
 }
 
+// sameRows reports whether two tables have the same non-empty cells, comparing normalised values.
 func sameRows(a, b doc.Field) bool {
 	return slices.EqualFunc(a.Rows, b.Rows, func(x, y []doc.Field) bool {
-		return slices.EqualFunc(withValue(x), withValue(y), func(f, g doc.Field) bool {
+		return slices.EqualFunc(nonEmptyCells(x), nonEmptyCells(y), func(f, g doc.Field) bool {
 			return f.Name == g.Name && value.CompareForm(f.Type, f.Value) == value.CompareForm(g.Type, g.Value)
 		})
 	})
 }
 
-func withValue(row []doc.Field) []doc.Field {
+func nonEmptyCells(row []doc.Field) []doc.Field {
 	return slices.DeleteFunc(slices.Clone(row), func(f doc.Field) bool { return f.Value == "" })
 }

@@ -39,7 +39,7 @@ func fit(t doc.Type, ds []*preparedLesson, o LearnOptions) map[string]*Scorer {
 		counted := countWords(labelled, i)
 		var rows []trees.Example
 		for _, d := range labelled {
-			seen := d.r.seen(i)
+			seen := d.r.featuresForField(i)
 			for k, c := range seen.list {
 				times, ok := sampled(k, d.right[i][k])
 				if !ok {

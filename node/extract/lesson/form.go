@@ -11,40 +11,42 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Form is a kind of paper as people confirmed it: what is printed on each sheet, and how well its fields are read by now. It
-// says what a new sheet is, and when nobody else need be asked about it.
+// Form is a document layout learned from confirmed documents: the labels printed on it and how reliably each field
+// is extracted. It is used to recognise new documents and to decide when they need no further review.
 type Form struct {
-	Printed map[string]int `json:"printed"`         // captions, with on how many documents
-	Seen    int            `json:"seen"`            // documents
-	Right   map[string]int `json:"right,omitempty"` // by field: how many of the latest in a row are read as somebody confirmed them
+	Printed map[string]int `json:"printed"`         // number of documents per label
+	Seen    int            `json:"seen"`            // number of documents
+	Right   map[string]int `json:"right,omitempty"` // per field: current streak of correctly extracted documents
 }
 
-// AsForm is the check that a value is read where it was on the last documents of the same form, and was right there.
+// AsForm is the check passed by a value whose field was extracted correctly on the latest documents of the same
+// form.
 const AsForm = "same-form"
 
-// Bounds of what makes a form known.
+// Limits and thresholds for recognising a form.
 const (
-	mostForms   = 200 // of a type
-	printedRows = 100 // at the top of a document say which one it is
-	leastShared = 4   // captions
-	sameForm    = 0.7 // of the captions that all documents of a form have
-	knownForm   = 0.5 // of the captions of a new document: a short form may be a part of a longer one
-	rightEnough = 2   // documents in a row
+	maxForms            = 200 // per document type
+	printedRows         = 100 // rows at the top of a document that identify its form
+	minSharedLabels     = 4   // minimum labels in common
+	minFormCoverage     = 0.7 // minimum fraction of the form's usual labels
+	minDocumentCoverage = 0.5 // minimum fraction of the document's labels; a short form may be part of a longer one
+	minCorrectStreak    = 2   // consecutive correct documents required for AsForm
 )
 
-// printedOn gives the captions of a document.
-func printedOn(text *layout.Text) map[string]bool {
+// printedLabels returns the set of normalised labels in the first printedRows rows of a document.
+func printedLabels(text *layout.Text) map[string]bool {
 	head := *text
 	head.Rows = text.Rows[:min(len(text.Rows), printedRows)]
 	out := map[string]bool{}
-	for _, c := range forms.Captions(&head) {
+	for _, c := range forms.FindLabels(&head) {
 		out[value.Squash(c)] = true
 	}
 	return out
 }
 
-// like says how much of a form a document has, 0 where it is another one.
-func (f *Form) like(printed map[string]bool) float64 {
+// similarity returns the fraction of the form's usual labels that are in printed, or 0 if the document is a
+// different form.
+func (f *Form) similarity(printed map[string]bool) float64 {
 	all, shared, known := 0, 0, 0
 	for c, n := range f.Printed {
 		if 4*n >= 3*f.Seen {
@@ -58,41 +60,42 @@ func (f *Form) like(printed map[string]bool) float64 {
 		}
 	}
 	share := float64(shared) / float64(max(1, all))
-	if shared < leastShared || share < sameForm || float64(known) < knownForm*float64(len(printed)) {
+	if shared < minSharedLabels || share < minFormCoverage || float64(known) < minDocumentCoverage*float64(len(printed)) {
 		return 0
 	}
 	return share
 }
 
-// FormOf gives the confirmed form that a document has, nil for none, and how much of it.
+// FormOf returns the known form that best matches text, or nil, and its similarity.
 func (m *Memory) FormOf(text *layout.Text) (best *Form, like float64) {
 	if m == nil || len(m.Forms) == 0 {
 		return nil, 0
 	}
-	printed := printedOn(text)
+	printed := printedLabels(text)
 	for _, f := range m.Forms {
-		if s := f.like(printed); s > like {
+		if s := f.similarity(printed); s > like {
 			best, like = f, s
 		}
 	}
 	return best, like
 }
 
-// RememberForm adds a document that a person approved as one of the type, and at whose values nobody looked.
+// RememberForm records the form of a document whose type a reviewer approved without checking its values.
 func (m *Memory) RememberForm(t doc.Type, l Lesson) {
 	l.Labels, l.Tables = nil, nil
 	m.key.Store(nil)
 	m.learnForm(New(l.Reading, t), t, l)
 }
 
-// learnForm adds a document whose fields a person confirmed. r reads it with all that was learned, this document included.
+// learnForm records the form of a confirmed document and updates its per-field streaks. r must use everything
+// learned so far, including this document.
 func (m *Memory) learnForm(r *Reader, t doc.Type, l Lesson) {
-	printed := printedOn(r.Page.Layout)
-	if len(printed) < leastShared {
+	printed := printedLabels(r.Page.Layout)
+	if len(printed) < minSharedLabels {
 		return
 	}
 	next := &Form{Printed: map[string]int{}, Right: map[string]int{}}
-	if old, _ := m.FormOf(r.Page.Layout); old != nil { // others read with the old one
+	if old, _ := m.FormOf(r.Page.Layout); old != nil { // copy: the old form may be in concurrent use
 		next = &Form{Printed: maps.Clone(old.Printed), Seen: old.Seen, Right: maps.Clone(old.Right)}
 		m.Forms = slices.DeleteFunc(slices.Clone(m.Forms), func(f *Form) bool { return f == old })
 	}
@@ -101,18 +104,19 @@ func (m *Memory) learnForm(r *Reader, t doc.Type, l Lesson) {
 		next.Printed[c]++
 	}
 	for i, spec := range t.Fields {
-		if right, known := r.readsRight(i, spec, l); known && right {
+		if right, known := r.extractsCorrectly(i, spec, l); known && right {
 			next.Right[spec.Name]++
 		} else if known {
 			next.Right[spec.Name] = 0
 		}
 	}
 	m.Forms = append(slices.Clone(m.Forms), next)
-	m.Forms = m.Forms[max(0, len(m.Forms)-mostForms):]
+	m.Forms = m.Forms[max(0, len(m.Forms)-maxForms):]
 }
 
-// readsRight says whether a field is read as somebody confirmed it; known is false where nobody said what is right.
-func (r *Reader) readsRight(i int, spec doc.FieldSpec, l Lesson) (right, known bool) {
+// extractsCorrectly reports whether field i is extracted as confirmed in l. known is false if l has no confirmed
+// value for the field.
+func (r *Reader) extractsCorrectly(i int, spec doc.FieldSpec, l Lesson) (right, known bool) {
 	if spec.Type == doc.Table {
 		k := slices.IndexFunc(l.Tables, func(f doc.Field) bool { return f.Name == spec.Name })
 		if k < 0 || !learnsColumns(spec) {
@@ -129,14 +133,15 @@ func (r *Reader) readsRight(i int, spec doc.FieldSpec, l Lesson) (right, known b
 	return label != "" && value.Agrees(spec, cs[0].Value, label), known
 }
 
-// AsConfirmed marks the fields that are read as they were right on the last documents of the same form.
+// AsConfirmed adds the AsForm check to the fields in fs that were extracted correctly on the latest documents of
+// the same form and have no failed checks.
 func (m *Memory) AsConfirmed(text *layout.Text, fs []doc.Field) {
 	form, _ := m.FormOf(text)
 	if form == nil {
 		return
 	}
 	for i := range fs {
-		if f := &fs[i]; form.Right[f.Name] >= rightEnough && len(f.FailedChecks) == 0 {
+		if f := &fs[i]; form.Right[f.Name] >= minCorrectStreak && len(f.FailedChecks) == 0 {
 			f.Checks = append(slices.Clone(f.Checks), AsForm)
 		}
 	}

@@ -19,7 +19,7 @@ func heldBack(t doc.Type, desks []*preparedLesson, o LearnOptions, answers Answe
 		vendors[i] = d.Vendor
 	}
 	folds := dealt(vendors, o.Folds, "")
-	remembered := remembrances(t, desks, o.Folds)
+	remembered := buildHeldOutMemories(t, desks, o.Folds)
 	models := make([]*Model, o.Folds)
 	rows := make([][]trees.Example, o.Folds)
 	for fold := range o.Folds {
@@ -30,8 +30,8 @@ func heldBack(t doc.Type, desks []*preparedLesson, o LearnOptions, answers Answe
 		models[fold] = &Model{Type: t.Name, Scorers: fit(t, in, o)}
 		for i, d := range desks {
 			if folds[i] == fold { // a transcript too: its vendor is the same
-				rows[fold] = append(rows[fold], d.recallRows(t, models[fold], remembered[i].one)...)
-				rows[fold] = append(rows[fold], d.recallRows(t, models[fold], remembered[i].all)...)
+				rows[fold] = append(rows[fold], d.recallExamples(t, models[fold], remembered[i].one)...)
+				rows[fold] = append(rows[fold], d.recallExamples(t, models[fold], remembered[i].all)...)
 			}
 		}
 	}
@@ -130,7 +130,7 @@ func judge(strangers, known []*pickedField, rates map[string]float64, folds int)
 			rate = evenOdds
 		}
 		p.x[rateColumn] = float32(rate)
-		rows[i] = trees.Example{X: p.x, Yes: p.right, Weight: p.weight, Prior: beforeJudging(rate, p.x)}
+		rows[i] = trees.Example{X: p.x, Yes: p.right, Weight: p.weight, Prior: confidencePrior(rate, p.x)}
 		vendors[i] = p.vendor
 	}
 	odds := make([]float64, len(all))

@@ -6,25 +6,25 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Learned is what memory took from one confirmed document, beside its values: later documents are
-// read with it.
+// Learned describes what Memory learned from one confirmed document, apart from its values, for use on later
+// documents.
 type Learned struct {
-	Vendor string // name as it was confirmed; "" when nobody said it
-	New    bool   // nothing was known of this vendor
-	// DayFirst says how the vendor writes dates, where that was not known; nil: it was, or is not yet.
+	Vendor string // confirmed vendor name, or ""
+	New    bool   // the vendor was unknown before
+	// DayFirst is the vendor's date order if this document established or changed it, and otherwise nil.
 	DayFirst *bool
-	// Labels are printed words that lead to a field from now on.
+	// Labels are the newly learned field labels.
 	Labels []LearnedLabel
-	// Places names the fields that stand elsewhere than the rules say: where, a person showed.
+	// Places names the fields for which a reviewer pointed to a position other than the one the rules chose.
 	Places []string
 }
 
-// LearnedLabel is printed words that lead to a field.
+// LearnedLabel is a printed label that was learned for a field.
 type LearnedLabel struct{ Field, Label string }
 
-// dayFirst says how a vendor writes dates; nil: that is not known.
+// dayFirst reports whether the vendor writes the day before the month. It returns nil if that is unknown.
 func (v *VendorMemory) dayFirst() *bool {
-	day, month := v.Notes[writing][writesDay], v.Notes[writing][writesMonth]
+	day, month := v.Notes[conventionsField][noteDayFirst], v.Notes[conventionsField][noteMonthFirst]
 	if day == month {
 		return nil
 	}
@@ -32,8 +32,8 @@ func (v *VendorMemory) dayFirst() *bool {
 	return &first
 }
 
-// used gives the learned labels that lead to the fields of t.
-func (w Wording) used(t doc.Type) []LearnedLabel {
+// activeLabels returns the learned labels that are in use for the fields of t.
+func (w Wording) activeLabels(t doc.Type) []LearnedLabel {
 	var out []LearnedLabel
 	for _, spec := range t.Fields {
 		if len(w[spec.Name]) == 0 || !learnsLabels(spec) {
@@ -47,12 +47,12 @@ func (w Wording) used(t doc.Type) []LearnedLabel {
 	return out
 }
 
-// shown keeps of the places of one value those that a person pointed at, if any is among them. where gives the page of one,
-// 0 for the first, and its box.
-func shown[T any](all []T, places []doc.Place, where func(T) (int, doc.Box)) []T {
+// filterByPlaces returns the elements of all that lie in one of the places a reviewer pointed to, or all elements
+// if none does. where returns an element's zero-based page and its box.
+func filterByPlaces[T any](all []T, places []doc.Place, where func(T) (int, doc.Box)) []T {
 	own := slices.DeleteFunc(slices.Clone(all), func(x T) bool {
 		index, box := where(x)
-		return !slices.ContainsFunc(places, func(p doc.Place) bool { return p.Page == index+1 && within(box, p.Box) })
+		return !slices.ContainsFunc(places, func(p doc.Place) bool { return p.Page == index+1 && centreInside(box, p.Box) })
 	})
 	if len(own) == 0 {
 		return all
@@ -60,8 +60,8 @@ func shown[T any](all []T, places []doc.Place, where func(T) (int, doc.Box)) []T
 	return own
 }
 
-// within says whether the middle of a box lies in another.
-func within(b, outer doc.Box) bool {
+// centreInside reports whether the centre of b lies in outer.
+func centreInside(b, outer doc.Box) bool {
 	x, y := (b[0]+b[2])/2, (b[1]+b[3])/2
 	return x >= outer[0] && x < outer[2] && y >= outer[1] && y < outer[3]
 }

@@ -171,7 +171,7 @@ func prepareLesson(t doc.Type, l Lesson, w Wording) *preparedLesson {
 			continue
 		}
 		d.right[i] = []bool{}
-		for _, c := range d.r.seen(i).list {
+		for _, c := range d.r.featuresForField(i).list {
 			d.right[i] = append(d.right[i], value.Agrees(spec, c.Value, label))
 		}
 	}

@@ -47,7 +47,7 @@ const (
 // the line before and of the one behind it, without digits, how many lines, and how it begins.
 // Nil for anything else.
 func (r *Reader) runMarks(c *page.Scored) []string {
-	if !inLines(c.Type) || c.Page > 0 {
+	if !isLetterheadType(c.Type) || c.Page > 0 {
 		return nil
 	}
 	ls := r.Choices.Party.HeadLines()

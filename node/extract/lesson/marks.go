@@ -11,12 +11,13 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// marks gives what a vendor can be known by on this document: nothing that is ours, or that stands in the buyer's address. Where
-// neither is known a number of the buyer may be among them: see against.
-func (r *Reader) marks() []string {
+// vendorIdentifiers returns the identifiers in the document by which its vendor can be recognised, excluding the
+// organisation's own and those in the buyer's address. If neither is known, a buyer's identifier may be included;
+// see mismatchScore.
+func (r *Reader) vendorIdentifiers() []string {
 	seen := map[string]bool{}
 	for _, c := range r.Page.Candidates {
-		kind := markKinds[c.Type]
+		kind := identifierKinds[c.Type]
 		if kind == "" || r.Page.Site.Ours(site.Mark{Kind: kind, Value: c.Value}) != nil || r.Choices.Party.IsBuyers(r.Page.Layout.Rows[c.Row], c.At) {
 			continue
 		}
@@ -28,7 +29,7 @@ func (r *Reader) marks() []string {
 		if r.Choices.Party.IsBuyers(l.Row, l.At) {
 			continue
 		}
-		for _, w := range strings.Fields(l.Text) { // register numbers: 123456-X, 000123456789
+		for _, w := range strings.Fields(l.Text) { // registration numbers: 123456-X, 000123456789
 			q := value.Squash(w)
 			if d, n := value.Counts(q); d >= 5 && n <= 2 && !value.CentsForm.MatchString(w) && len(value.FindDates(w, value.Hints{})) == 0 {
 				seen["number "+q] = true
@@ -38,17 +39,16 @@ func (r *Reader) marks() []string {
 	return slices.Sorted(maps.Keys(seen))
 }
 
-// markKinds are the types of values by which a vendor is known.
-var markKinds = map[doc.FieldType]site.Kind{doc.IBAN: site.ByAccount, doc.VATID: site.ByVAT, doc.Phone: site.ByPhone, doc.Email: site.ByDomain}
+// identifierKinds maps the field types that identify a vendor to their site.Kind.
+var identifierKinds = map[doc.FieldType]site.Kind{doc.IBAN: site.ByAccount, doc.VATID: site.ByVAT, doc.Phone: site.ByPhone, doc.Email: site.ByDomain}
 
-// find gives the vendor that a document is of: the one with most marks in common,
-// or whose name stands at its head; nil when none or two are as likely. name is the vendor's as somebody
-// confirmed it, folded; "" where nobody did.
-func (m *Memory) find(marks []string, r *Reader, name string) *VendorMemory {
+// matchVendor returns the vendor that shares the most identifiers with the document, counting names in the
+// letterhead. It returns nil if there is no clear match. name is the confirmed vendor name, folded, or "".
+func (m *Memory) matchVendor(marks []string, r *Reader, name string) *VendorMemory {
 	if m == nil || len(m.Vendors) == 0 {
 		return nil
 	}
-	spread := map[string]int{} // how many vendors have a mark
+	spread := map[string]int{} // number of vendors with each identifier
 	for _, v := range m.Vendors {
 		for k := range v.Marks {
 			spread[k]++
@@ -72,7 +72,7 @@ func (m *Memory) find(marks []string, r *Reader, name string) *VendorMemory {
 				s, named = s+1/float64(spread[k]), named || strings.HasPrefix(k, "name ")
 			}
 		}
-		if !named && s <= v.against(marks, name) {
+		if !named && s <= v.mismatchScore(marks, name) {
 			continue
 		}
 		if s > top {
@@ -81,30 +81,30 @@ func (m *Memory) find(marks []string, r *Reader, name string) *VendorMemory {
 			next = max(next, s)
 		}
 	}
-	if top < leastMarks || top-next < leastMarks/2 {
+	if top < minVendorScore || top-next < minVendorScore/2 {
 		return nil
 	}
 	return best
 }
 
-// leastMarks is what the marks of a vendor come to at least, half of it ahead of any other. A mark that two vendors have
-// counts a half for each, which is not enough.
-const leastMarks = 0.6
+// minVendorScore is the score that a matching vendor needs, with a lead of half as much over the next. An
+// identifier shared by two vendors scores 0.5 for each, which is not enough.
+const minVendorScore = 0.6
 
-// What speaks against a vendor, as marks that speak for it.
+// Penalties for evidence against a vendor, in units of one matching identifier.
 const (
-	otherNumber = 2 // for the tax: a company has one
-	otherWay    = 1 // to reach or pay it
-	otherName   = 2
-	another     = 1000 // of both
+	otherVATPenalty     = 2 // different VAT ID: a company has only one
+	otherContactPenalty = 1 // different phone number, e-mail address or account
+	otherNamePenalty    = 2
+	otherVendorPenalty  = 1000 // different VAT ID and name
 )
 
-// against says how much of a document speaks against a vendor with which it has marks in common: numbers of both that the other
-// lacks, and another name. The common ones are the buyer's then, whose papers all vendors send, or those of a bank that is
-// paid for many.
-func (v *VendorMemory) against(marks []string, name string) (n float64) {
+// mismatchScore returns the evidence that a document is not from v despite shared identifiers: conflicting
+// identifiers of the same kind, or a different name. The shared identifiers then belong to the buyer, or to a bank
+// that collects for many vendors.
+func (v *VendorMemory) mismatchScore(marks []string, name string) (n float64) {
 	otherVAT := false
-	for ft, weight := range map[doc.FieldType]float64{doc.VATID: otherNumber, doc.IBAN: otherWay, doc.Phone: otherWay, doc.Email: otherWay} {
+	for ft, weight := range map[doc.FieldType]float64{doc.VATID: otherVATPenalty, doc.IBAN: otherContactPenalty, doc.Phone: otherContactPenalty, doc.Email: otherContactPenalty} {
 		own, others := false, false
 		for k := range v.Marks {
 			own = own || strings.HasPrefix(k, string(ft)+" ") && !slices.Contains(marks, k)
@@ -118,18 +118,18 @@ func (v *VendorMemory) against(marks []string, name string) (n float64) {
 		}
 	}
 	switch {
-	case name == "" || v.called(name):
+	case name == "" || v.matchesName(name):
 	case otherVAT:
-		return another
+		return otherVendorPenalty
 	default:
-		n += otherName
+		n += otherNamePenalty
 	}
 	return n
 }
 
-// called says whether a vendor was confirmed under a name, or one of which this is a part or the other way round; true where
-// nobody confirmed any.
-func (v *VendorMemory) called(name string) bool {
+// matchesName reports whether name contains, is contained in or closely resembles a confirmed name of v. It also
+// returns true if v has no confirmed name.
+func (v *VendorMemory) matchesName(name string) bool {
 	some := false
 	for k := range v.Marks {
 		if own, ok := strings.CutPrefix(k, "name "); ok {

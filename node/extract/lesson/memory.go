@@ -11,39 +11,39 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Memory is what people confirmed about vendors of one document type: which
-// values a vendor's documents repeat, and by which words the others stand. It
-// raises and lowers candidates, and reads one that is almost a confirmed value, by misread
-// letters (slip.go) or a hole in the paper (torn.go), as that value. Of what does not stand on the
-// page nothing is found, whatever is remembered. Memory is made again from the lessons
-// when one of them is taken back. Not safe for concurrent use while it is written.
+// Memory holds what reviewers confirmed about the vendors of one document type: the values that a vendor's
+// documents repeat, and the words next to the other values. It adjusts candidate scores, and corrects a candidate
+// that differs from a confirmed value only by OCR errors (misread.go) or a hole in the paper (torn.go). It never
+// supplies a value that is not on the page.
+//
+// Memory is rebuilt from the lessons when one is withdrawn. It is not safe for concurrent use while being written.
 type Memory struct {
 	Vendors []*VendorMemory `json:"vendors"`
 	Wording Wording         `json:"wording,omitempty"`
-	Forms   []*Form         `json:"forms,omitempty"` // never changed once they are here
+	Forms   []*Form         `json:"forms,omitempty"` // immutable once added
 
-	key atomic.Pointer[string] // of what is remembered; nil until somebody asks
-	own map[*VendorMemory]bool // vendors that no other memory has; nil: all
+	key atomic.Pointer[string] // cached result of Key, or nil
+	own map[*VendorMemory]bool // vendors not shared with another Memory; nil means all
 }
 
-// Next gives a memory that begins with what m remembers, and can be added to while others read m. A vendor is
-// copied when something is learned of it: that costs the same however many there are.
+// Next returns a copy-on-write copy of m that can be updated while m is being read. A vendor is copied only when
+// it changes, so the cost of an update does not grow with the number of vendors.
 func (m *Memory) Next() *Memory {
-	return &Memory{Vendors: slices.Clone(m.Vendors), Wording: cloned(m.Wording), Forms: m.Forms, own: map[*VendorMemory]bool{}}
+	return &Memory{Vendors: slices.Clone(m.Vendors), Wording: cloneNestedMap(m.Wording), Forms: m.Forms, own: map[*VendorMemory]bool{}}
 }
 
-// mine gives a vendor that may be written to.
-func (m *Memory) mine(v *VendorMemory) *VendorMemory {
+// writableVendor returns v if m owns it, and otherwise replaces v in m with a copy and returns the copy.
+func (m *Memory) writableVendor(v *VendorMemory) *VendorMemory {
 	if m.own == nil || m.own[v] {
 		return v
 	}
-	next := &VendorMemory{Marks: maps.Clone(v.Marks), Lasts: cloned(v.Lasts), Lines: cloned(v.Lines), Habits: cloned(v.Habits), Notes: cloned(v.Notes), Seen: v.Seen}
+	next := &VendorMemory{Marks: maps.Clone(v.Marks), Lasts: cloneNestedMap(v.Lasts), Lines: cloneNestedMap(v.Lines), Habits: cloneNestedMap(v.Habits), Notes: cloneNestedMap(v.Notes), Seen: v.Seen}
 	m.Vendors[slices.Index(m.Vendors, v)] = next
 	m.own[next] = true
 	return next
 }
 
-func cloned[V any](all map[string]map[string]V) map[string]map[string]V {
+func cloneNestedMap[V any](all map[string]map[string]V) map[string]map[string]V {
 	out := maps.Clone(all)
 	for field, m := range all {
 		out[field] = maps.Clone(m)
@@ -51,33 +51,32 @@ func cloned[V any](all map[string]map[string]V) map[string]map[string]V {
 	return out
 }
 
-// VendorMemory is one vendor as it was confirmed.
+// VendorMemory holds what was confirmed about one vendor.
 type VendorMemory struct {
-	// Marks are what the vendor is known by: VAT numbers, IBANs, telephone and
-	// register numbers, and the folded name.
+	// Marks counts the vendor's identifiers: VAT IDs, IBANs, phone and registration numbers, and the folded name.
 	Marks  map[string]int              `json:"marks"`
-	Lasts  map[string]map[string]int   `json:"lasts,omitempty"`  // values by field, with how often
-	Lines  map[string]map[string]int   `json:"lines,omitempty"`  // lines of addresses as they were read, by field
-	Habits map[string]map[string]habit `json:"habits,omitempty"` // places by field
-	Notes  map[string]map[string]int   `json:"notes,omitempty"`  // what else was seen of a field, with how often, see noted
-	Seen   int                         `json:"seen"`             // documents
+	Lasts  map[string]map[string]int   `json:"lasts,omitempty"`  // counts of confirmed values, by field
+	Lines  map[string]map[string]int   `json:"lines,omitempty"`  // counts of address lines as read, by field
+	Habits map[string]map[string]habit `json:"habits,omitempty"` // positions, by field
+	Notes  map[string]map[string]int   `json:"notes,omitempty"`  // counts of other observations, by field; see noteFound
+	Seen   int                         `json:"seen"`             // number of documents
 }
 
-// What is noted of a field of a vendor, beside runMarks.
+// Keys of VendorMemory.Notes, in addition to those from runMarks.
 const (
 	noteFound   = "found"   // the confirmed value was a candidate
-	noteMissed  = "missed"  // and not the one that the rules would take
+	noteMissed  = "missed"  // it was a candidate, but not the rules' first choice
 	noteRounded = "rounded" // it was the rounded form of another amount
-	noteExact   = "exact"   // it had a rounded form on the document
+	noteExact   = "exact"   // a rounded form of it was also printed
 )
 
-// habit is where a field's value stood.
+// habit records how often and where a field's value appeared after certain words.
 type habit struct {
 	N int     `json:"n"`
-	X float64 `json:"x"` // mean centre of the page's width, 0..1
+	X float64 `json:"x"` // mean centre as a fraction of the page width
 }
 
-// NewMemory remembers lessons.
+// NewMemory returns a Memory built from lessons.
 func NewMemory(t doc.Type, lessons []Lesson) *Memory {
 	m := &Memory{}
 	for _, l := range lessons {
@@ -86,7 +85,7 @@ func NewMemory(t doc.Type, lessons []Lesson) *Memory {
 	return m
 }
 
-// Key names what is remembered. It is made once after each change.
+// Key returns a fingerprint of the contents of m. It is cached until m changes.
 func (m *Memory) Key() string {
 	if k := m.key.Load(); k != nil {
 		return *k
@@ -96,23 +95,25 @@ func (m *Memory) Key() string {
 	return key
 }
 
-// Remember adds a document whose fields a person confirmed, and says what that taught.
+// Remember adds a document whose fields a reviewer confirmed, and returns what was learned from it.
 func (m *Memory) Remember(t doc.Type, l Lesson) Learned {
 	if m.Wording == nil {
 		m.Wording = Wording{}
 	}
-	before := m.Wording.used(t)
+	before := m.Wording.activeLabels(t)
 	m.Wording.Learn(t, l)
 	m.key.Store(nil)
 	r := NewTaught(l.Reading, t, func(string) Wording { return m.Wording }, true)
 	m.learnForm(r, t, l)
-	out := m.remember(r, t, l)
-	out.Labels = slices.DeleteFunc(m.Wording.used(t), func(l LearnedLabel) bool { return slices.Contains(before, l) })
+	out := m.rememberVendor(r, t, l)
+	out.Labels = slices.DeleteFunc(m.Wording.activeLabels(t), func(l LearnedLabel) bool { return slices.Contains(before, l) })
 	return out
 }
 
-func (m *Memory) remember(r *Reader, t doc.Type, l Lesson) (out Learned) {
-	marks, name := r.marks(), value.Fold(sellerOf(t, l.Labels))
+// rememberVendor finds or creates the vendor of the confirmed document l and records the document's identifiers,
+// values and positions.
+func (m *Memory) rememberVendor(r *Reader, t doc.Type, l Lesson) (out Learned) {
+	marks, name := r.vendorIdentifiers(), value.Fold(confirmedSellerName(t, l.Labels))
 	if name != "" {
 		marks = append(marks, "name "+name)
 	}
@@ -120,7 +121,7 @@ func (m *Memory) remember(r *Reader, t doc.Type, l Lesson) (out Learned) {
 		return out
 	}
 	m.key.Store(nil)
-	v := m.find(marks, r, name)
+	v := m.matchVendor(marks, r, name)
 	if v == nil {
 		v, out.New = &VendorMemory{Marks: map[string]int{}}, true
 		m.Vendors = append(m.Vendors, v)
@@ -128,63 +129,62 @@ func (m *Memory) remember(r *Reader, t doc.Type, l Lesson) (out Learned) {
 			m.own[v] = true
 		}
 	}
-	v = m.mine(v)
+	v = m.writableVendor(v)
 	wrote := v.dayFirst()
 	v.Seen++
 	for _, k := range marks {
 		v.Marks[k]++
 	}
 	for i, spec := range t.Fields {
-		if label := l.Labels[spec.Name]; label != "" && remembers(spec) {
+		if label := l.Labels[spec.Name]; label != "" && isMemorisable(spec) {
 			missed := v.Notes[spec.Name][noteMissed]
-			v.learn(r, i, label, l.Places[spec.Name])
-			v.learnWriting(r, spec, label)
+			v.learnField(r, i, label, l.Places[spec.Name])
+			v.learnConventions(r, spec, label)
 			if len(l.Places[spec.Name]) > 0 && v.Notes[spec.Name][noteMissed] > missed && len(v.Habits[spec.Name]) > 0 {
 				out.Places = append(out.Places, spec.Name)
 			}
 		}
 	}
-	out.Vendor = sellerOf(t, l.Labels)
+	out.Vendor = confirmedSellerName(t, l.Labels)
 	if now := v.dayFirst(); now != nil && (wrote == nil || *wrote != *now) {
 		out.DayFirst = now
 	}
 	return out
 }
 
-// learn adds the confirmed value of field i of a document: the value itself where
-// a vendor's documents repeat it, and where on the page it stands. Where a person pointed at it, an
-// equal one elsewhere is none of its places.
-func (v *VendorMemory) learn(r *Reader, i int, label string, places []doc.Place) {
+// learnField records label, the confirmed value of field i: the value itself if vendors repeat such values, and
+// its position on the page. If the reviewer pointed to places, equal values elsewhere are ignored.
+func (v *VendorMemory) learnField(r *Reader, i int, label string, places []doc.Place) {
 	spec := r.Page.Fields[i]
-	if repeats(spec.Type) {
+	if isConstantPerVendor(spec.Type) {
 		value, _ := value.Canonical(spec.Type, label, r.Page.Hints)
-		count(&v.Lasts, spec.Name, value)
+		incrementCounts(&v.Lasts, spec.Name, value)
 	}
 	if amount, ok := value.Minor(label); ok && spec.Type == doc.Money {
 		switch r.Choices.Sums.Facts().Twin[amount] {
 		case 1:
-			count(&v.Notes, spec.Name, noteRounded)
+			incrementCounts(&v.Notes, spec.Name, noteRounded)
 		case -1:
-			count(&v.Notes, spec.Name, noteExact)
+			incrementCounts(&v.Notes, spec.Name, noteExact)
 		}
 	}
 	list, want := r.Choices.Of(i), value.CompareForm(spec.Type, label)
 	same := func(c page.Scored) bool { return value.CompareForm(spec.Type, c.Value) == want }
 	if k := slices.IndexFunc(list, same); k >= 0 {
-		count(&v.Notes, spec.Name, noteFound)
+		incrementCounts(&v.Notes, spec.Name, noteFound)
 		if k > 0 {
-			count(&v.Notes, spec.Name, noteMissed)
+			incrementCounts(&v.Notes, spec.Name, noteMissed)
 		}
-		count(&v.Lines, spec.Name, list[k].Lines...)
-		count(&v.Notes, spec.Name, r.runMarks(&list[k])...)
+		incrementCounts(&v.Lines, spec.Name, list[k].Lines...)
+		incrementCounts(&v.Notes, spec.Name, r.runMarks(&list[k])...)
 	} else if k := slices.IndexFunc(list, func(c page.Scored) bool { return value.MisreadOf(c.Value, label) }); k >= 0 {
-		count(&v.Lines, spec.Name, value.LinesLike(list[k].Lines, label)...)
-		count(&v.Notes, spec.Name, r.runMarks(&list[k])...)
+		incrementCounts(&v.Lines, spec.Name, value.LinesLike(list[k].Lines, label)...)
+		incrementCounts(&v.Notes, spec.Name, r.runMarks(&list[k])...)
 	}
 	seen := map[string]bool{}
 	for _, c := range slices.DeleteFunc(slices.Clone(list), func(c page.Scored) bool { return !same(c) }) {
-		for _, at := range r.positions(shown(r.equals(c.Candidate), places, func(c page.Candidate) (int, doc.Box) { return c.Page, c.Box })) {
-			if habits := of(&v.Habits, spec.Name); !seen[at.words] {
+		for _, at := range r.positions(filterByPlaces(r.equalCandidates(c.Candidate), places, func(c page.Candidate) (int, doc.Box) { return c.Page, c.Box })) {
+			if habits := ensureFieldMap(&v.Habits, spec.Name); !seen[at.words] {
 				h := habits[at.words]
 				habits[at.words], seen[at.words] = habit{h.N + 1, (h.X*float64(h.N) + at.x) / float64(h.N+1)}, true
 			}
@@ -192,14 +192,15 @@ func (v *VendorMemory) learn(r *Reader, i int, label string, places []doc.Place)
 	}
 }
 
-func count(by *map[string]map[string]int, field string, what ...string) {
+// incrementCounts increments the counter of each key in what for field, allocating maps as needed.
+func incrementCounts(by *map[string]map[string]int, field string, what ...string) {
 	for _, w := range what {
-		of(by, field)[w]++
+		ensureFieldMap(by, field)[w]++
 	}
 }
 
-// of gives what is kept of a field, to be added to.
-func of[M ~map[string]map[string]V, V any](by *M, field string) map[string]V {
+// ensureFieldMap returns the inner map of *by for field, allocating both maps as needed.
+func ensureFieldMap[M ~map[string]map[string]V, V any](by *M, field string) map[string]V {
 	if *by == nil {
 		*by = M{}
 	}
@@ -209,14 +210,14 @@ func of[M ~map[string]map[string]V, V any](by *M, field string) map[string]V {
 	return (*by)[field]
 }
 
-// remembers says whether anything is learned of a field. An account is none: one that was confirmed once would vouch for
-// itself ever after, and a thief's would.
-func remembers(spec doc.FieldSpec) bool {
+// isMemorisable reports whether vendor memory applies to a field. Bank accounts are excluded: an account confirmed
+// once would validate itself from then on, even a fraudster's.
+func isMemorisable(spec doc.FieldSpec) bool {
 	return spec.Type != doc.Table && spec.Type != doc.IBAN && !spec.Repeated
 }
 
-// repeats says whether a vendor's documents repeat values of this type.
-func repeats(ft doc.FieldType) bool {
+// isConstantPerVendor reports whether values of type ft usually repeat across a vendor's documents.
+func isConstantPerVendor(ft doc.FieldType) bool {
 	switch ft {
 	case doc.Money, doc.Number, doc.Date, doc.Identifier, doc.Percent, doc.Table:
 		return false
@@ -224,8 +225,8 @@ func repeats(ft doc.FieldType) bool {
 	return true
 }
 
-// sellerOf gives the name of the vendor among confirmed values.
-func sellerOf(t doc.Type, labels map[string]string) string {
+// confirmedSellerName returns the vendor's name from the confirmed values in labels, or "".
+func confirmedSellerName(t doc.Type, labels map[string]string) string {
 	for _, spec := range t.Fields {
 		if spec.Type == doc.Name && (spec.Hint == "top" || strings.HasPrefix(spec.Hint, "seller")) {
 			return labels[spec.Name]
@@ -234,14 +235,15 @@ func sellerOf(t doc.Type, labels map[string]string) string {
 	return ""
 }
 
-// position is where a value stands: the words before it on its row, or over it.
+// position locates a value by the words before it on its row and its horizontal centre, as a fraction of the page
+// width.
 type position struct {
 	words string
 	x     float64
 }
 
-// equals gives c with all candidates of its type and value.
-func (r *Reader) equals(c page.Candidate) (out []page.Candidate) {
+// equalCandidates returns all candidates with the type and value of c, followed by c.
+func (r *Reader) equalCandidates(c page.Candidate) (out []page.Candidate) {
 	for _, o := range r.Page.Candidates {
 		if o.Type == c.Type && o.Value == c.Value {
 			out = append(out, o)
@@ -250,6 +252,7 @@ func (r *Reader) equals(c page.Candidate) (out []page.Candidate) {
 	return append(out, c)
 }
 
+// positions returns the position of each candidate, using up to four preceding words.
 func (r *Reader) positions(all []page.Candidate) []position {
 	var out []position
 	for _, o := range all {
@@ -267,10 +270,10 @@ func (r *Reader) positions(all []page.Candidate) []position {
 	return out
 }
 
-// VendorOf gives the known vendor of a document, or nil.
+// VendorOf returns the known vendor of the document in r, or nil.
 func (m *Memory) VendorOf(r *Reader) *VendorMemory {
 	if m == nil || len(m.Vendors) == 0 {
 		return nil
 	}
-	return m.find(r.marks(), r, "")
+	return m.matchVendor(r.vendorIdentifiers(), r, "")
 }

@@ -216,17 +216,17 @@ func (m *Model) Digest() string { return m.digest }
 // leave them as the rules have them.
 func (m *Model) Rank(r *Reader, i int, vendor *VendorMemory) []page.Scored {
 	spec, list := r.Page.Fields[i], m.judged(r, i)
-	if m == nil && !vendor.misled(spec.Name) { // the rules alone: what they think nothing of is none
+	if m == nil && !vendor.rulesAlwaysWrong(spec.Name) { // the rules alone: what they think nothing of is none
 		list = slices.DeleteFunc(list, func(c page.Scored) bool { return c.Score <= 0 })
 	}
 	if m.scorer(spec.Name) == nil && vendor == nil {
 		return list
 	}
-	if list = vendor.recall(r, i, list, m); len(list) == 0 {
+	if list = vendor.rescore(r, i, list, m); len(list) == 0 {
 		return list
 	}
 	slices.SortStableFunc(list, func(a, b page.Scored) int { return cmp.Compare(b.Score, a.Score) })
-	if spec.Hint == "largest" && !vendor.exact(spec.Name) {
+	if spec.Hint == "largest" && !vendor.prefersExactAmount(spec.Name) {
 		r.Choices.Sums.PreferRounded(list)
 	}
 	list[0].Score = max(list[0].Score, list[0].Unaided) // memory orders, and takes no answer away
@@ -241,7 +241,7 @@ func (m *Model) judged(r *Reader, i int) []page.Scored {
 		list[k].Rule = list[k].Score
 	}
 	if f := m.scorer(r.Page.Fields[i].Name); f != nil && len(list) > 0 {
-		o := r.seen(i)
+		o := r.featuresForField(i)
 		for k, x := range o.views {
 			list[k].Score = trees.Sigmoid(f.logOdds(x, o.words[k], list[k].Rule))
 			list[k].Method = page.ByScorer

@@ -8,60 +8,61 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Reader reads one page and keeps what a learned scorer sees of it. It is not safe for
-// concurrent use.
+// Reader extracts candidates from a document and caches the features that a trained ranker uses. It is not safe
+// for concurrent use.
 type Reader struct {
 	Page    *page.Page
 	Choices *choices.Reader
 
-	viewed  map[int]*viewed               // see seen
-	pointed map[pointedAt]map[int]float64 // see otherLabel
+	viewed  map[int]*fieldFeatures           // see seen
+	pointed map[candidateKey]map[int]float64 // see otherLabel
 }
 
-func on(p *page.Page) *Reader {
-	return &Reader{Page: p, Choices: choices.New(p), viewed: map[int]*viewed{}}
+func newPageReader(p *page.Page) *Reader {
+	return &Reader{Page: p, Choices: choices.New(p), viewed: map[int]*fieldFeatures{}}
 }
 
-// New makes the reader of a document for fields of type t.
+// New returns a Reader that extracts the fields of type t from reading.
 func New(reading doc.Reading, t doc.Type) *Reader {
 	return NewTaught(reading, t, func(string) Wording { return nil }, false)
 }
 
-// NewTaught is New with the captions that were learned for each field. A wide reader has candidates
-// also where the rules see none, for a scorer that learned.
+// NewTaught is like New but also uses the labels learned for each field. If wide is true, the Reader also
+// generates candidates that the rules would skip, for a trained ranker.
 func NewTaught(reading doc.Reading, t doc.Type, wordingOf func(field string) Wording, wide bool) *Reader {
 	t, strength := taught(t, wordingOf)
-	return on(page.New(reading, t, strength, wide))
+	return newPageReader(page.New(reading, t, strength, wide))
 }
 
-// Widened is a wide reader of the same page.
+// Widened returns a Reader for the same page with the wider candidate set (see NewTaught).
 func (r *Reader) Widened() *Reader {
-	return on(r.Page.Widened())
+	return newPageReader(r.Page.Widened())
 }
 
-// At is the reader of a document that came to a site; r itself where nothing is known of that.
+// At returns a Reader that uses the organisation's master data s, or r itself if s is empty.
 func (r *Reader) At(s *site.Site) *Reader {
 	if s.Digest() == "" {
 		return r
 	}
-	return on(r.Page.At(s))
+	return newPageReader(r.Page.At(s))
 }
 
-// AsKnown is the reader of the same page as its sender writes, whom the site knows, or else the site itself; r itself where
-// that changes nothing.
+// AsKnown returns a Reader that parses values by the conventions of the known sender, or else of the organisation.
+// It returns r itself if that changes nothing.
 func (r *Reader) AsKnown() *Reader {
 	if r.Page.Site == nil {
 		return r
 	}
-	return r.writtenAs(r.Page.KnownHints(r.Choices.Party.Sender().Supplier))
+	return r.withHints(r.Page.KnownHints(r.Choices.Party.Sender().Supplier))
 }
 
-func (r *Reader) writtenAs(h value.Hints) *Reader {
+// withHints returns a Reader that parses values with the hints h, or r itself if they are unchanged.
+func (r *Reader) withHints(h value.Hints) *Reader {
 	if h == r.Page.Hints {
 		return r
 	}
-	return on(r.Page.Written(h))
+	return newPageReader(r.Page.Written(h))
 }
 
-// Answers gives the fields of a document as a person would be shown them.
+// Answers is a function that returns the fields of a document as they would be shown to a reviewer.
 type Answers func(r *Reader, t doc.Type, k Knowledge) []Answer

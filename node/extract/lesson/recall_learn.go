@@ -9,38 +9,39 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// remembrance is a held-back document with what was confirmed of its vendor: once one
-// document of it, and once all others.
-type remembrance struct {
+// heldOutMemories are the two memories with which a held-out document is read: one built from a single other
+// document of its vendor, and one from all other folds.
+type heldOutMemories struct {
 	one, all *Memory
 }
 
-// remembrances gives the memories that each desk is read with. No desk is in its own.
-func remembrances(t doc.Type, desks []*preparedLesson, folds int) []remembrance {
-	parts := make([]int, len(desks)) // without regard to their vendors
+// buildHeldOutMemories returns the memories for each training document. No memory contains the document that it is
+// used for.
+func buildHeldOutMemories(t doc.Type, desks []*preparedLesson, folds int) []heldOutMemories {
+	parts := make([]int, len(desks)) // folds, assigned regardless of vendor
 	for i, d := range desks {
 		parts[i] = int(hash(d.ID) % uint64(folds))
 	}
-	out := make([]remembrance, len(desks))
-	memories := make([]*Memory, folds) // of all parts but one
+	out := make([]heldOutMemories, len(desks))
+	memories := make([]*Memory, folds) // each from all folds but one
 	for k := range memories {
 		memories[k] = &Memory{}
 		for _, d := range outside(desks, parts, k) {
-			memories[k].remember(d.r, t, d.Lesson)
+			memories[k].rememberVendor(d.r, t, d.Lesson)
 		}
 	}
 	for i := range desks {
 		out[i].all = memories[parts[i]]
-		if other := neighbour(desks, i); other != nil {
+		if other := pickSameVendorLesson(desks, i); other != nil {
 			out[i].one = &Memory{}
-			out[i].one.remember(other.r, t, other.Lesson)
+			out[i].one.rememberVendor(other.r, t, other.Lesson)
 		}
 	}
 	return out
 }
 
-// neighbour gives another desk of the vendor of desk i, each time the same one.
-func neighbour(desks []*preparedLesson, i int) *preparedLesson {
+// pickSameVendorLesson deterministically picks another document from the vendor of document i, or returns nil.
+func pickSameVendorLesson(desks []*preparedLesson, i int) *preparedLesson {
 	others := slices.DeleteFunc(slices.Clone(desks), func(d *preparedLesson) bool { return d == desks[i] || d.Vendor != desks[i].Vendor })
 	if len(others) == 0 {
 		return nil
@@ -50,9 +51,9 @@ func neighbour(desks []*preparedLesson, i int) *preparedLesson {
 	})
 }
 
-// recallRows gives what the judge of memory learns from a desk whose vendor m never
-// saw: each candidate worth a thought, with what memory says of it.
-func (d *preparedLesson) recallRows(t doc.Type, m *Model, memory *Memory) []trees.Example {
+// recallExamples returns training examples for the vendor memory model from d, whose vendor m was not trained on:
+// each plausible candidate with its memory features.
+func (d *preparedLesson) recallExamples(t doc.Type, m *Model, memory *Memory) []trees.Example {
 	v := memory.VendorOf(d.r)
 	if v == nil {
 		return nil
@@ -60,13 +61,13 @@ func (d *preparedLesson) recallRows(t doc.Type, m *Model, memory *Memory) []tree
 	var out []trees.Example
 	for i, spec := range t.Fields {
 		label := d.Labels[spec.Name]
-		if label == "" || spec.Type == doc.Table || repeats(spec.Type) || !v.knows(spec.Name) {
+		if label == "" || spec.Type == doc.Table || isConstantPerVendor(spec.Type) || !v.hasField(spec.Name) {
 			continue
 		}
 		want := value.CompareForm(spec.Type, label)
 		list := m.judged(d.r, i)
-		for k, r := range v.recollectPlaces(d.r, spec, list) {
-			if list[k].Score < minRecalled && !r.speaks {
+		for k, r := range v.positionEvidence(d.r, spec, list) {
+			if list[k].Score < minRecalled && !r.supports {
 				continue
 			}
 			out = append(out, trees.Example{X: r.x, Yes: value.CompareForm(spec.Type, list[k].Value) == want,
@@ -76,19 +77,18 @@ func (d *preparedLesson) recallRows(t doc.Type, m *Model, memory *Memory) []tree
 	return out
 }
 
-// minRecalled is the score below which a candidate that memory does not speak for
-// teaches nothing.
+// minRecalled is the score below which a candidate without support from memory is left out of training.
 const minRecalled = 0.05
 
-// minRecallRows is how many examples a judge of memory takes; with fewer, what memory
-// says is weighed by hand.
+// minRecallRows is the number of examples needed to train the vendor memory model. With fewer, fixed weights are
+// used.
 const minRecallRows = 200
 
-// fitRecall trains the judge of memory; nil when there is too little to learn from.
+// fitRecall trains the vendor memory model. It returns nil if there are too few examples.
 func fitRecall(rows []trees.Example) *trees.Forest {
 	if len(rows) < minRecallRows {
 		return nil
 	}
-	f, _ := trees.Train(rows, trees.Options{Depth: 2}) // none where it fails
+	f, _ := trees.Train(rows, trees.Options{Depth: 2}) // nil on failure
 	return f
 }

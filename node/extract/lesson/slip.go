@@ -11,13 +11,12 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// likelyLead is how far behind the best score a candidate is still tried as a confirmed
-// value misread.
-const likelyLead = 0.4
+// misreadMargin is how far below the best score a candidate is still tested as a misreading of a confirmed value.
+const misreadMargin = 0.4
 
-// withNear adds, for each likely candidate that may be a confirmed value misread, that
-// value as another reading of it.
-func (v *VendorMemory) withNear(r *Reader, spec doc.FieldSpec, list []page.Scored) []page.Scored {
+// addCorrectedCandidates appends, for each likely candidate that may be a misreading of a confirmed value, a copy
+// with the confirmed value.
+func (v *VendorMemory) addCorrectedCandidates(r *Reader, spec doc.FieldSpec, list []page.Scored) []page.Scored {
 	if len(v.Lasts[spec.Name]) == 0 {
 		return list
 	}
@@ -26,7 +25,7 @@ func (v *VendorMemory) withNear(r *Reader, spec doc.FieldSpec, list []page.Score
 		forms[value.CompareForm(spec.Type, list[k].Value)] = true
 	}
 	for k := range len(list) {
-		last, near := v.misread(r, spec, &list[k], list[k].Score >= best-likelyLead)
+		last, near := v.correctMisreading(r, spec, &list[k], list[k].Score >= best-misreadMargin)
 		if form := value.CompareForm(spec.Type, last); near != page.NotNear && !forms[form] {
 			forms[form] = true
 			c := list[k]
@@ -34,53 +33,51 @@ func (v *VendorMemory) withNear(r *Reader, spec doc.FieldSpec, list []page.Score
 			list = append(list, c)
 		}
 	}
-	return v.withTorn(r, spec, list, forms)
+	return v.addTornCandidates(r, spec, list, forms)
 }
 
-// misread gives the value that c may be misread from: a confirmed one, or one with lines of
-// it. An unlikely candidate is tried only where it stands between the lines that the
-// confirmed one stood between.
-func (v *VendorMemory) misread(r *Reader, spec doc.FieldSpec, c *page.Scored, likely bool) (string, page.Nearness) {
+// correctMisreading returns the value of which c may be a misreading: a confirmed value, or c with some confirmed
+// lines. An unlikely candidate is tested only if it lies between the same lines as the confirmed value did.
+func (v *VendorMemory) correctMisreading(r *Reader, spec doc.FieldSpec, c *page.Scored, likely bool) (string, page.Nearness) {
 	lasts := v.Lasts[spec.Name]
 	if likely {
-		if last, _, ok := value.Spell(c.Raw, r.surely(c)).Nearest(c.Value, spec.Type, lasts); ok {
+		if last, _, ok := value.Spell(c.Raw, r.wordConfidences(c)).Nearest(c.Value, spec.Type, lasts); ok {
 			return last, page.NearInAll
 		}
 	}
 	if lasts[c.Value] == 0 && (likely || r.fitOf(c, v.Notes[spec.Name]).ends > 0) {
-		return r.nearLines(c, v.Lines[spec.Name])
+		return r.correctAddressLines(c, v.Lines[spec.Name])
 	}
 	return "", page.NotNear
 }
 
-// nearLines gives an address of which some lines are lines of a confirmed one misread, with
-// these as they were confirmed: branches of a vendor may share all lines but the last.
-func (r *Reader) nearLines(c *page.Scored, lines map[string]int) (string, page.Nearness) {
+// correctAddressLines returns the address c with each misread line replaced by the confirmed line. It works per
+// line because a vendor's branches may share all lines but the last.
+func (r *Reader) correctAddressLines(c *page.Scored, lines map[string]int) (string, page.Nearness) {
 	parts, read := slices.Clone(c.Lines), strings.Split(c.Raw, "\n")
 	if len(parts) < 2 || len(parts) != len(read) {
 		return "", page.NotNear
 	}
-	near, conf := page.NotNear, r.surely(c)
+	near, conf := page.NotNear, r.wordConfidences(c)
 	unmarked := map[string]int{}
 	for line, n := range lines {
-		unmarked[line[len(houseMark.FindString(line)):]] += n
+		unmarked[line[len(houseNumberPrefix.FindString(line)):]] += n
 	}
 	for k, part := range parts {
-		mark := houseMark.FindString(part)
-		last, numbered, ok := value.Spell(read[k][len(houseMark.FindString(read[k])):], conf).Nearest(part[len(mark):], c.Type, unmarked)
-		if ok && (!numbered || numbersShown(last, conf)) {
+		mark := houseNumberPrefix.FindString(part)
+		last, numbered, ok := value.Spell(read[k][len(houseNumberPrefix.FindString(read[k])):], conf).Nearest(part[len(mark):], c.Type, unmarked)
+		if ok && (!numbered || numbersReadClearly(last, conf)) {
 			parts[k], near = mark+last, page.NearInPart
 		}
 	}
 	return party.JoinLines(parts), near
 }
 
-// houseMark stands before the number of a house on some papers of a vendor, and not on others: "No. 16A".
-var houseMark = locale.NewPattern(`(?i)^{numbers}[.:\s]*`)
+// houseNumberPrefix matches the "No." in "No. 16A", which a vendor may print on only some documents.
+var houseNumberPrefix = locale.NewPattern(`(?i)^{numbers}[.:\s]*`)
 
-// surely gives how surely the words in the rows of a candidate were read, in the form of squash;
-// of a word that stands there more than once, the surest.
-func (r *Reader) surely(c *page.Scored) map[string]float64 {
+// wordConfidences returns the highest OCR confidence of each normalised word in the rows of c.
+func (r *Reader) wordConfidences(c *page.Scored) map[string]float64 {
 	out := map[string]float64{}
 	for _, rw := range r.Page.Layout.Rows {
 		if rw.Page != c.Page || rw.Box[3] < c.Box[1] || rw.Box[1] > c.Box[3] {
@@ -93,9 +90,9 @@ func (r *Reader) surely(c *page.Scored) map[string]float64 {
 	return out
 }
 
-// numbersShown says whether each number of a confirmed line was read beyond doubt on the page:
-// another branch has another number, unless the page repeats this one.
-func numbersShown(line string, conf map[string]float64) bool {
+// numbersReadClearly reports whether every number in a confirmed line was read on the page with high confidence.
+// Otherwise the address may be that of another branch.
+func numbersReadClearly(line string, conf map[string]float64) bool {
 	for _, w := range strings.Fields(line) {
 		if form := value.Squash(w); value.HasDigit(form) && conf[form] < value.CertainWord {
 			return false

@@ -8,14 +8,14 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// withTorn adds the runs of lines of the head that are a confirmed value with pieces missing, as
-// that value.
-func (v *VendorMemory) withTorn(r *Reader, spec doc.FieldSpec, list []page.Scored, forms map[string]bool) []page.Scored {
+// addTornCandidates appends a candidate for each run of letterhead lines that equals a confirmed value with pieces
+// missing, as on torn paper. The candidate has the confirmed value.
+func (v *VendorMemory) addTornCandidates(r *Reader, spec doc.FieldSpec, list []page.Scored, forms map[string]bool) []page.Scored {
 	if spec.Hint != "top" {
 		return list
 	}
 	for last := range v.Lasts[spec.Name] {
-		if forms[value.CompareForm(spec.Type, last)] { // it stands there whole
+		if forms[value.CompareForm(spec.Type, last)] { // the value is printed intact
 			return list
 		}
 	}

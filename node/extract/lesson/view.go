@@ -13,11 +13,9 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// A view is what the learned scorer sees of a candidate: one number a column,
-// NaN where a column does not apply. Columns are named, so that a model that
-// was trained on other columns is noticed and not misread. None of them knows a
-// name of a vendor: they say how a candidate stands to labels, to the page, to
-// the other candidates and to the sums.
+// viewColumns names the features that the trained ranker uses for a candidate. A feature is NaN if it does not
+// apply. The names allow a model trained on other features to be detected. No feature identifies a vendor: they
+// describe how a candidate relates to labels, the page, other candidates and the sums.
 var viewColumns = []string{
 	"rule", "lead", "rank", "count", "relation", "label", "strength", "label length", "edge", "gap", "between",
 	"x", "y", "left", "right", "page", "page from end", "pages", "row from top", "rows to end", "height",
@@ -28,23 +26,22 @@ var viewColumns = []string{
 	"words", "words for", "words against",
 }
 
-// wordColumn is where the columns of the words begin.
+// wordColumn is the index of the first word feature.
 var wordColumn = slices.Index(viewColumns, "words")
 
-// viewed is the candidates of a field as the rules rank them, and what a learned
-// scorer sees of each.
-type viewed struct {
+// fieldFeatures holds the rule-ranked candidates of a field and the ranker's features for each.
+type fieldFeatures struct {
 	list  []page.Scored
 	views [][]float32
 	words [][]uint32
 }
 
-// seen gives the candidates of field i with their views.
-func (r *Reader) seen(i int) *viewed {
+// featuresForField returns the candidates for field i with their features. The result is cached.
+func (r *Reader) featuresForField(i int) *fieldFeatures {
 	if o, ok := r.viewed[i]; ok {
 		return o
 	}
-	o := &viewed{list: r.Choices.Of(i)}
+	o := &fieldFeatures{list: r.Choices.Of(i)}
 	var dates []string
 	for _, c := range o.list {
 		if c.Type == doc.Date {
@@ -54,27 +51,26 @@ func (r *Reader) seen(i int) *viewed {
 	slices.Sort(dates)
 	dates = slices.Compact(dates)
 	for k := range o.list {
-		lines := missing(len(party.SpanColumns))
-		if inLines(r.Page.Fields[i].Type) {
+		lines := missingFeatures(len(party.SpanColumns))
+		if isLetterheadType(r.Page.Fields[i].Type) {
 			lines = r.Choices.Party.SpanView(&o.list[k])
 		}
-		o.views, o.words = append(o.views, append(r.view(i, o.list, k, dates), lines...)), append(o.words, r.wordsAround(&o.list[k]))
+		o.views, o.words = append(o.views, append(r.candidateFeatures(i, o.list, k, dates), lines...)), append(o.words, r.wordsAround(&o.list[k]))
 	}
 	r.viewed[i] = o
 	return o
 }
 
-// inLines says whether values of a type are made of lines of the head.
-func inLines(ft doc.FieldType) bool { return ft == doc.Name || ft == doc.Address }
+// isLetterheadType reports whether values of type ft are composed of letterhead lines: names and addresses.
+func isLetterheadType(ft doc.FieldType) bool { return ft == doc.Name || ft == doc.Address }
 
-// otherLabel is how strongly a label of another field of the same type points
-// at a piece of the page.
+// otherLabel returns the highest score with which a label of a field other than i points to the candidate c.
 func (r *Reader) otherLabel(i int, c page.Candidate) float64 {
 	if r.pointed == nil {
-		r.pointed = map[pointedAt]map[int]float64{}
+		r.pointed = map[candidateKey]map[int]float64{}
 		for _, m := range r.Page.Matches {
 			for _, s := range r.Page.Beside(m, r.Page.Fields[m.Field]) {
-				at := pointedAt{s.Row, s.At.From, s.Type}
+				at := candidateKey{s.Row, s.At.From, s.Type}
 				if r.pointed[at] == nil {
 					r.pointed[at] = map[int]float64{}
 				}
@@ -83,7 +79,7 @@ func (r *Reader) otherLabel(i int, c page.Candidate) float64 {
 		}
 	}
 	var best float64
-	for field, s := range r.pointed[pointedAt{c.Row, c.At.From, c.Type}] {
+	for field, s := range r.pointed[candidateKey{c.Row, c.At.From, c.Type}] {
 		if field != i {
 			best = max(best, s)
 		}
@@ -91,13 +87,15 @@ func (r *Reader) otherLabel(i int, c page.Candidate) float64 {
 	return best
 }
 
-type pointedAt struct {
+// candidateKey identifies a candidate by its row, first token and type.
+type candidateKey struct {
 	row, from int
 	kind      doc.FieldType
 }
 
-// view gives the view of candidate k of field i. list is ranked by the rules, and dates are its days in order.
-func (r *Reader) view(i int, list []page.Scored, k int, dates []string) []float32 {
+// candidateFeatures returns the viewColumns features of candidate k of field i. list is ranked by the rules, and
+// dates holds its distinct dates in order.
+func (r *Reader) candidateFeatures(i int, list []page.Scored, k int, dates []string) []float32 {
 	c := &list[k]
 	f := &c.Features
 	rw := r.Page.Layout.Rows[c.Row]
@@ -111,7 +109,7 @@ func (r *Reader) view(i int, list []page.Scored, k int, dates []string) []float3
 	}
 	put(float32(c.Score), float32(c.Score-next), float32(min(k, 20)), float32(min(len(list), 60)))
 	if f.Relation == page.NoLabel {
-		put(append([]float32{0}, missing(6)...)...)
+		put(append([]float32{0}, missingFeatures(6)...)...)
 	} else {
 		put(float32(f.Relation), float32(f.Label), float32(f.Strength), float32(f.LabelLen), trees.Flag(f.Edge), float32(min(f.Gap, 60)), float32(f.Between))
 	}
@@ -121,21 +119,21 @@ func (r *Reader) view(i int, list []page.Scored, k int, dates []string) []float3
 	first, last := r.Page.RowsOfPage(c.Page)
 	put(float32(min(c.Row-first, 100)), float32(min(last-c.Row, 100)), float32(f.Height))
 	put(trees.Flag(f.Largest), trees.Flag(f.First), trees.Flag(f.Last), float32(min(f.Repeats, 20)), float32(f.WordConf), float32(f.Cents), trees.Flag(f.Clock), trees.Flag(f.BesideID), trees.Flag(f.Rounded))
-	put(r.moneyView(c)...)
+	put(r.moneyFeatures(c)...)
 	put(float32(r.otherLabel(i, c.Candidate)))
-	put(r.sumView(i, c)...)
-	put(float32(len(rw.Cells)), float32(min(cellOf(rw, c.At), 10)), float32(min(len(rw.Tokens), 40)))
-	put(textView(c)...)
+	put(r.sumFeatures(i, c)...)
+	put(float32(len(rw.Cells)), float32(min(cellIndexOf(rw, c.At), 10)), float32(min(len(rw.Tokens), 40)))
+	put(textFeatures(c)...)
 	if year := yearOf(c); year >= 0 {
 		put(year, float32(slices.Index(dates, c.Value)), float32(c.Range))
 	} else {
-		put(missing(3)...)
+		put(missingFeatures(3)...)
 	}
 	put(float32(list[0].Score), trees.Flag(strings.HasPrefix(c.Value, "-")), trees.Flag(c.Value == "0.00"), 0, 0, 0)
 	return x
 }
 
-// yearOf gives the last two digits of the year of a day; missing for anything else.
+// yearOf returns the last two digits of a date candidate's year, or trees.Missing for other candidates.
 func yearOf(c *page.Scored) float32 {
 	if c.Type != doc.Date || len(c.Value) != len(time.DateOnly) {
 		return trees.Missing
@@ -143,28 +141,32 @@ func yearOf(c *page.Scored) float32 {
 	return float32(c.Value[2]-'0')*10 + float32(c.Value[3]-'0')
 }
 
-// missing gives n columns that do not apply.
-func missing(n int) []float32 { return slices.Repeat([]float32{trees.Missing}, n) }
+// missingFeatures returns n features that do not apply.
+func missingFeatures(n int) []float32 { return slices.Repeat([]float32{trees.Missing}, n) }
 
-func cellOf(rw *layout.Row, s layout.Span) int {
+// cellIndexOf returns the index of the cell in which s starts, or 0 if s is beyond the row.
+func cellIndexOf(rw *layout.Row, s layout.Span) int {
 	if s.From < len(rw.Tokens) {
 		return rw.Tokens[s.From].Cell
 	}
 	return 0
 }
 
-func (r *Reader) moneyView(c *page.Scored) []float32 {
+// moneyFeatures returns the rounding, sign and tender features of an amount candidate.
+func (r *Reader) moneyFeatures(c *page.Scored) []float32 {
 	n, ok := value.Minor(c.Value)
 	if !ok || c.Type != doc.Money {
-		return missing(3)
+		return missingFeatures(3)
 	}
 	return []float32{float32(r.Choices.Sums.Facts().Twin[n]), trees.Flag(c.HasSign), float32(r.Page.TenderRounded[n])}
 }
 
-func (r *Reader) sumView(i int, c *page.Scored) []float32 {
+// sumFeatures returns the features that describe how an amount candidate for field i takes part in the document's
+// sums.
+func (r *Reader) sumFeatures(i int, c *page.Scored) []float32 {
 	n, ok := value.Minor(c.Value)
 	if !ok || c.Type != doc.Money {
-		return missing(7)
+		return missingFeatures(7)
 	}
 	f := r.Choices.Sums.Facts()
 	size := trees.Missing
@@ -174,10 +176,11 @@ func (r *Reader) sumView(i int, c *page.Scored) []float32 {
 	return []float32{size, float32(min(f.Sum[n], 9)), float32(min(f.Part[n], 9)), trees.Flag(f.Column[[2]int{c.Row, c.At.From}]), float32(f.Role[n]), float32(r.Choices.Support(i)[n]), float32(r.Choices.OtherSupport(i, n))}
 }
 
-func textView(c *page.Scored) []float32 {
+// textFeatures returns the length, character class and company or street word features of a text candidate.
+func textFeatures(c *page.Scored) []float32 {
 	switch c.Type {
 	case doc.Money, doc.Date, doc.Number, doc.Percent:
-		return missing(7)
+		return missingFeatures(7)
 	}
 	d, l := value.Counts(c.Value)
 	upper := 0

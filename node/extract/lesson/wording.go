@@ -66,7 +66,7 @@ func taught(t doc.Type, wordingOf func(field string) Wording) (doc.Type, map[str
 			t.Fields[i].Labels, strengths[spec.Name] = w.labels(spec)
 		}
 		if learnsColumns(spec) {
-			t.Fields[i].Columns = w.labelColumns(spec)
+			t.Fields[i].Columns = w.withLearnedHeadings(spec)
 		}
 	}
 	return t, strengths
@@ -147,7 +147,7 @@ func found(t doc.Type, l Lesson) Wording {
 	r := New(l.Reading, t)
 	for _, spec := range t.Fields {
 		if label := l.Labels[spec.Name]; label != "" && learnsLabels(spec) {
-			for _, printed := range r.labelsBeside(spec, label, l) {
+			for _, printed := range r.findLabelCandidates(spec, label, l) {
 				out.note(spec.Name, CaptionStats{Label: printed})
 			}
 		}
@@ -202,7 +202,7 @@ func wordings(t doc.Type, lessons []Lesson, base Wording, stopped func() bool) (
 	var finders map[string]map[string]int // of each label: vendors, and those who named it
 	finds := func(w Wording) {
 		for field, forms := range w {
-			count(&finders, field, slices.Collect(maps.Keys(forms))...)
+			incrementCounts(&finders, field, slices.Collect(maps.Keys(forms))...)
 		}
 	}
 	finds(all)
@@ -265,7 +265,7 @@ func labelsNamed(t doc.Type) Wording {
 // note adds what was seen of a label.
 func (w Wording) note(field string, n CaptionStats) {
 	form := value.Squash(n.Label)
-	was, known := of(&w, field)[form]
+	was, known := ensureFieldMap(&w, field)[form]
 	if !known || n.Label < was.Label { // of several the same one, whichever comes first
 		was.Label = n.Label
 	}

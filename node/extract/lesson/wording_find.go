@@ -10,44 +10,44 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Bounds of what may be a label, in letters and words.
+// Size limits of a learned label, in characters and words.
 const (
-	leastLabel   = 3
-	shortLabel   = 2 // of one that has a cell to itself
-	longestLabel = 30
-	mostWords    = 4
+	minLabelLen     = 3
+	minCellLabelLen = 2 // minimum for a label that fills a cell
+	maxLabelLen     = 30
+	maxLabelWords   = 4
 )
 
-// labelsBeside gives what may be labels of a confirmed value wherever it stands, or where a person
-// pointed at it: the words before it in its cell, or else in the cell before, and the cell above. The values of
-// other fields are none: a customer would be taken for a caption on the next document, and not for a customer.
-func (r *Reader) labelsBeside(spec doc.FieldSpec, v string, l Lesson) []string {
+// findLabelCandidates returns the possible labels of the confirmed value v, at each occurrence or where the
+// reviewer pointed: the preceding words in its cell or else the previous cell, and the cell above. Values of other
+// fields are excluded, so that a customer's name is not learned as a label.
+func (r *Reader) findLabelCandidates(spec doc.FieldSpec, v string, l Lesson) []string {
 	var out []string
 	add := func(rw *layout.Row, at layout.Span) {
-		if r.isValue(spec, rw, at, l.Labels) {
+		if r.isOtherFieldValue(spec, rw, at, l.Labels) {
 			return
 		}
 		from := at.To
-		for from > at.From && at.To-from < mostWords && !value.HasDigit(rw.Tokens[from-1].Squash) {
+		for from > at.From && at.To-from < maxLabelWords && !value.HasDigit(rw.Tokens[from-1].Squash) {
 			from--
 		}
 		if slices.ContainsFunc(rw.Tokens[from:at.To], endsInColon) && !endsInColon(rw.Tokens[at.To-1]) {
-			return // the caption of another value, and that
+			return // another field's label and value
 		}
 		printed := rw.TextOf(layout.Span{From: from, To: at.To})
-		least := leastLabel
+		least := minLabelLen
 		if from < at.To && rw.Cells[rw.Tokens[from].Cell] == at && spec.Type != doc.Money && spec.Type != doc.Number {
-			least = shortLabel // "On", "Nr": no currency or unit
+			least = minCellLabelLen // "On", "Nr"; here it cannot be a currency or unit
 		}
-		if n := len(value.Squash(printed)); n >= least && n <= longestLabel && !slices.Contains(out, printed) {
+		if n := len(value.Squash(printed)); n >= least && n <= maxLabelLen && !slices.Contains(out, printed) {
 			out = append(out, printed)
 		}
 	}
-	for _, at := range shown(r.standsAt(spec, v), l.Places[spec.Name], func(at standsOn) (int, doc.Box) { return at.row.Page, at.row.BoxOf(at.at) }) {
+	for _, at := range filterByPlaces(r.findOccurrences(spec, v), l.Places[spec.Name], func(at rowSpan) (int, doc.Box) { return at.row.Page, at.row.BoxOf(at.at) }) {
 		cell := at.row.Cells[at.row.Tokens[at.at.From].Cell]
-		before := wordsBefore(at.row, layout.Span{From: cell.From, To: at.at.From})
+		before := trimTrailingNumbers(at.row, layout.Span{From: cell.From, To: at.at.From})
 		for k := at.row.Tokens[at.at.From].Cell - 1; before.To == before.From && k >= 0; k-- {
-			before = wordsBefore(at.row, at.row.Cells[k])
+			before = trimTrailingNumbers(at.row, at.row.Cells[k])
 		}
 		add(at.row, before)
 		if up, c, ok := r.cellAbove(at.row, at.row.BoxOf(at.at)); ok {
@@ -59,8 +59,9 @@ func (r *Reader) labelsBeside(spec doc.FieldSpec, v string, l Lesson) []string {
 
 func endsInColon(t layout.Token) bool { return strings.HasSuffix(t.Text, ":") }
 
-// isValue says whether words are what another field has here, as it was confirmed or else as it is read.
-func (r *Reader) isValue(spec doc.FieldSpec, rw *layout.Row, at layout.Span, labels map[string]string) bool {
+// isOtherFieldValue reports whether the span at is the value of a field other than spec, as confirmed in labels or
+// else as extracted.
+func (r *Reader) isOtherFieldValue(spec doc.FieldSpec, rw *layout.Row, at layout.Span, labels map[string]string) bool {
 	form := value.Squash(rw.TextOf(at))
 	for j, f := range r.Page.Fields {
 		if f.Name == spec.Name || f.Type == doc.Table || form == "" {
@@ -79,15 +80,15 @@ func (r *Reader) isValue(spec doc.FieldSpec, rw *layout.Row, at layout.Span, lab
 	return false
 }
 
-// wordsBefore gives what is left of at without the numbers and marks at its end.
-func wordsBefore(rw *layout.Row, at layout.Span) layout.Span {
+// trimTrailingNumbers returns at without its trailing numbers and punctuation.
+func trimTrailingNumbers(rw *layout.Row, at layout.Span) layout.Span {
 	for at.To > at.From && (rw.Tokens[at.To-1].Squash == "" || value.HasDigit(rw.Tokens[at.To-1].Squash)) {
 		at.To--
 	}
 	return at
 }
 
-// cellAbove gives the nearest cell above a box, in reach of it.
+// cellAbove returns the nearest cell above box, within page.Reach text heights.
 func (r *Reader) cellAbove(rw *layout.Row, box doc.Box) (*layout.Row, layout.Span, bool) {
 	for k := rw.Index - 1; k >= 0 && r.Page.Layout.Rows[k].Page == rw.Page; k-- {
 		up := r.Page.Layout.Rows[k]
@@ -101,25 +102,25 @@ func (r *Reader) cellAbove(rw *layout.Row, box doc.Box) (*layout.Row, layout.Spa
 	return nil, layout.Span{}, false
 }
 
-// cellsOver gives the cells of a row that have some width in common with a box.
+// cellsOver returns the cells of rw that overlap box horizontally.
 func cellsOver(rw *layout.Row, box doc.Box) []layout.Span {
 	return slices.DeleteFunc(slices.Clone(rw.Cells), func(c layout.Span) bool { return rw.BoxOf(c)[0] >= box[2] || rw.BoxOf(c)[2] <= box[0] })
 }
 
-// standsOn is a place on a row.
-type standsOn struct {
+// rowSpan is a span of tokens in a row.
+type rowSpan struct {
 	row *layout.Row
 	at  layout.Span
 }
 
-// standsAt gives the places where a value stands: candidates of its type, or whole words that
-// spell it.
-func (r *Reader) standsAt(spec doc.FieldSpec, v string) []standsOn {
-	var out []standsOn
+// findOccurrences returns where the value v appears: as candidates of its type, or else as whole words that spell
+// it.
+func (r *Reader) findOccurrences(spec doc.FieldSpec, v string) []rowSpan {
+	var out []rowSpan
 	want := value.CompareForm(spec.Type, v)
 	for _, c := range r.Page.Candidates {
 		if c.Type == spec.Type && value.CompareForm(spec.Type, c.Value) == want {
-			out = append(out, standsOn{r.Page.Layout.Rows[c.Row], c.At})
+			out = append(out, rowSpan{r.Page.Layout.Rows[c.Row], c.At})
 		}
 	}
 	if len(out) > 0 {
@@ -129,7 +130,7 @@ func (r *Reader) standsAt(spec doc.FieldSpec, v string) []standsOn {
 	for _, rw := range r.Page.Layout.Rows {
 		for from := range rw.Tokens {
 			if to, rest := layout.SpellOut(rw, from, letters); letters != "" && rest == "" {
-				out = append(out, standsOn{rw, layout.Span{From: from, To: to}})
+				out = append(out, rowSpan{rw, layout.Span{From: from, To: to}})
 			}
 		}
 	}

@@ -60,7 +60,7 @@ func (r *Reader) wordsAround(c *page.Scored) []uint32 {
 			out = append(out, h.Sum32())
 		}
 	}
-	if inLines(c.Type) {
+	if isLetterheadType(c.Type) {
 		r.wordsOfRun(c, put)
 	}
 	rw := r.Page.Layout.Rows[c.Row]
@@ -169,7 +169,7 @@ type wordCount struct {
 func countWords(ds []*preparedLesson, i int) map[uint32]*wordCount {
 	out := map[uint32]*wordCount{}
 	for _, d := range ds {
-		for k, words := range d.r.seen(i).words {
+		for k, words := range d.r.featuresForField(i).words {
 			yes := d.weight * float64(trees.Flag(d.right[i][k]))
 			no := d.weight - yes
 			for _, w := range words {

@@ -7,51 +7,51 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// What is noted of how a vendor writes, under no field's name.
+// Keys in VendorMemory.Notes for a vendor's formatting conventions, which are stored under the empty field name.
 const (
-	writing       = ""
-	writesDay     = "day first"
-	writesMonth   = "month first"
-	writesDecimal = "decimal " // and the mark
-	writesMoney   = "money "   // and the currency
+	conventionsField   = ""
+	noteDayFirst       = "day first"
+	noteMonthFirst     = "month first"
+	noteDecimalPrefix  = "decimal " // followed by the separator
+	noteCurrencyPrefix = "money "   // followed by the currency code
 )
 
-// learnWriting notes how a confirmed value is printed: in which order day and month, with which decimal mark, and
-// which currency is meant.
-func (v *VendorMemory) learnWriting(r *Reader, spec doc.FieldSpec, label string) {
+// learnConventions records how the confirmed value label is printed: the order of day and month, the decimal
+// separator, or the currency.
+func (v *VendorMemory) learnConventions(r *Reader, spec doc.FieldSpec, label string) {
 	note := ""
 	switch spec.Type {
 	case doc.Currency:
-		note = writesMoney + label
+		note = noteCurrencyPrefix + label
 	case doc.Date, doc.Money:
 		for _, c := range r.Page.Candidates {
 			if c.Type != spec.Type || note != "" {
 				continue
 			}
 			if order := value.OrderOf(c.Raw, label); spec.Type == doc.Date && order != 0 {
-				note = map[bool]string{true: writesDay, false: writesMonth}[order > 0]
+				note = map[bool]string{true: noteDayFirst, false: noteMonthFirst}[order > 0]
 			}
 			if mark := value.DecimalOf(c.Raw, label); spec.Type == doc.Money && mark != 0 {
-				note = writesDecimal + string(rune(mark))
+				note = noteDecimalPrefix + string(rune(mark))
 			}
 		}
 	}
 	if note != "" {
-		count(&v.Notes, writing, note)
+		incrementCounts(&v.Notes, conventionsField, note)
 	}
 }
 
-// writes gives the hints of a document with what is known of how its vendor writes, where the document
-// does not say it itself.
-func (v *VendorMemory) writes(h value.Hints) value.Hints {
+// applyConventions returns h completed with the vendor's date order, decimal separator and currency, where the
+// document itself does not establish them.
+func (v *VendorMemory) applyConventions(h value.Hints) value.Hints {
 	if v == nil {
 		return h
 	}
-	notes := v.Notes[writing]
-	if day, month := notes[writesDay], notes[writesMonth]; day != month && h.Order < value.Seen {
+	notes := v.Notes[conventionsField]
+	if day, month := notes[noteDayFirst], notes[noteMonthFirst]; day != month && h.Order < value.Seen {
 		h.MonthFirst, h.Order = month > day, value.Confirmed
 	}
-	if comma, point := notes[writesDecimal+","], notes[writesDecimal+"."]; comma != point && h.Decimal == 0 {
+	if comma, point := notes[noteDecimalPrefix+","], notes[noteDecimalPrefix+"."]; comma != point && h.Decimal == 0 {
 		h.Decimal = ','
 		if point > comma {
 			h.Decimal = '.'
@@ -59,7 +59,7 @@ func (v *VendorMemory) writes(h value.Hints) value.Hints {
 	}
 	best := 0
 	for note, n := range notes {
-		if money, ok := strings.CutPrefix(note, writesMoney); ok && h.Money < value.Seen && (n > best || n == best && money < h.Currency) {
+		if money, ok := strings.CutPrefix(note, noteCurrencyPrefix); ok && h.Money < value.Seen && (n > best || n == best && money < h.Currency) {
 			h.Currency, best = money, n
 		}
 	}
@@ -69,5 +69,5 @@ func (v *VendorMemory) writes(h value.Hints) value.Hints {
 	return h
 }
 
-// As is the reader of the same page as a vendor writes that is known; r itself where that changes nothing.
-func (r *Reader) As(v *VendorMemory) *Reader { return r.writtenAs(v.writes(r.Page.Hints)) }
+// As returns a Reader that parses values by the conventions of vendor v, or r itself if that changes nothing.
+func (r *Reader) As(v *VendorMemory) *Reader { return r.withHints(v.applyConventions(r.Page.Hints)) }

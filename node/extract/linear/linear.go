@@ -1,5 +1,5 @@
-// Package linear fits logistic regressions of one class or several against "none of these", and calibrates them.
-// The same examples in the same order give the same weights. It knows nothing of documents.
+// Package linear fits and calibrates logistic regressions of one or more classes against a "none of these" class.
+// Training is deterministic for the same examples in the same order. The package is independent of documents.
 package linear
 
 import (
@@ -9,12 +9,12 @@ import (
 
 // Example is one row of a training set.
 type Example struct {
-	X      []float64 // the first is a constant, whose weight is not held back
-	Class  int       // 1 for the first; 0 for none of them
+	X      []float64 // X[0] is a constant, whose weight is not regularised
+	Class  int       // one-based; 0 means none of the classes
 	Weight float64
 }
 
-// Flag is a yes or no as an input.
+// Flag returns 1 for true and 0 for false, for use as a feature.
 func Flag(b bool) float64 {
 	if b {
 		return 1
@@ -22,10 +22,10 @@ func Flag(b bool) float64 {
 	return 0
 }
 
-// Cap bounds an input that has no natural end, so that no odd page outweighs all other inputs.
+// Cap is the upper limit for unbounded features, so that an unusual page cannot outweigh all other features.
 const Cap = 1.5
 
-// Dot gives the log odds of inputs x by the weights of one class.
+// Dot returns the dot product of weights and x: the log-odds of one class.
 func Dot(weights, x []float64) (sum float64) {
 	for i, w := range weights {
 		sum += w * x[i]
@@ -33,7 +33,7 @@ func Dot(weights, x []float64) (sum float64) {
 	return sum
 }
 
-// LogOdds gives the log odds of each class, those of none of them first.
+// LogOdds returns the log-odds of each class. Index 0 is the "none" class.
 func LogOdds(weights [][]float64, x []float64) []float64 {
 	z := make([]float64, 1+len(weights))
 	for c, w := range weights {
@@ -42,7 +42,7 @@ func LogOdds(weights [][]float64, x []float64) []float64 {
 	return z
 }
 
-// Softmax turns log odds into probabilities that sum to one; a temperature above one makes them less sure.
+// Softmax converts log-odds to probabilities that sum to one. A temperature above 1 flattens the distribution.
 func Softmax(z []float64, temperature float64) []float64 {
 	var sum float64
 	top, out := slices.Max(z), make([]float64, len(z))
@@ -56,14 +56,15 @@ func Softmax(z []float64, temperature float64) []float64 {
 	return out
 }
 
-// The steps of Adam: their size, and how much of its averages each keeps. These are the method's usual values.
+// The learning rate and decay rates of the Adam optimiser, at their usual values.
 const (
-	rate        = 0.05
-	meanDecay   = 0.9
-	squareDecay = 0.999
+	learningRate = 0.05
+	meanDecay    = 0.9
+	squareDecay  = 0.999
 )
 
-// Fit gives the weights of each of so many classes. decay is the share of the squared weights that counts as loss.
+// Fit trains for the given number of steps and returns the weights of each class. decay is the strength of the L2
+// regularisation.
 func Fit(rows []Example, classes, steps int, decay float64) [][]float64 {
 	if len(rows) == 0 {
 		return nil
@@ -96,15 +97,15 @@ func Fit(rows []Example, classes, steps int, decay float64) [][]float64 {
 				square[c][j] = squareDecay*square[c][j] + (1-squareDecay)*g*g
 				m := mean[c][j] / (1 - math.Pow(meanDecay, float64(step)))
 				v := square[c][j] / (1 - math.Pow(squareDecay, float64(step)))
-				weights[c][j] -= rate * m / (math.Sqrt(v) + 1e-8)
+				weights[c][j] -= learningRate * m / (math.Sqrt(v) + 1e-8)
 			}
 		}
 	}
 	return weights
 }
 
-// Temperature finds by which number log odds are to be divided so that the right answers are likeliest.
-// X of each example is what LogOdds gave for it, by weights that it did not train.
+// Temperature returns the softmax temperature that maximises the likelihood of the held-out examples. The X of
+// each example must be the output of LogOdds, from weights that were not trained on it.
 func Temperature(held []Example) (best float64) {
 	const lowest, highest, step = 30, 500, 5 // in percent
 	least := math.Inf(1)
@@ -121,7 +122,7 @@ func Temperature(held []Example) (best float64) {
 	return best
 }
 
-// Round keeps as many digits of weights as matter, so that the file of a model stays small.
+// Round rounds weights in place to three decimals, which keeps model files small.
 func Round(weights ...[]float64) {
 	for _, set := range weights {
 		for i, v := range set {

@@ -7,35 +7,35 @@ import (
 	"strings"
 )
 
-// rule says whether the digits of a number fit each other; known is false for numbers of which nobody
-// published how.
-type rule func(digits []int) (holds, known bool)
+// checkDigitRule reports whether the check digits of a number are valid. known is false if the rule for such
+// numbers is not published.
+type checkDigitRule func(digits []int) (holds, known bool)
 
-// named are the rules that weights cannot say.
-var named = map[string]rule{
+// namedRules are the check digit rules that cannot be expressed as weights.
+var namedRules = map[string]checkDigitRule{
 	"iso 7064": func(d []int) (bool, bool) { return iso7064(d), true },
-	"luhn":     func(d []int) (bool, bool) { return luhn(d)%10 == 0, true },
-	"austria":  func(d []int) (bool, bool) { return len(d) == 8 && (luhn(d[:7])+4+d[7])%10 == 0, true },
-	"france":   france,
-	"britain":  func(d []int) (bool, bool) { return len(d) == 9 && britain(d), true },
+	"luhn":     func(d []int) (bool, bool) { return luhnSum(d)%10 == 0, true },
+	"austria":  func(d []int) (bool, bool) { return len(d) == 8 && (luhnSum(d[:7])+4+d[7])%10 == 0, true },
+	"france":   checkFrenchVAT,
+	"britain":  func(d []int) (bool, bool) { return len(d) == 9 && checkBritishVAT(d), true },
 }
 
-// Holds says whether the check digits of a number hold that begins with its country's code;
-// known is false where the country's rule is not written down here.
+// Holds reports whether the check digits of a VAT number with its country prefix are valid. known is false if no
+// rule is defined for the number.
 func (v VAT) Holds(number string) (holds, known bool) {
 	if v.Check == "" {
 		return false, false
 	}
-	check, err := ruleOf(v.Check)
+	check, err := parseCheckRule(v.Check)
 	if err != nil {
 		panic("locale: " + err.Error()) // a broken build, found by the package's tests
 	}
 	return check(digitsOf(number))
 }
 
-// ruleOf reads a rule: a name, or weights and what their sum is a multiple of.
-func ruleOf(s string) (rule, error) {
-	if r := named[s]; r != nil {
+// parseCheckRule parses a check digit rule: either a name, or weights and a modulus.
+func parseCheckRule(s string) (checkDigitRule, error) {
+	if r := namedRules[s]; r != nil {
 		return r, nil
 	}
 	left, right, ok := strings.Cut(s, " mod ")
@@ -56,7 +56,7 @@ func ruleOf(s string) (rule, error) {
 		if len(d) != len(weights) {
 			return false, true
 		}
-		sum := weighted(d, weights)
+		sum := weightedSum(d, weights)
 		last := len(d) - 1
 		return sum%mod == 0 || zero && d[last] == 0 && (sum+10*weights[last])%mod == 0, true
 	}, nil
@@ -72,7 +72,8 @@ func digitsOf(s string) []int {
 	return d
 }
 
-func valueOf(d []int) int {
+// digitsToInt returns the decimal digits d as an integer.
+func digitsToInt(d []int) int {
 	n := 0
 	for _, x := range d {
 		n = n*10 + x
@@ -80,7 +81,7 @@ func valueOf(d []int) int {
 	return n
 }
 
-func weighted(d, weights []int) int {
+func weightedSum(d, weights []int) int {
 	sum := 0
 	for i, w := range weights {
 		sum += d[i] * w
@@ -88,7 +89,7 @@ func weighted(d, weights []int) int {
 	return sum
 }
 
-// iso7064 is the hybrid system modulo 11,10.
+// iso7064 reports whether d has a valid ISO 7064 MOD 11,10 check digit.
 func iso7064(d []int) bool {
 	if len(d) < 2 {
 		return false
@@ -100,8 +101,8 @@ func iso7064(d []int) bool {
 	return (11-p)%10 == d[len(d)-1]
 }
 
-// luhn adds digits up, every second one from the end doubled and taken by the sum of its own digits.
-func luhn(d []int) int {
+// luhnSum returns the Luhn checksum of d, which is a multiple of 10 for a valid number.
+func luhnSum(d []int) int {
 	sum := 0
 	for i, x := range d {
 		if (len(d)-i)%2 == 0 {
@@ -112,16 +113,17 @@ func luhn(d []int) int {
 	return sum
 }
 
-// france knows the rule for keys of two digits; keys with letters are not published.
-func france(d []int) (holds, known bool) {
+// checkFrenchVAT validates a French VAT number with a two-digit key. The rule for keys with letters is not
+// published.
+func checkFrenchVAT(d []int) (holds, known bool) {
 	if len(d) != 11 {
 		return false, false
 	}
-	return valueOf(d[:2]) == (12+3*(valueOf(d[2:])%97))%97, true
+	return digitsToInt(d[:2]) == (12+3*(digitsToInt(d[2:])%97))%97, true
 }
 
-// britain knows the rule for numbers of nine digits, of which there are two series.
-func britain(d []int) bool {
-	sum := weighted(d[:7], []int{8, 7, 6, 5, 4, 3, 2}) + valueOf(d[7:])
+// checkBritishVAT validates a nine-digit UK VAT number of either series.
+func checkBritishVAT(d []int) bool {
+	sum := weightedSum(d[:7], []int{8, 7, 6, 5, 4, 3, 2}) + digitsToInt(d[7:])
 	return sum%97 == 0 || (sum+55)%97 == 0
 }

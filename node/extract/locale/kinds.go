@@ -1,9 +1,9 @@
 package locale
 
-// Kind is a kind of words.
+// Kind names a word list, such as "taxes" or "legal forms".
 type Kind string
 
-// Kinds says of each kind of words what it is for.
+// Kinds maps each word list to a description of its purpose.
 var Kinds = map[Kind]string{
 	"bare number marks":   "captions that only say that a number follows, of a house too: no, nr",
 	"number words":        "captions of the paper's number that other numbers have too, with a word behind them: Numer konta",
@@ -125,7 +125,7 @@ var Kinds = map[Kind]string{
 	"payment terms":        "words by which a pro forma invoice asks for payment",
 	"no payment due":       "phrases by which a pro forma invoice asks for no payment",
 
-	// Small words, and those around numbers and days.
+	// Function words, and words around numbers and dates.
 	"numbers":         "words that announce a number: no, Nr",
 	"page of":         "what stands between the number of a page and how many there are",
 	"per cent":        "the sign % in letters, as it is written",
@@ -178,7 +178,7 @@ var Kinds = map[Kind]string{
 	"payment slips":      "headings of the part of an invoice that goes back with the payment",
 	"trade numbers":      "numbers that a trade gives to goods and companies: GTIN, DUNS",
 
-	// Sentences of contracts and letters.
+	// Sentences in contracts and letters.
 	"articles":          "the words for \"the\", in small letters",
 	"name articles":     "those of them that may stand within a name",
 	"titles":            "what stands before a name in a list and is no part of it",
@@ -200,7 +200,7 @@ var Kinds = map[Kind]string{
 	"officers":          "who signs for a company, and captions of that",
 	"signing":           "what begins the other lines around a signature",
 
-	// Tables of items.
+	// Line item tables.
 	"ours":            "words before a paper of the sender's own",
 	"before taxes":    "words that begin a line of taxes",
 	"kinds of taxes":  "words before the name of a tax that say which it is",

@@ -1,70 +1,67 @@
-// Package locale holds what Recto knows of countries and languages: how their tax and
-// account numbers, places and money are written, and their words for streets, companies,
-// taxes, months and the captions on an invoice. It is data, one file a country in country/
-// and one a language in language/ where several countries share it; docs/countries.md says how
-// to add one. All other countries stand in world.json, a line each, with what tells their money. The package guarantees that its files are well-formed, that they are read once,
-// and only when somebody asks.
+// Package locale holds country and language data: the formats of tax numbers, account numbers, addresses and
+// currencies, and the words for streets, companies, taxes, months and invoice labels.
 //
-// # The form of a file
+// There is one file per country in country/, and one per shared language in language/; docs/countries.md explains
+// how to add one. All other countries have one line each in world.json, with enough to identify their currency.
+// The files are guaranteed to be well-formed and are parsed once, on first use.
 //
-// All members may be left out, and both kinds of files may have all of them.
+// # File format
 //
-//	name       what we call it
-//	code       ISO 3166-1, for a country
-//	names      what others call the country, in any language
-//	car        the letters before a postcode abroad, as D in "D-10115 Berlin"
-//	phone      the prefix of its telephone numbers, as 49 in "+49 431 123"
-//	site       how its web addresses end, where that is not the country's code; "com.ly" where firms of all the world end in .ly
-//	currencies [{"code": "CAD", "signs": ["CA$"], "shared": ["$"]}], that of today first; what is shared
-//	           with other countries stands for it only on a page that shows this one;
-//	           "names" say it in full: "US dollars"
-//	           "glued" are single letters, signs only on such a page and right before a digit: R100;
-//	           "places" is 3 where amounts have thousandths
-//	           "beside" says that the code means something else unless an amount or brackets are right beside
-//	           it, and "word" that it does so there too: it counts on a page that shows the country
-//	vat        numbers for the tax on sales: "form" behind the country's code, or another "prefix"
-//	           ("none" where the number stands alone);
-//	           "check", see below; "names" before a number that is printed without that code, and how
-//	           it is "printed" then
-//	iban       what follows the check digits: "n14" are 14 digits, a letters, c either
-//	place      the last line of an address, see below
-//	month first  true where 02/03 is the third of February
-//	shows      what only papers of this country show, in the notation of words
-//	suggests   words and large towns that are common there, to choose among countries with one sign for money.
-//	           In world.json these and what is shown are single words, as they are written or in capitals
-//	months     twelve names; other forms of one stand before it, with blanks between, and "jan-" lets
-//	           any beginning do that has these letters
-//	numerals   {"zwei": 2}
-//	times      words for "day", "week", "month" and "year"
-//	units      words by the code of UN/ECE Recommendation 20
-//	words      words by kind; Kinds has them all, with what they are for
-//	captions   what stands beside the values of a shipped document type, best first:
-//	           {"invoice": {"invoice_number": ["fakturanr"]}}; "keywords" speak for the type itself;
-//	           columns of a table as "line_items.quantity"
+// All members are optional and may appear in both kinds of file.
+//
+//	name         the entry's name
+//	code         ISO 3166-1 code of a country
+//	names        other names of the country, in any language
+//	car          postcode prefix used from abroad, as D in "D-10115 Berlin"
+//	phone        calling code, as 49 in "+49 431 123"
+//	site         domain suffix, if not the country code; "com.ly" because .ly is used worldwide
+//	currencies   [{"code": "CAD", "signs": ["CA$"], "shared": ["$"]}], the current one first;
+//	             a "shared" symbol counts only on a page that indicates this country;
+//	             "names" are full names: "US dollars";
+//	             "glued" are single letters that count only on such a page, before a digit: R100;
+//	             "places" is 3 for currencies with thousandths;
+//	             "beside": the code counts only next to an amount or in brackets;
+//	             "word": even there, it counts only on a page that indicates the country
+//	vat          VAT numbers: the "form" after the country code or another "prefix"
+//	             ("none" for no prefix); "check", see below; "names" that precede a number
+//	             printed without its prefix, and how the number is then "printed"
+//	iban         format after the check digits: "n14" is 14 digits, a is letters, c is either
+//	place        the last line of an address, see below
+//	month first  true if 02/03 means 3 February
+//	shows        text found only on this country's documents, in the word notation
+//	suggests     common words and large towns, to choose among countries that share a symbol;
+//	             in world.json, shows and suggests are single words, as written or in capitals
+//	months       twelve names, each preceded by its variants, separated by spaces;
+//	             "jan-" matches any word that begins with these letters
+//	numerals     {"zwei": 2}
+//	times        words for "day", "week", "month" and "year"
+//	units        words by UN/ECE Recommendation 20 code
+//	words        word lists by kind; Kinds describes them all
+//	captions     field labels of the built-in document types, best first:
+//	             {"invoice": {"invoice_number": ["fakturanr"]}}; "keywords" indicate the type;
+//	             table columns are named like "line_items.quantity"
 //
 // # Words
 //
-// A word stands for itself, in capitals or not. A blank in it may be a hyphen or missing on
-// the page, as may full stops, apostrophes and the marks on letters: "S.A." is SA too, and
-// "Geschäftsführer" Geschaeftsfuhrer. A hyphen at an edge stands for the rest of a longer
-// word: "-straße" ends one, "Steuer-" begins one. What cannot be said this way is a regular
-// expression (RE2) between strokes: "/\\bco\\./".
+// Words match case-insensitively. A space also matches a hyphen or nothing. Full stops, apostrophes and diacritics
+// are optional: "S.A." matches SA, and "Geschäftsführer" matches Geschaeftsfuhrer. A leading or trailing hyphen
+// stands for the rest of a longer word: "-straße" is a suffix and "Steuer-" a prefix. Anything else can be written
+// as an RE2 expression between slashes: "/\\bco\\./".
 //
-// Rules ask for words by their kind: Has, Begins, Is and Exactly where nothing else matters, NewPattern where the words
-// are part of a shape.
+// Rules refer to words by kind: through Has, Begins, Is and Exactly for simple tests, and through NewPattern
+// within a larger expression.
 //
 // # Places
 //
-// "postcode" is a regular expression. "lines" says what stands where: "postcode town", "town postcode", and
-// with "regions" also "postcode town region", "town region postcode" and "town postcode region". Since many
-// words have a number behind them, a postcode of digits alone tells a town before it only where that is one of
-// those the country suggests.
+// "postcode" is a regular expression. "lines" lists the possible orders: "postcode town", "town postcode" and,
+// with "regions", "postcode town region", "town region postcode" and "town postcode region". Many words are
+// followed by a number, so an all-digit postcode identifies a preceding town only if the town is in the country's
+// "suggests".
 //
-// # Checks of numbers
+// # Check digits
 //
-// "2 7 6 5 4 3 2 1 mod 11" holds where the digits times these weights come to a multiple of 11;
-// with "mod 11 or 0", a last digit that would have to be 10 is printed as 0. Other rules have a
-// name and are Go.
+// "2 7 6 5 4 3 2 1 mod 11" is satisfied if the sum of the digits times these weights is a multiple of 11. With
+// "mod 11 or 0", a check digit of 10 is printed as 0. Other rules have a name and are implemented in Go.
 package locale
 
 import (
@@ -80,7 +77,7 @@ import (
 //go:embed country/*.json language/*.json world.json
 var files embed.FS
 
-// Entry is a country or a language. What it holds is shared: change nothing in it.
+// Entry holds the data of a country or language. Entries are shared and must not be modified.
 type Entry struct {
 	Name       string                         `json:"name"`
 	Code       string                         `json:"code"`
@@ -102,22 +99,22 @@ type Entry struct {
 	Words      map[Kind][]string              `json:"words"`
 	Captions   map[string]map[string][]string `json:"captions"`
 
-	listed bool // in world.json
+	fromWorldFile bool // defined in world.json rather than in its own file
 }
 
-// Currency is what people in a country pay with, or did.
+// Currency is a current or former currency of a country.
 type Currency struct {
 	Code   string   `json:"code"`   // ISO 4217
-	Names  []string `json:"names"`  // in full, as in "all amounts in US dollars"
-	Signs  []string `json:"signs"`  // as printed
-	Shared []string `json:"shared"` // signs that others have too
-	Glued  []string `json:"glued"`  // single letters, which are signs only right before a digit: R100
-	Places int      `json:"places"` // digits behind the mark, where there are not two: 3 of a dinar
+	Names  []string `json:"names"`  // full names, as in "all amounts in US dollars"
+	Signs  []string `json:"signs"`  // symbols as printed
+	Shared []string `json:"shared"` // symbols shared with other currencies
+	Glued  []string `json:"glued"`  // single letters that are symbols only right before a digit: R100
+	Places int      `json:"places"` // decimal places, if not 2: 3 for a dinar
 	Beside bool     `json:"beside"` // the code counts only beside an amount or in brackets
-	Word   bool     `json:"word"`   // nor does it there: TOP, ALL
+	Word   bool     `json:"word"`   // the code is also an ordinary word: TOP, ALL
 }
 
-// VAT is how a country writes the numbers that it gives to who pays its tax on sales.
+// VAT describes the format of a country's VAT numbers.
 type VAT struct {
 	Prefix  string   `json:"prefix"`
 	Form    string   `json:"form"`
@@ -126,27 +123,28 @@ type VAT struct {
 	Printed string   `json:"printed"`
 }
 
-// Place is how a country writes the last line of an address.
+// Place describes the format of the last line of an address in a country.
 type Place struct {
 	Postcode string   `json:"postcode"`
 	Lines    []string `json:"lines"`
 	Regions  []string `json:"regions"`
 }
 
-// All gives the entries, in the order of their files' names: the countries first, and those without a file last.
+// All returns all entries: countries, then languages, each ordered by file name, then the countries from
+// world.json.
 var All = sync.OnceValue(func() []*Entry {
-	out, err := read(files)
+	out, err := loadEntries(files)
 	if err != nil {
 		panic("locale: " + err.Error()) // a broken build, found by the package's tests
 	}
 	return out
 })
 
-// Captions gives what countries and languages write beside the values of a document type. It reads only the
-// files that have some, since types are needed where nothing else of this package is.
+// Captions returns the field labels that each country and language defines for a document type. It parses only the
+// "captions" members, because document types are loaded where the rest of the data is not needed.
 func Captions(typeName string) []map[string][]string {
 	var out []map[string][]string
-	for _, all := range captions() {
+	for _, all := range allCaptions() {
 		if c := all[typeName]; c != nil {
 			out = append(out, c)
 		}
@@ -154,7 +152,7 @@ func Captions(typeName string) []map[string][]string {
 	return out
 }
 
-var captions = sync.OnceValue(func() []map[string]map[string][]string {
+var allCaptions = sync.OnceValue(func() []map[string]map[string][]string {
 	names, err := fs.Glob(files, "*/*.json")
 	if err != nil {
 		panic("locale: " + err.Error()) // the pattern is a constant
@@ -163,7 +161,7 @@ var captions = sync.OnceValue(func() []map[string]map[string][]string {
 	for _, name := range names {
 		b, err := files.ReadFile(name)
 		if err != nil {
-			panic("locale: " + err.Error()) // it was embedded
+			panic("locale: " + err.Error()) // the file is embedded
 		}
 		_, b, found := bytes.Cut(b, []byte("\n  \"captions\": "))
 		if !found {
@@ -178,7 +176,8 @@ var captions = sync.OnceValue(func() []map[string]map[string][]string {
 	return out
 })
 
-func read(in fs.FS) ([]*Entry, error) {
+// loadEntries parses the country and language files and world.json from in.
+func loadEntries(in fs.FS) ([]*Entry, error) {
 	names, err := fs.Glob(in, "*/*.json")
 	if err != nil {
 		return nil, err
@@ -204,26 +203,26 @@ func read(in fs.FS) ([]*Entry, error) {
 		return nil, fmt.Errorf("world.json: %w", err)
 	}
 	for _, e := range world {
-		e.listed = true
+		e.fromWorldFile = true
 	}
 	return append(out, world...), nil
 }
 
-// byCode holds the countries by their code.
+// byCode returns the countries that have their own file, by country code.
 var byCode = sync.OnceValue(func() map[string]*Entry {
 	out := map[string]*Entry{}
 	for _, e := range All() {
-		if e.Code != "" && !e.listed {
+		if e.Code != "" && !e.fromWorldFile {
 			out[e.Code] = e
 		}
 	}
 	return out
 })
 
-// Country gives a country by its code; nil when it has no file.
+// Country returns the country with the given code, or nil if it has no file of its own.
 func Country(code string) *Entry { return byCode()[code] }
 
-// VATLetters gives what the country's VAT numbers begin with; "" for those that begin like any number.
+// VATLetters returns the prefix of the country's VAT numbers, or "" if they have none.
 func (e *Entry) VATLetters() string {
 	if e.VAT.Prefix == "none" {
 		return ""

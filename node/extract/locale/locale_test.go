@@ -117,7 +117,7 @@ func faults(e Entry) []string {
 		must(err == nil, "the pattern "+expr+" does not compile")
 	}
 	if e.VAT.Check != "" {
-		_, err := ruleOf(e.VAT.Check)
+		_, err := parseCheckRule(e.VAT.Check)
 		must(err == nil, "the check "+e.VAT.Check+" is none")
 	}
 	must((len(e.VAT.Names) > 0) == (e.VAT.Printed != ""), "names and the printed form of VAT numbers go together")
@@ -140,7 +140,7 @@ func faults(e Entry) []string {
 	for k, words := range lists {
 		seen := map[string]bool{}
 		for _, w := range words {
-			_, err := shapeOf(w)
+			_, err := parseWord(w)
 			must(err == nil, k+": "+w+" is no word")
 			must(!seen[strings.ToLower(w)], k+": "+w+" stands there twice")
 			seen[strings.ToLower(w)] = true
@@ -207,11 +207,11 @@ func TestWords(t *testing.T) {
 		"d'acompte":        {"facture d'acompte|facture d’acompte", "acompte"},
 		"přenesená daňová": {"Přenesená daňová povinnost|prenesena danova", "přenesená"},
 	} {
-		s, err := shapeOf(word)
+		s, err := parseWord(word)
 		if err != nil {
 			t.Fatal(err)
 		}
-		x := regexp.MustCompile("(?i)" + anyOf([]shape{s}))
+		x := regexp.MustCompile("(?i)" + joinWordExprs([]wordExpr{s}))
 		for i, want := range []bool{true, false} {
 			for _, text := range strings.Split(texts[i], "|") {
 				if x.MatchString(text) != want {

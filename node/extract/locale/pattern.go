@@ -11,45 +11,47 @@ import (
 	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// Pattern is a regular expression that holds the words of some kinds.
+// Pattern is a regular expression that includes locale word lists.
 type Pattern struct{ *pattern.Pattern }
 
-// placeholder stands in a pattern for all words of a kind. RE2 gives braces around small letters no meaning.
+// placeholder matches a word list reference such as "{taxes}". Braces around lower-case letters have no meaning in
+// RE2.
 var placeholder = pattern.New(`\{-?[a-z][a-z ]{2,}-?\}`)
 
-// NewPattern prepares a regular expression in which "{taxes}" stands for the words of that kind in
-// all countries and languages. A hyphen means what it does in a word: "{-taxes}" may end a longer one.
-// The expression and the kinds must be right, or it panics when used.
+// NewPattern returns a lazily compiled regular expression in which "{taxes}" matches the words of that kind in all
+// countries and languages. Hyphens work as in words: "{-taxes}" may end a longer word. An invalid expression or
+// kind panics on first use.
 func NewPattern(expr string) *Pattern {
 	return &Pattern{pattern.Lazy(func() string {
 		return placeholder.ReplaceAllStringFunc(expr, func(s string) string { return Any(Kind(s[1 : len(s)-1])) })
 	})}
 }
 
-// Has says whether a word of a kind stands in s.
-func Has(k Kind, s string) bool { return listOf(k).has.MatchString(s) }
+// Has reports whether s contains a word of kind k.
+func Has(k Kind, s string) bool { return matchersFor(k).has.MatchString(s) }
 
-// Begins says whether s begins with a word of a kind. Marks before it do not count.
-func Begins(k Kind, s string) bool { return listOf(k).begins.MatchString(s) }
+// Begins reports whether s begins with a word of kind k, ignoring leading punctuation.
+func Begins(k Kind, s string) bool { return matchersFor(k).begins.MatchString(s) }
 
-// Is says whether s is a word of a kind and nothing else. Marks around it do not count.
-func Is(k Kind, s string) bool { return listOf(k).is.MatchString(s) }
+// Is reports whether s is a word of kind k, ignoring surrounding punctuation.
+func Is(k Kind, s string) bool { return matchersFor(k).is.MatchString(s) }
 
-// Exactly says whether a word is one of a kind letter by letter: "de" links the parts of a name, and "De" begins one.
-func Exactly(k Kind, word string) bool { return listOf(k).words()[word] }
+// Exactly reports whether word is in the list k, matching case-sensitively: "de" links the parts of a name,
+// whereas "De" begins one.
+func Exactly(k Kind, word string) bool { return matchersFor(k).words()[word] }
 
-// list holds the ways to look for the words of one kind. Each is made when it is first used.
-type list struct {
+// kindMatchers holds the matchers for one word list. Each is built on first use.
+type kindMatchers struct {
 	has, begins, is *Pattern
 	words           func() map[string]bool
 }
 
-var lists = sync.OnceValue(func() map[Kind]*list {
-	const marks = `[^\p{Latin}\p{Greek}\d]*` // and scripts of which no words are known: papers in two languages print "发票 Invoice"
-	out := map[Kind]*list{}
+var matchersByKind = sync.OnceValue(func() map[Kind]*kindMatchers {
+	const marks = `[^\p{Latin}\p{Greek}\d]*` // also skips unsupported scripts, as in the bilingual "发票 Invoice"
+	out := map[Kind]*kindMatchers{}
 	for k := range Kinds {
 		word := "{" + string(k) + "}"
-		out[k] = &list{NewPattern(`(?i)` + word), NewPattern(`(?i)^` + marks + word), NewPattern(`(?i)^` + marks + word + marks + `$`),
+		out[k] = &kindMatchers{NewPattern(`(?i)` + word), NewPattern(`(?i)^` + marks + word), NewPattern(`(?i)^` + marks + word + marks + `$`),
 			sync.OnceValue(func() map[string]bool {
 				set := map[string]bool{}
 				for _, w := range Words(k) {
@@ -61,28 +63,29 @@ var lists = sync.OnceValue(func() map[Kind]*list {
 	return out
 })
 
-func listOf(k Kind) *list {
-	l := lists()[k]
+// matchersFor returns the matchers for k. It panics if k is unknown.
+func matchersFor(k Kind) *kindMatchers {
+	l := matchersByKind()[k]
 	if l == nil {
 		panic("locale: there are no words of the kind " + string(k))
 	}
 	return l
 }
 
-// Any gives the words of a kind as one regular expression, in brackets. Two kinds are made of the
-// currencies, without the edges of words: "money signs" are the letters beside amounts, codes too, in
-// capitals, and "money letters" only those that are no codes, as they are written.
+// Any returns a parenthesised regular expression for the words of kind k. Two special kinds are built from the
+// currencies and have no word boundaries: "money signs" matches alphabetic currency symbols and codes in upper
+// case, and "money letters" matches only the symbols, as written.
 func Any(k Kind) string {
 	switch {
 	case k == "money signs":
-		return moneySigns(func(c Currency) []string {
+		return currencySymbolExpr(func(c Currency) []string {
 			if c.Word {
 				return slices.Concat(c.Signs, c.Shared)
 			}
 			return slices.Concat([]string{c.Code}, c.Signs, c.Shared)
 		}, strings.ToUpper)
 	case k == "money letters":
-		return moneySigns(func(c Currency) []string { return slices.Concat(c.Signs, c.Shared) }, func(s string) string { return s })
+		return currencySymbolExpr(func(c Currency) []string { return slices.Concat(c.Signs, c.Shared) }, func(s string) string { return s })
 	}
 	name, goesOn := strings.CutSuffix(string(k), "-")
 	name, within := strings.CutPrefix(name, "-")
@@ -101,22 +104,25 @@ func Any(k Kind) string {
 	return OneOf(words)
 }
 
-// longestSign is how many letters a sign has at most; "euros" belongs to what stands before the amount.
-const longestSign = 4
+// maxSymbolLen is the maximum length of an alphabetic currency symbol. A longer word such as "euros" is ordinary
+// text.
+const maxSymbolLen = 4
 
-func moneySigns(of func(Currency) []string, write func(string) string) string {
+// currencySymbolExpr returns a regular expression for the alphabetic symbols that of selects from each currency,
+// transformed by write. Symbols that are also units are left out.
+func currencySymbolExpr(of func(Currency) []string, write func(string) string) string {
 	var out, units []string
 	for _, e := range All() {
 		for _, words := range e.Units {
-			units = append(units, words...) // 10 ft are no forints
+			units = append(units, words...) // 10 ft is not forints
 		}
 	}
 	for _, e := range All() {
 		for _, c := range e.Currencies {
 			for _, s := range of(c) {
 				letters := strings.TrimSuffix(s, ".")
-				other := strings.ContainsFunc(letters, func(r rune) bool { return !unicode.IsLetter(r) }) || len(letters) > longestSign
-				mixed := letters != strings.ToUpper(letters) && letters != strings.ToLower(letters) // "Ft" are forints all the same
+				other := strings.ContainsFunc(letters, func(r rune) bool { return !unicode.IsLetter(r) }) || len(letters) > maxSymbolLen
+				mixed := letters != strings.ToUpper(letters) && letters != strings.ToLower(letters) // but "Ft" is forints
 				if !other && (!slices.Contains(units, strings.ToLower(letters)) || mixed && write(letters) == letters) {
 					out = append(out, write(letters)+`\.?`)
 				}
@@ -127,7 +133,7 @@ func moneySigns(of func(Currency) []string, write func(string) string) string {
 	return `(?:` + strings.Join(slices.Compact(out), `|`) + `)`
 }
 
-// Words gives the words of a kind in all countries and languages.
+// Words returns the words of kind k in all countries and languages.
 func Words(k Kind) []string { return slices.Clone(allWords()[k]) }
 
 var allWords = sync.OnceValue(func() map[Kind][]string {
@@ -140,26 +146,27 @@ var allWords = sync.OnceValue(func() map[Kind][]string {
 	return out
 })
 
-// OneOf writes words as one regular expression, in brackets, that is to be used without regard to capitals.
+// OneOf returns a parenthesised regular expression that matches any of words. The expression is meant for
+// case-insensitive use.
 func OneOf(words []string) string {
-	all := make([]shape, len(words))
+	all := make([]wordExpr, len(words))
 	for i, w := range words {
-		s, err := shapeOf(w)
+		s, err := parseWord(w)
 		if err != nil {
 			panic("locale: " + err.Error()) // a broken build, found by the package's tests
 		}
 		all[i] = s
 	}
-	return anyOf(all)
+	return joinWordExprs(all)
 }
 
-// MatchString says whether the expression is found in s.
+// MatchString reports whether s contains a match of p.
 func (p *Pattern) MatchString(s string) bool {
 	wide := func(r rune) bool { return r >= utf8.RuneSelf }
 	return p.Pattern.MatchString(s) && (!strings.ContainsFunc(s, wide) || p.FindStringIndex(s) != nil)
 }
 
-// FindString gives the text that FindStringIndex finds; "" for none.
+// FindString returns the text of the match that FindStringIndex finds, or "".
 func (p *Pattern) FindString(s string) string {
 	if at := p.FindStringIndex(s); at != nil {
 		return s[at[0]:at[1]]
@@ -167,8 +174,8 @@ func (p *Pattern) FindString(s string) string {
 	return ""
 }
 
-// FindStringIndex gives where the expression is first found. To package regexp a word ends before a letter that is not of ASCII, so that
-// the tax HST would stand in "Frühstück".
+// FindStringIndex returns the position of the first match that does not start inside a word. Package regexp sees a
+// word boundary at every non-ASCII letter, and would find the tax HST in "Frühstück".
 func (p *Pattern) FindStringIndex(s string) []int {
 	at := p.Pattern.FindStringIndex(s)
 	if at == nil || !withinWord(s, at[0]) {
@@ -182,7 +189,7 @@ func (p *Pattern) FindStringIndex(s string) []int {
 	return nil
 }
 
-// withinWord says whether a letter stands before a place in s that is not of ASCII, and one behind it.
+// withinWord reports whether offset at in s lies between a non-ASCII letter and another letter.
 func withinWord(s string, at int) bool {
 	before, _ := utf8.DecodeLastRuneInString(s[:at])
 	next, _ := utf8.DecodeRuneInString(s[at:])

@@ -11,20 +11,20 @@ import (
 	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// marks are what tells a country on a page; nil for nothing.
-type marks struct {
+// countryPatterns holds the patterns that identify a country on a page. Unused patterns are nil.
+type countryPatterns struct {
 	country         *Entry
 	shows, suggests *pattern.Pattern // words
-	address         *pattern.Pattern // its IBANs, with or without blanks, and a region with a postcode behind it: "TX 78701"
+	address         *pattern.Pattern // IBANs, with or without spaces, and region plus postcode: "TX 78701"
 }
 
-var known = sync.OnceValue(func() (out []marks) {
+var allCountryPatterns = sync.OnceValue(func() (out []countryPatterns) {
 	place := strings.NewReplacer("n", ` ?\d`, "a", ` ?[A-Z]`, "c", ` ?[\dA-Z]`)
 	for _, e := range All() {
-		if e.listed {
-			continue // its words are looked up one by one
+		if e.fromWorldFile {
+			continue // its words are in worldWordIndex
 		}
-		m := marks{country: e, shows: wordsForm(e.Shows), suggests: wordsForm(e.Suggests)}
+		m := countryPatterns{country: e, shows: wordsPattern(e.Shows), suggests: wordsPattern(e.Suggests)}
 		var forms []string
 		if e.IBAN != "" {
 			forms = append(forms, e.Code+`\d\d`+place.Replace(AccountPlaces(e.Code)[len("DE00"):]))
@@ -40,16 +40,21 @@ var known = sync.OnceValue(func() (out []marks) {
 	return out
 })
 
-func wordsForm(words []string) *pattern.Pattern {
+// wordsPattern returns a case-insensitive pattern for words, or nil if there are none.
+func wordsPattern(words []string) *pattern.Pattern {
 	if len(words) == 0 {
 		return nil
 	}
 	return pattern.New(`(?i)` + OneOf(words))
 }
 
-func has(form *pattern.Pattern, line string) bool { return form != nil && form.MatchString(line) }
+// matchesPattern reports whether form is non-nil and matches line.
+func matchesPattern(form *pattern.Pattern, line string) bool {
+	return form != nil && form.MatchString(line)
+}
 
-// AccountPlaces gives what stands at each place of a country's IBANs: n a digit, a a letter, c either; "" where that is not known.
+// AccountPlaces returns the character class of each position in a country's IBANs: n for a digit, a for a letter,
+// c for either. It returns "" if the format is unknown.
 func AccountPlaces(country string) string {
 	e := Country(country)
 	if e == nil || e.IBAN == "" {
@@ -63,32 +68,33 @@ func AccountPlaces(country string) string {
 	return places
 }
 
-// How one reaches somebody tells the country: a telephone number with its prefix, a web or mail address.
+// Patterns for contact details that identify a country: an international phone number, and a web or e-mail
+// address.
 var (
 	phoneAbroad = pattern.New(`\+\s?(\d{1,3})[\d\s()./-]{5,}`)
 	siteAddress = pattern.New(`(?:(?:@|[wW]{3}\s?\.\s?|//)[\w.-]*?[\w-]{2}\s?|^\s*[a-z\d-]{5,})\.\s?(com?\.[a-z]{2}|[a-zA-Z]{2})(?:[\s/,;|)]|$)`)
 )
 
-// reach holds the countries by their telephone prefix and by the end of their web addresses.
-var reach = sync.OnceValue(func() map[string]*Entry {
+// byContactCode returns the countries by calling code and by domain suffix.
+var byContactCode = sync.OnceValue(func() map[string]*Entry {
 	out := map[string]*Entry{}
 	for _, e := range All() {
 		if e.Phone != "" {
 			out[e.Phone] = e
 		}
-		if e.Phone != "" || e.listed {
+		if e.Phone != "" || e.fromWorldFile {
 			out[cmp.Or(e.Site, strings.ToLower(e.Code))] = e
 		}
 	}
 	return out
 })
 
-// Reached gives the countries that a line names by how somebody there is reached.
+// Reached returns the countries indicated by the phone numbers and the web and e-mail addresses in line.
 func Reached(line string) []*Entry {
 	var out []*Entry
 	for _, m := range phoneAbroad.FindAllStringSubmatch(line, -1) {
-		for n := len(m[1]); n > 0; n-- { // no prefix begins another
-			if e := reach()[m[1][:n]]; e != nil {
+		for n := len(m[1]); n > 0; n-- { // no calling code is a prefix of another
+			if e := byContactCode()[m[1][:n]]; e != nil {
 				out = append(out, e)
 				break
 			}
@@ -96,9 +102,9 @@ func Reached(line string) []*Entry {
 	}
 	for _, m := range siteAddress.FindAllStringSubmatch(line, -1) {
 		end := strings.ToLower(m[1])
-		e := reach()[end]
+		e := byContactCode()[end]
 		if _, last, ok := strings.Cut(end, "."); e == nil && ok {
-			e = reach()[last] // co.uk
+			e = byContactCode()[last] // co.uk
 		}
 		if e != nil {
 			out = append(out, e)
@@ -107,11 +113,11 @@ func Reached(line string) []*Entry {
 	return out
 }
 
-// single holds the countries of world.json by the words that they show or suggest.
-var single = sync.OnceValue(func() (out struct{ shows, suggests map[string]*Entry }) {
+// worldWordIndex returns the countries of world.json by their "shows" and "suggests" words.
+var worldWordIndex = sync.OnceValue(func() (out struct{ shows, suggests map[string]*Entry }) {
 	out.shows, out.suggests = map[string]*Entry{}, map[string]*Entry{}
 	for _, e := range All() {
-		if !e.listed {
+		if !e.fromWorldFile {
 			continue
 		}
 		for _, w := range e.Shows {
@@ -124,33 +130,33 @@ var single = sync.OnceValue(func() (out struct{ shows, suggests map[string]*Entr
 	return out
 })
 
-// Shown gives the countries of which a line has what only their own papers show, and those for which
-// it has a word that is common there.
+// Shown returns the countries that line identifies by text unique to their documents (shown), and those that it
+// suggests by a common word.
 func Shown(line string) (shown, suggested []*Entry) {
 	for w := range strings.FieldsFuncSeq(line, noLetter) {
-		if e := single().shows[w]; e != nil {
+		if e := worldWordIndex().shows[w]; e != nil {
 			shown = append(shown, e)
 		}
-		if e := single().suggests[w]; e != nil {
+		if e := worldWordIndex().suggests[w]; e != nil {
 			suggested = append(suggested, e)
 		}
 	}
-	for _, m := range known() {
-		if has(m.shows, line) || has(m.address, line) {
+	for _, m := range allCountryPatterns() {
+		if matchesPattern(m.shows, line) || matchesPattern(m.address, line) {
 			shown = append(shown, m.country)
 		}
-		if has(m.suggests, line) {
+		if matchesPattern(m.suggests, line) {
 			suggested = append(suggested, m.country)
 		}
 	}
 	return shown, suggested
 }
 
-// OwnMarks gives the different marks of a line that only papers of countries with this currency show: words in small letters
-// without what stands between them, and "address" for the form of an address or account.
+// OwnMarks returns the text in line that is unique to documents from countries with the given currency. Words are
+// returned in lower case without separators, and an address or IBAN format as "address".
 func OwnMarks(line, currency string) []string {
 	var out []string
-	for _, m := range known() {
+	for _, m := range allCountryPatterns() {
 		if m.country.Money() != currency {
 			continue
 		}
@@ -159,7 +165,7 @@ func OwnMarks(line, currency string) []string {
 				out = append(out, strings.ToLower(strings.Join(strings.FieldsFunc(w, noLetter), "")))
 			}
 		}
-		if has(m.address, line) {
+		if matchesPattern(m.address, line) {
 			out = append(out, "address")
 		}
 	}
@@ -168,7 +174,7 @@ func OwnMarks(line, currency string) []string {
 
 func noLetter(r rune) bool { return !unicode.IsLetter(r) }
 
-// Money gives the code of the currency with which people in the country pay today; "" for a language.
+// Money returns the code of the country's current currency, or "" for a language.
 func (e *Entry) Money() string {
 	if len(e.Currencies) == 0 {
 		return ""
@@ -176,10 +182,11 @@ func (e *Entry) Money() string {
 	return e.Currencies[0].Code
 }
 
-// EitherOrder says whether people in the country write dates with the day first and with the month first.
+// EitherOrder reports whether the country uses both day-first and month-first dates.
 func (e *Entry) EitherOrder() bool { return e.Code == "CA" }
 
-// DayFirst says whether all who pay with a currency at home write dates with the day first.
+// DayFirst reports whether currency is the current currency of some country, and all such countries write the day
+// first.
 func DayFirst(currency string) bool {
 	some := false
 	for _, e := range All() {
@@ -193,7 +200,7 @@ func DayFirst(currency string) bool {
 	return some
 }
 
-// Thousandths says whether amounts in a currency have three digits behind their mark.
+// Thousandths reports whether amounts in currency have three decimal places.
 func Thousandths(currency string) bool {
 	return slices.ContainsFunc(All(), func(e *Entry) bool {
 		return slices.ContainsFunc(e.Currencies, func(c Currency) bool { return c.Code == currency && c.Places == 3 })

@@ -9,39 +9,39 @@ import (
 	"unicode"
 )
 
-// marked are letters with marks, and how they are written, or read by OCR, without.
-var marked = map[rune]string{
+// asciiSpellings maps letters with diacritics to patterns for how they are written, or read by OCR, without them.
+var asciiSpellings = map[rune]string{
 	'ä': "ae?", 'ö': "oe?", 'ü': "ue?", 'ß': "ss", 'æ': "ae", 'ø': "o", 'å': "a", 'á': "a", 'à': "a", 'â': "a", 'ã': "a", 'ą': "a",
 	'ç': "c", 'č': "c", 'ć': "c", 'ď': "d", 'é': "e", 'è': "e", 'ê': "e", 'ě': "e", 'ę': "e", 'í': "i", 'î': "i", 'ł': "l", 'ñ': "n", 'ň': "n", 'ń': "n",
 	'ó': "o", 'ò': "o", 'ô': "o", 'õ': "o", 'ő': "o", 'ř': "r", 'š': "s", 'ś': "s", 'ť': "t", 'ú': "u", 'ù': "u", 'û': "u", 'ů': "u", 'ű': "u",
 	'ý': "y", 'ž': "z", 'ź': "z", 'ż': "z",
 }
 
-// shape is a word as a regular expression, without the edges it needs.
-type shape struct {
+// wordExpr is a word as a regular expression, without its word boundaries.
+type wordExpr struct {
 	expr         string
-	begins, ends bool // a word begins with it, or ends
+	begins, ends bool // needs a word boundary at the start, at the end
 }
 
-// shapeOf reads a word in the notation that the package comment explains.
-func shapeOf(word string) (shape, error) {
+// parseWord parses a word in the notation described in the package comment.
+func parseWord(word string) (wordExpr, error) {
 	if len(word) > 2 && word[0] == '/' && word[len(word)-1] == '/' {
 		expr := word[1 : len(word)-1]
 		if x, err := regexp.Compile(expr); err != nil || x.NumSubexp() > 0 {
-			return shape{}, fmt.Errorf("%s: a regular expression without groups that capture is wanted", word)
+			return wordExpr{}, fmt.Errorf("%s: a regular expression without groups that capture is wanted", word)
 		}
-		return shape{expr: expr}, nil
+		return wordExpr{expr: expr}, nil
 	}
 	text, goesOn := strings.CutSuffix(word, "-")
 	text, within := strings.CutPrefix(text, "-")
 	text = strings.TrimSuffix(text, ".")
 	letters := []rune(text)
 	if len(letters) == 0 || strings.TrimSpace(text) != text || text[0] == '/' || strings.ContainsAny(text, `\|*+?[]{}()^$`) {
-		return shape{}, fmt.Errorf("%q is no word", word)
+		return wordExpr{}, fmt.Errorf("%q is no word", word)
 	}
 	var b strings.Builder
 	for i, r := range letters {
-		switch bare := marked[unicode.ToLower(r)]; {
+		switch bare := asciiSpellings[unicode.ToLower(r)]; {
 		case r == '.':
 			b.WriteString(`(?:\. ?)?`)
 		case r == ' ' || r == '-':
@@ -60,17 +60,17 @@ func shapeOf(word string) (shape, error) {
 			b.WriteString(regexp.QuoteMeta(string(r)))
 		}
 	}
-	return shape{b.String(), !within && plain(letters[0]), !goesOn && plain(letters[len(letters)-1])}, nil
+	return wordExpr{b.String(), !within && isASCIIAlnum(letters[0]), !goesOn && isASCIIAlnum(letters[len(letters)-1])}, nil
 }
 
-// plain says whether a letter is one of those at which RE2 sees the edge of a word. Words with
-// others at an edge are found inside of longer ones too.
-func plain(r rune) bool { return r < 0x80 && (unicode.IsLetter(r) || unicode.IsDigit(r)) }
+// isASCIIAlnum reports whether RE2 recognises a word boundary at r. Words that start or end with other characters
+// also match inside longer words.
+func isASCIIAlnum(r rune) bool { return r < 0x80 && (unicode.IsLetter(r) || unicode.IsDigit(r)) }
 
-// anyOf writes shapes as one expression. Those with the same edges stand together, which is
-// what makes them fast; a longer one stands before what it begins with.
-func anyOf(shapes []shape) string {
-	slices.SortFunc(shapes, func(a, b shape) int { return cmp.Compare(b.expr, a.expr) })
+// joinWordExprs combines words into one alternation. Words with the same boundaries are grouped for speed, and a
+// longer word precedes its prefixes.
+func joinWordExprs(shapes []wordExpr) string {
+	slices.SortFunc(shapes, func(a, b wordExpr) int { return cmp.Compare(b.expr, a.expr) })
 	var out []string
 	for _, edges := range []struct {
 		begins, ends bool

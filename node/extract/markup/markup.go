@@ -1,7 +1,7 @@
-// Package markup reads XML into trees of bounded size, and finds elements in them by their paths.
+// Package markup parses XML into trees of bounded size and finds elements by path.
 //
-// Names are without their prefixes: w:p is p. Entities other than XML's own five are errors, so
-// nothing outside the file is opened and nothing grows.
+// Names have no namespace prefix: w:p is p. Entities other than the five predefined ones are errors, so no
+// external file is opened and no entity expands.
 package markup
 
 import (
@@ -15,34 +15,35 @@ import (
 	"strings"
 )
 
-// Limits bound what is read of one file.
+// Limits restricts the size of one XML file.
 type Limits struct {
 	Elements int
 	Depth    int
 	Text     int // bytes
 }
 
-// mostHeld bounds the elements that are in memory at once, whatever the limits allow.
-const mostHeld = 2_000_000
+// maxElementsInMemory limits the elements held in memory at once, regardless of Limits.
+const maxElementsInMemory = 2_000_000
 
-// ErrLimits says that a file is over its limits.
+// ErrLimits is returned for a file that exceeds its limits.
 var ErrLimits = errors.New("the XML is too large or nested too deeply")
 
-// Node is an element with what is in it. All methods take a nil Node for an empty one.
+// Node is an XML element and its content. All methods treat a nil Node as empty.
 type Node struct {
 	Name, Space string
-	Text        string // before its first child
-	Tail        string // behind its end, before the next element begins or ends
+	Text        string // text before the first child
+	Tail        string // text after the end tag, up to the next tag
 	Kids        []*Node
 	attrs       []xml.Attr
 }
 
-// Read gives a node without a name whose children are the outermost elements of a file.
+// Read parses an XML file and returns an unnamed node whose children are the file's top-level elements.
 func Read(d *xml.Decoder, l Limits) (*Node, error) { return Stream(d, l, "", nil) }
 
-// Stream is Read for long files: each element of the given name is handed to see when it ends, and is not kept.
+// Stream is like Read, but passes each element with the given name to see as soon as it ends, and does not keep
+// it. It is meant for large files.
 func Stream(d *xml.Decoder, l Limits, name string, see func(*Node) error) (*Node, error) {
-	open, held := []*Node{{}}, []int{0} // held: the elements in memory up to the end of each open one
+	open, held := []*Node{{}}, []int{0} // held: elements in memory, up to and including each open element
 	var text []byte
 	for {
 		t, err := d.Token()
@@ -57,24 +58,24 @@ func Stream(d *xml.Decoder, l Limits, name string, see func(*Node) error) (*Node
 		case xml.CharData:
 			text, l.Text = append(text, t...), l.Text-len(t)
 		case xml.StartElement:
-			text, l.Elements = n.write(text), l.Elements-1
+			text, l.Elements = n.flushText(text), l.Elements-1
 			open, held = append(open, &Node{Name: t.Name.Local, Space: t.Name.Space, attrs: t.Attr}), append(held, held[last]+1)
 		case xml.EndElement:
-			if text = n.write(text); n.Name != name {
+			if text = n.flushText(text); n.Name != name {
 				open[last-1].Kids, held[last-1] = append(open[last-1].Kids, n), held[last]
 			} else if err := see(n); err != nil {
 				return nil, err
 			}
 			open, held = open[:last], held[:last]
 		}
-		if l.Text < 0 || l.Elements < 0 || len(open)-1 > l.Depth || held[len(held)-1] > mostHeld {
+		if l.Text < 0 || l.Elements < 0 || len(open)-1 > l.Depth || held[len(held)-1] > maxElementsInMemory {
 			return nil, ErrLimits
 		}
 	}
 }
 
-// write puts text behind all that n holds so far, and gives the empty buffer back.
-func (n *Node) write(text []byte) []byte {
+// flushText stores text as the Text of n, or as the Tail of its last child, and returns the emptied buffer.
+func (n *Node) flushText(text []byte) []byte {
 	if len(n.Kids) == 0 {
 		n.Text = string(text)
 	} else {
@@ -83,26 +84,28 @@ func (n *Node) write(text []byte) []byte {
 	return text[:0]
 }
 
-// At gives the elements at a path below n: names between slashes, each one or several alternatives
-// between bars. A star stands for any name.
+// At returns the elements at a slash-separated path below n. Each step is a name, several names separated by "|",
+// or "*" for any name.
 func (n *Node) At(path string) iter.Seq[*Node] {
 	return func(yield func(*Node) bool) { n.walk(path, yield) }
 }
 
+// walk calls yield for each element at path below n, and reports whether to continue.
 func (n *Node) walk(path string, yield func(*Node) bool) bool {
 	if n == nil {
 		return true
 	}
 	step, rest, deeper := strings.Cut(path, "/")
 	for _, k := range n.Kids {
-		if oneOf(step, k.Name) && (deeper && !k.walk(rest, yield) || !deeper && !yield(k)) {
+		if matchesStep(step, k.Name) && (deeper && !k.walk(rest, yield) || !deeper && !yield(k)) {
 			return false
 		}
 	}
 	return true
 }
 
-func oneOf(alternatives, name string) bool {
+// matchesStep reports whether name matches one of the "|"-separated alternatives of a path step.
+func matchesStep(alternatives, name string) bool {
 	for one := range strings.SplitSeq(alternatives, "|") {
 		if one == name || one == "*" {
 			return true
@@ -111,7 +114,7 @@ func oneOf(alternatives, name string) bool {
 	return false
 }
 
-// All gives the elements at several paths, those of the first path first.
+// All returns the elements at each of paths, in the order of the paths.
 func (n *Node) All(paths ...string) (out []*Node) {
 	for _, path := range paths {
 		out = slices.AppendSeq(out, n.At(path))
@@ -119,7 +122,7 @@ func (n *Node) All(paths ...string) (out []*Node) {
 	return out
 }
 
-// First gives the first element at a path, or nil.
+// First returns the first element at path, or nil.
 func (n *Node) First(path string) *Node {
 	for k := range n.At(path) {
 		return k
@@ -127,7 +130,7 @@ func (n *Node) First(path string) *Node {
 	return nil
 }
 
-// Str gives the value of the first element at a path that has one.
+// Str returns the first non-empty Value among the elements at path, or "".
 func (n *Node) Str(path string) string {
 	for k := range n.At(path) {
 		if s := k.Value(); s != "" {
@@ -137,7 +140,7 @@ func (n *Node) Str(path string) string {
 	return ""
 }
 
-// Value gives the text of n without blanks at its ends.
+// Value returns the text of n without surrounding white space.
 func (n *Node) Value() string {
 	if n == nil {
 		return ""
@@ -145,7 +148,7 @@ func (n *Node) Value() string {
 	return strings.TrimSpace(n.Text)
 }
 
-// Attr gives an attribute without blanks at its ends, "" when there is none.
+// Attr returns the named attribute without surrounding white space, or "" if it is missing.
 func (n *Node) Attr(name string) string {
 	if n == nil {
 		return ""
@@ -158,7 +161,7 @@ func (n *Node) Attr(name string) string {
 	return ""
 }
 
-// Int gives an attribute as a number, 0 when it is none.
+// Int returns the named attribute as an integer, or 0 if it is missing or not a number.
 func (n *Node) Int(name string) int {
 	i, _ := strconv.Atoi(n.Attr(name))
 	return i

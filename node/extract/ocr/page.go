@@ -20,7 +20,7 @@ const (
 )
 
 func (p *page) find(ctx context.Context) (err error) {
-	p.quads, err = p.e.find(ctx, p.r)
+	p.quads, err = p.e.detectLines(ctx, p.r)
 	p.done = map[int]line{}
 	return err
 }
@@ -28,7 +28,7 @@ func (p *page) find(ctx context.Context) (err error) {
 // upright finds out which side is up and turns the page. On a page that is
 // upright already it costs nothing: the lines it tries have to be read anyway.
 func (p *page) upright(ctx context.Context) error {
-	lies, err := p.e.lies(ctx, p.r)
+	lies, err := p.e.isLongPageSideways(ctx, p.r)
 	if err != nil {
 		return err
 	}

@@ -41,7 +41,7 @@ func TestFind_LongRoll(t *testing.T) {
 	}
 	net := &bars{}
 	e := &Engine{cfg: Config{Detector: net, DetectorSide: 960}}
-	found, err := e.find(t.Context(), raster{img: img})
+	found, err := e.detectLines(t.Context(), raster{img: img})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,7 +61,7 @@ func TestFind_LongRoll(t *testing.T) {
 func TestPieces(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ w, h, pieces int }{{1240, 1754, 1}, {439, 1004, 1}, {200, 900, 1}, {630, 5515, 6}, {3000, 300, 1}, {100, 100000, 130}} {
-		got := pieces(c.w, c.h, 960)
+		got := splitIntoTiles(c.w, c.h, 960)
 		if len(got) != c.pieces {
 			t.Errorf("%d×%d: %d pieces, want %d", c.w, c.h, len(got), c.pieces)
 		}
@@ -84,7 +84,7 @@ func (*broken) Run(context.Context, []float32, []int64) ([]float32, []int64, err
 func TestFind_SaysWhatWentWrong(t *testing.T) {
 	t.Parallel()
 	e := &Engine{cfg: Config{Detector: &broken{}, DetectorSide: 960}}
-	if _, err := e.find(t.Context(), raster{img: image.NewGray(image.Rect(0, 0, 100, 2000))}); !errors.Is(err, errStop) {
+	if _, err := e.detectLines(t.Context(), raster{img: image.NewGray(image.Rect(0, 0, 100, 2000))}); !errors.Is(err, errStop) {
 		t.Error(err)
 	}
 }

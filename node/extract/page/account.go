@@ -9,23 +9,22 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Hotels and others who keep an account for a guest list what was charged on which day, what
-// was paid, and what is still owed: nothing, mostly. The total is what was charged then, and
-// the document is of the day of the last entry.
+// Hotels and similar businesses issue a folio: a list of charges by date, the payments, and the balance, which is
+// usually zero. The document's total is then the amount charged, and its date is that of the last entry.
 
-// leastEntries is of how many days the entries are that make a list of dates an account.
-const leastEntries = 3
+// minFolioDates is the minimum number of distinct entry dates in a folio.
+const minFolioDates = 3
 
-// account is what an account says of its document.
-type account struct {
-	settled int64          // what was charged and paid, in hundredths, where nothing is owed; else 0
-	days    map[string]int // of the days of its entries: 1 the last one, -1 the others
-	rows    map[int]bool   // that are entries
+// folio holds what a running account of charges and payments implies about its document.
+type folio struct {
+	settled int64          // amount charged and paid, in hundredths, if nothing is owed; else 0
+	days    map[string]int // entry dates: 1 for the last, -1 for the others
+	rows    map[int]bool   // rows that are entries
 }
 
-// findAccount reads the account of the document, where it has one.
-func (r *Page) findAccount(amounts []amount) account {
-	a := account{days: map[string]int{}, rows: map[int]bool{}}
+// findFolio detects a folio in the document. The result is empty if there is none.
+func (r *Page) findFolio(amounts []printedAmount) folio {
+	a := folio{days: map[string]int{}, rows: map[int]bool{}}
 	last := ""
 	for _, c := range r.Candidates {
 		if c.Type == doc.Date && c.At.From == 0 && len(r.Layout.Rows[c.Row].Cells) > 1 && c.Value >= last {
@@ -33,12 +32,12 @@ func (r *Page) findAccount(amounts []amount) account {
 		}
 	}
 	a.days[last] = 1
-	if len(a.days) < leastEntries || !slices.ContainsFunc(r.Layout.Rows, func(rw *layout.Row) bool { // a list of deliveries or of hours has no such words
+	if len(a.days) < minFolioDates || !slices.ContainsFunc(r.Layout.Rows, func(rw *layout.Row) bool { // a list of deliveries or hours lacks these words
 		return locale.Has("balances", rw.Text) || locale.Has("debits", rw.Text) || locale.Has("payments", rw.Text)
 	}) {
-		a = account{}
+		a = folio{}
 	}
-	if slices.ContainsFunc(amounts, func(m amount) bool { return m.n == 0 && locale.Has("balances", r.Layout.Rows[m.row].Text) }) {
+	if slices.ContainsFunc(amounts, func(m printedAmount) bool { return m.n == 0 && locale.Has("balances", r.Layout.Rows[m.row].Text) }) {
 		seen := map[int64]bool{}
 		for _, m := range amounts {
 			n := value.Abs(m.n)
@@ -51,9 +50,9 @@ func (r *Page) findAccount(amounts []amount) account {
 	return a
 }
 
-// says tells what an amount, in hundredths, is by the account: 1 what was charged and paid,
-// -1 something else, 0 when there is no telling.
-func (a account) says(n int64) int {
+// classifyAmount returns 1 if n, in hundredths, is the amount charged and paid, -1 if n is another amount in a
+// folio, and 0 if that is unknown.
+func (a folio) classifyAmount(n int64) int {
 	switch {
 	case a.settled == 0:
 		return 0
@@ -65,8 +64,9 @@ func (a account) says(n int64) int {
 	return 0
 }
 
-// charged gives what was charged where it is printed as a payment alone, with its minus.
-func (r *Page) charged(spec doc.FieldSpec) []Scored {
+// settledTotalCandidates returns the folio's settled amount where it is printed as a negative payment, with the
+// sign removed.
+func (r *Page) settledTotalCandidates(spec doc.FieldSpec) []Scored {
 	var out []Scored
 	for _, c := range r.Candidates {
 		if c.Type == doc.Money && r.account.settled > 0 && c.Minor() == -r.account.settled {

@@ -11,12 +11,12 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// moneyOn finds the amounts of a row.
-func moneyOn(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
+// findAmounts returns the amount candidates in row r that do not overlap dates.
+func findAmounts(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 	var out []Candidate
 	add := func(start, end int, meant string) {
 		a, ok := value.ParseMoney(meant, h)
-		if aside.MatchString(r.Text[start:]) {
+		if parentheticalAmount.MatchString(r.Text[start:]) {
 			a.Value = strings.TrimPrefix(a.Value, "-")
 		}
 		if c := CandidateAt(r, doc.Money, start, end, a.Value); ok && !OverlapsAny(c.At, dates) {
@@ -31,7 +31,7 @@ func moneyOn(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 			continue
 		}
 		raw := r.Text[start:end]
-		number := value.DigitsOnly(raw) && (len(raw) > 7 || len(raw) > 1 && raw[0] == '0') // of something, not an amount
+		number := value.DigitsOnly(raw) && (len(raw) > 7 || len(raw) > 1 && raw[0] == '0') // an identifier, not an amount
 		if number || strings.Contains(raw, " ") && !value.SpacedAmount(raw) {
 			continue
 		}
@@ -40,30 +40,33 @@ func moneyOn(r *layout.Row, h value.Hints, dates []Candidate) []Candidate {
 		}
 		add(start, end, raw)
 	}
-	for i, cell := range r.Cells { // "RM10:05" at the end of a cell, and "Total|110-00" where it fills one
+	for i, cell := range r.Cells { // "RM10:05" at the end of a cell, or "110-00" as a whole cell
 		last := r.Tokens[cell.To-1].Text
-		if m := misreadMark.FindStringSubmatch(last); m != nil && (m[1] != "" || i > 0 && cell.To-cell.From == 1) {
+		if m := misreadSeparator.FindStringSubmatch(last); m != nil && (m[1] != "" || i > 0 && cell.To-cell.From == 1) {
 			add(r.Starts[cell.To-1], r.Starts[cell.To-1]+len(last), m[1]+m[2]+"."+m[3])
 		}
 	}
 	return out
 }
 
-// misreadMark is an amount whose mark was read as another: with a sign before it any, without one a dash.
-var misreadMark = locale.NewPattern(`^(?:((?:{money signs}|\p{Sc})\s?\d{1,6})[-:]|(\d{1,6})-)(\d{2})$`)
+// misreadSeparator matches an amount whose decimal separator was misread: as a dash or colon after a currency
+// symbol, or as a dash without one.
+var misreadSeparator = locale.NewPattern(`^(?:((?:{money signs}|\p{Sc})\s?\d{1,6})[-:]|(\d{1,6})-)(\d{2})$`)
 
-// aside is an amount in brackets behind which a sentence goes on: they are no minus.
-var aside = pattern.New(`^\([^()-]+\) \p{Ll}{2}`)
+// parentheticalAmount matches a bracketed amount within a sentence, where the brackets do not mean a negative
+// amount.
+var parentheticalAmount = pattern.New(`^\([^()-]+\) \p{Ll}{2}`)
 
-// taxedInBrackets takes the minus from what a tax is of, which some print in brackets beside it: "VAT 20 % (100.00)  20.00".
-func taxedInBrackets(amounts, rates []Candidate) []Candidate {
+// fixBracketedTaxBase makes a bracketed amount positive if it is the base of a tax on the same row: "VAT 20 %
+// (100.00)  20.00".
+func fixBracketedTaxBase(amounts, rates []Candidate) []Candidate {
 	for i, b := range amounts {
 		basis := b.Minor()
 		if basis >= 0 || !strings.Contains(b.Raw, "(") || len(rates) != 1 {
 			continue
 		}
 		if slices.ContainsFunc(amounts, func(a Candidate) bool {
-			return a.Minor() > 0 && a.Decimals == b.Decimals && value.Abs(-basis*value.Hundredths(rates[0].Value)-a.Minor()*hundredths) <= 2*hundredths
+			return a.Minor() > 0 && a.Decimals == b.Decimals && value.Abs(-basis*value.Hundredths(rates[0].Value)-a.Minor()*hundredPercent) <= 2*hundredPercent
 		}) {
 			amounts[i].Value = value.Negate(b.Value)
 		}
@@ -71,10 +74,10 @@ func taxedInBrackets(amounts, rates []Candidate) []Candidate {
 	return amounts
 }
 
-// hundredths of a percent that make a whole.
-const hundredths = 10000
+// hundredPercent is 100% in hundredths of a percent.
+const hundredPercent = 10000
 
-// Totals gives the amounts of the document that stand behind the label of one of its sums.
+// Totals returns the amounts that follow the label of a money field on the same row.
 func (r *Page) Totals() []Candidate {
 	var out []Candidate
 	for _, m := range r.Matches {
@@ -87,7 +90,7 @@ func (r *Page) Totals() []Candidate {
 	return out
 }
 
-// LabelledAmounts is totals in cents.
+// LabelledAmounts returns the values of Totals as a set, in hundredths.
 func (r *Page) LabelledAmounts() map[int64]bool {
 	out := map[int64]bool{}
 	for _, c := range r.Totals() {
@@ -96,7 +99,7 @@ func (r *Page) LabelledAmounts() map[int64]bool {
 	return out
 }
 
-// AmountsOn counts the amounts with decimals on a row.
+// AmountsOn returns the number of amounts with decimals in rw.
 func (r *Page) AmountsOn(rw *layout.Row) int {
 	n := 0
 	for _, c := range r.ByRow[rw.Index] {
@@ -107,7 +110,7 @@ func (r *Page) AmountsOn(rw *layout.Row) int {
 	return n
 }
 
-// AmountsAround gives the amounts within n rows of rw on its page, without its own.
+// AmountsAround returns the amounts within n rows of rw on the same page, excluding those in rw.
 func (r *Page) AmountsAround(rw *layout.Row, n int) []Candidate {
 	var out []Candidate
 	for i := max(0, rw.Index-n); i <= rw.Index+n && i < len(r.Layout.Rows); i++ {
@@ -118,7 +121,7 @@ func (r *Page) AmountsAround(rw *layout.Row, n int) []Candidate {
 	return out
 }
 
-// LastAmount gives the last place where an amount stands.
+// LastAmount returns the last occurrence of the amount n, in hundredths, or nil.
 func (r *Page) LastAmount(n int64) *Candidate {
 	for i, c := range slices.Backward(r.Candidates) {
 		if c.hasCents() && c.Minor() == n {
@@ -128,6 +131,5 @@ func (r *Page) LastAmount(n int64) *Candidate {
 	return nil
 }
 
-// MaxTwin is by how much, in hundredths, a till that knows no smaller coin than
-// five rounds.
+// MaxTwin is the largest difference, in hundredths, that rounding to a five-cent coin can make.
 const MaxTwin = 4

@@ -13,13 +13,14 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// Accounts ranks the accounts to pay to. One that is debited is the buyer's, and no answer.
+// Accounts ranks the IBAN candidates for field i, excluding accounts that are not the payee's, such as a debited
+// account.
 func (r *Page) Accounts(i int) []Scored {
 	return slices.DeleteFunc(r.Rank(i), func(c Scored) bool { return !r.PaidTo(c.Candidate) })
 }
 
-// PaidTo says whether nothing beside or over an account says that it is debited or holds the money of others, and no
-// account of the site's own is it.
+// PaidTo reports whether the account c can be the one to pay: no text beside or above it marks it as debited or as
+// holding third-party money, and it is not one of the organisation's own accounts.
 func (r *Page) PaidTo(c Candidate) bool {
 	rw := r.Layout.Rows[c.Row]
 	cell := rw.CellOf(c.At.From)
@@ -27,9 +28,10 @@ func (r *Page) PaidTo(c Candidate) bool {
 		r.Site.Ours(site.Mark{Kind: site.ByAccount, Value: c.Value}) == nil
 }
 
-// polishAccount is how accounts are printed in Poland: as IBANs without the country.
+// polishAccount matches a Polish account number, which is printed as an IBAN without the country code.
 var polishAccount = pattern.New(`\b\d{2}(?: ?\d{4}){6}\b`)
 
+// polishIBANs returns the valid Polish account numbers in row r as IBAN candidates.
 func polishIBANs(r *layout.Row) []Candidate {
 	var out []Candidate
 	for _, m := range polishAccount.FindAllStringIndex(r.Text, -1) {
@@ -40,20 +42,20 @@ func polishIBANs(r *layout.Row) []Candidate {
 	return out
 }
 
-// brokenIBANs gives the accounts that a narrow column breaks, and that go on right under the line on which they begin.
-func brokenIBANs(l *layout.Text) []Candidate {
+// findWrappedIBANs returns the IBANs that wrap onto the next line of a narrow column.
+func findWrappedIBANs(l *layout.Text) []Candidate {
 	var out []Candidate
 	for _, rw := range l.Rows {
 		for i, t := range rw.Tokens {
 			cell, start := rw.CellOf(i), strings.ToUpper(t.Squash)
-			if cell.To-i > mostGroups || len(start) < len("DE00") || value.LeadingDigits(start[2:]) < 2 || value.IBANLength(start[:2]) == 0 {
+			if cell.To-i > maxIBANGroups || len(start) < len("DE00") || value.LeadingDigits(start[2:]) < 2 || value.IBANLength(start[:2]) == 0 {
 				continue
 			}
 			c, above := textAt(rw, layout.Span{From: i, To: cell.To}), rw.BoxOf(cell)
-			for _, next := range l.Below(rw, brokenWithin) {
+			for _, next := range l.Below(rw, maxIBANWrapRows) {
 				for _, under := range next.Cells {
 					if b := next.BoxOf(under); layout.InColumn(b, above) && b[1]-above[3] <= above.H() {
-						out = append(out, wholeIBAN(c, next, under)...)
+						out = append(out, completeIBAN(c, next, under)...)
 					}
 				}
 			}
@@ -62,10 +64,10 @@ func brokenIBANs(l *layout.Text) []Candidate {
 	return out
 }
 
-// wholeIBAN gives the account that a beginning makes with the first words of a cell.
-func wholeIBAN(begun Candidate, rw *layout.Row, cell layout.Span) []Candidate {
-	for to := cell.From + 1; to <= min(cell.To, cell.From+mostGroups); to++ {
-		c := begun.and(" ", textAt(rw, layout.Span{From: cell.From, To: to}))
+// completeIBAN returns the valid IBAN formed by begun and the first words of cell, or nil.
+func completeIBAN(begun Candidate, rw *layout.Row, cell layout.Span) []Candidate {
+	for to := cell.From + 1; to <= min(cell.To, cell.From+maxIBANGroups); to++ {
+		c := begun.joinedWith(" ", textAt(rw, layout.Span{From: cell.From, To: to}))
 		c.Type, c.Value = doc.IBAN, value.Compact(c.Raw)
 		if value.IBANHolds(c.Value) && c.Value != value.Compact(begun.Raw) {
 			return []Candidate{c}
@@ -74,14 +76,14 @@ func wholeIBAN(begun Candidate, rw *layout.Row, cell layout.Span) []Candidate {
 	return nil
 }
 
-// Bounds of an account that is broken.
+// Limits for a wrapped IBAN.
 const (
-	brokenWithin = 2 // rows under its beginning in which it may go on: another column has its own
-	mostGroups   = 8 // words of it on one line
+	maxIBANWrapRows = 2 // rows searched for the rest; another column may add a row
+	maxIBANGroups   = 8 // groups of characters per line
 )
 
-// BankCodes adds to the candidates for a BIC what has the form of one of the account's country, within
-// two rows of the account: many print it without a word.
+// BankCodes ranks the candidates for the BIC field i. BICs are often unlabelled, so it includes any BIC within two
+// rows of an IBAN from the same country.
 func (r *Page) BankCodes(i int, spec doc.FieldSpec) []Scored {
 	out := r.Rank(i)
 	for _, a := range r.Candidates {
@@ -91,7 +93,7 @@ func (r *Page) BankCodes(i int, spec doc.FieldSpec) []Scored {
 		for _, rw := range r.Layout.Rows[max(0, a.Row-2):min(len(r.Layout.Rows), a.Row+3)] {
 			for j, t := range rw.Tokens {
 				v := value.Compact(t.Text)
-				if rw.Page == a.Page && len(v) >= 8 && v[4:6] == a.Value[:2] && r.fits(spec, v) && value.AllUpper(t.Text) {
+				if rw.Page == a.Page && len(v) >= 8 && v[4:6] == a.Value[:2] && r.matchesFieldPattern(spec, v) && value.AllUpper(t.Text) {
 					out = append(out, r.LineValue(spec.Type, rw, layout.Span{From: j, To: j + 1}, v, weight.BankCode))
 				}
 			}

@@ -11,16 +11,16 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// Reach is how far below a label its value may stand, in word heights.
+// Reach is the maximum distance from a label down to its value, in word heights.
 const Reach = 4
 
-// Beside gives the candidates that the label at m points at: to the right of it
-// on its row, and below it in its column.
+// Beside returns the scored candidates for the label m: those to its right in the row, and those below it in its
+// column.
 func (r *Page) Beside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	switch {
-	case r.inText(m, spec):
+	case r.isLabelInSentence(m, spec):
 		m.Sim *= 1 - weight.InText
-	case r.unlabelledBefore(m) > 0:
+	case r.countUnlabelledBefore(m) > 0:
 		m.Sim *= 1 - weight.PartCaption
 	}
 	switch spec.Type {
@@ -32,35 +32,35 @@ func (r *Page) Beside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	return r.typedBeside(m, spec)
 }
 
-// typedBeside gives the dates, amounts and other typed candidates that a label points at.
+// typedBeside is Beside for dates, amounts and other values with a recognisable format.
 func (r *Page) typedBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
-	if c, ok := r.dayBefore(m, spec); ok {
+	if c, ok := r.dateBeforeLabel(m, spec); ok {
 		return []Scored{r.Score(spec, c, r.Labelled(m, c, RightOf, 0))}
 	}
 	var out []Scored
 	n := 0
 	right := slices.DeleteFunc(r.OnRow(m.Row.Index, spec.Type), func(c Candidate) bool {
-		return c.At.To <= m.At.To || c.At.From <= m.At.From || r.otherLabelBetween(m, c) // a sign may end the label and begin the amount
+		return c.At.To <= m.At.To || c.At.From <= m.At.From || r.otherLabelBetween(m, c) // a currency symbol may end the label and start the amount
 	})
-	for _, c := range r.withEnd(spec, right) {
+	for _, c := range r.withRangeEnd(spec, right) {
 		f := r.Labelled(m, c, RightOf, n)
-		if n == 0 && len(right) > 1 && spec.Hint == "range-end" { // as near to the label as the range
+		if n == 0 && len(right) > 1 && spec.Hint == "range-end" { // treat it as being as close to the label as the range's start
 			f.Gap, f.Edge = 1, true
 		}
 		out = append(out, r.Score(spec, c, f))
-		if c.Type != doc.Money || c.Decimals == 2 || c.Currency != "" { // "Total 5 850.00": a count is not in the way
+		if c.Type != doc.Money || c.Decimals == 2 || c.Currency != "" { // "Total 5 850.00": a count does not come between
 			n++
 		}
 	}
-	if c, ok := r.broken(m, spec); ok && n == 0 {
+	if c, ok := r.malformedCandidate(m, spec); ok && n == 0 {
 		return append(out, r.Score(spec, c, r.Labelled(m, c, RightOf, 2)))
 	}
 	if n > 0 && (spec.Type != doc.Money || slices.ContainsFunc(out, func(c Scored) bool { return c.Decimals == 2 })) || locale.Is("from a day", m.Form) {
 		return out
 	}
-	below := r.withEnd(spec, r.columnBelow(m, spec.Type))
+	below := r.withRangeEnd(spec, r.columnBelow(m, spec.Type))
 	if len(below) > 0 {
-		below = slices.Concat(r.columnSum(m, spec, below[0]), r.outermost(spec, below[0]), below)
+		below = slices.Concat(r.findColumnTotal(m, spec, below[0]), r.extremeDateInColumn(spec, below[0]), below)
 	}
 	for k, c := range below {
 		f := r.Labelled(m, c, Below, k)
@@ -75,17 +75,17 @@ func (r *Page) typedBeside(m LabelMatch, spec doc.FieldSpec) []Scored {
 	return out
 }
 
-// inText says whether a label that names the document or its date stands in a
-// sentence, where it speaks of another document: "refers to invoice 4711 of".
-func (r *Page) inText(m LabelMatch, spec doc.FieldSpec) bool {
+// isLabelInSentence reports whether a label for an identifier, a currency or the document date is part of a
+// sentence, where it refers to another document: "refers to invoice 4711 of".
+func (r *Page) isLabelInSentence(m LabelMatch, spec doc.FieldSpec) bool {
 	if m.Edge || spec.Type != doc.Identifier && spec.Type != doc.Currency && (spec.Type != doc.Date || spec.Hint != "first") {
 		return false
 	}
-	return r.unlabelledBefore(m) >= 2 || m.At.From > m.cell().From && locale.Is("references", m.Row.Tokens[m.At.From-1].Squash)
+	return r.countUnlabelledBefore(m) >= 2 || m.At.From > m.cell().From && locale.Is("references", m.Row.Tokens[m.At.From-1].Squash)
 }
 
-// unlabelledBefore counts the words before a label in its cell that belong to no label.
-func (r *Page) unlabelledBefore(m LabelMatch) int {
+// countUnlabelledBefore counts the words before the label m in its cell that are not part of any label.
+func (r *Page) countUnlabelledBefore(m LabelMatch) int {
 	before := 0
 	for i := m.cell().From; i < m.At.From; i++ {
 		labelled := slices.ContainsFunc(r.OnLabels(m.Row), func(o LabelMatch) bool { return o.At.From <= i && i < o.At.To })
@@ -96,15 +96,15 @@ func (r *Page) unlabelledBefore(m LabelMatch) int {
 	return before
 }
 
-// dayBefore gives the date that stands before a label in a sentence: "am 9. Mai 2025 geliefert",
-// "op 9 mei 2025 hebben geleverd".
-func (r *Page) dayBefore(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
+// dateBeforeLabel returns the date that precedes the label m in a sentence: "am 9. Mai 2025 geliefert", "op 9 mei
+// 2025 hebben geleverd".
+func (r *Page) dateBeforeLabel(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 	if spec.Type != doc.Date || spec.Hint == "first" {
 		return Candidate{}, false
 	}
 	ds := r.OnRow(m.Row.Index, doc.Date)
 	if slices.ContainsFunc(ds, func(c Candidate) bool { return c.At.From >= m.At.To && c.At.From <= m.At.To+1 }) {
-		return Candidate{}, false // its own follows: "fällig am 9. Mai"
+		return Candidate{}, false // the label's own date follows: "fällig am 9. Mai"
 	}
 	for _, c := range ds {
 		if c.At.From > 0 && locale.Is("on a day", m.Row.Tokens[c.At.From-1].Squash) && c.At.To <= m.At.From && m.At.From-c.At.To <= 2 &&
@@ -115,13 +115,12 @@ func (r *Page) dayBefore(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 	return Candidate{}, false
 }
 
-// vatShape is what may be meant as a VAT number, of whichever country.
+// vatShape matches text that may be a VAT number of any country.
 var vatShape = pattern.New(`^[A-Z]{2,3}[A-Z0-9]*\d[A-Z0-9]{5,14}$`)
 
-// broken makes a candidate of what stands behind the label of an IBAN or a VAT
-// number though it does not have the form of one: the check will say so, and a
-// person sees what was read.
-func (r *Page) broken(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
+// malformedCandidate returns the text after an IBAN or VAT number label as a candidate, even though its format is
+// invalid. Validation then fails, and the reviewer sees what was read.
+func (r *Page) malformedCandidate(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 	if !(spec.Type == doc.IBAN && strings.HasSuffix(m.Form, "iban") || spec.Type == doc.VATID && m.Edge && m.Sim == 1) {
 		return Candidate{}, false
 	}
@@ -138,8 +137,8 @@ func (r *Page) broken(m LabelMatch, spec doc.FieldSpec) (Candidate, bool) {
 	return c, ok && c.Value != ""
 }
 
-// otherLabelBetween says whether a label of another field of the same type
-// stands between the label and the candidate: then it is that one's value.
+// otherLabelBetween reports whether a label of another field of the same type lies between m and c, in which case
+// c is that field's value.
 func (r *Page) otherLabelBetween(m LabelMatch, c Candidate) bool {
 	return slices.ContainsFunc(r.OnLabels(m.Row), func(o LabelMatch) bool {
 		return o.Field != m.Field && o.At.From >= m.At.To && o.At.To <= c.At.From &&
@@ -147,9 +146,10 @@ func (r *Page) otherLabelBetween(m LabelMatch, c Candidate) bool {
 	})
 }
 
-// withEnd adds the end of the range that the last of some dates begins: it may stand beside the column of its label, or on
-// the next line. For a field that is the end of a range ("10/13/20 - 10/19/20") the second of two dates comes first.
-func (r *Page) withEnd(spec doc.FieldSpec, cs []Candidate) []Candidate {
+// withRangeEnd appends the end of the date range that the last candidate in cs starts, which may be outside the
+// label's column or on the next line. For a range-end field ("10/13/20 - 10/19/20") it moves the second date to
+// the front.
+func (r *Page) withRangeEnd(spec doc.FieldSpec, cs []Candidate) []Candidate {
 	if n := len(cs); n > 0 && cs[n-1].Range == 1 {
 		last := cs[n-1]
 		near := slices.Concat(r.ByRow[last.Row:min(last.Row+2, len(r.ByRow))]...)
@@ -163,11 +163,11 @@ func (r *Page) withEnd(spec doc.FieldSpec, cs []Candidate) []Candidate {
 	return cs
 }
 
-// BareNumber is a telephone number without a word for it.
+// BareNumber matches an unlabelled phone number.
 var BareNumber = pattern.New(`^(\+|00?[1-9]|\()[\d ()/.\-]{8,18}$`)
 
-// ColumnGap is how many word heights wide the blank between two columns of print is at least.
+// ColumnGap is the minimum gap between two columns of text, in word heights.
 const ColumnGap = 5
 
-// Unitish is what may be a unit: "kg", "m²", "€/h".
+// Unitish matches text that may be a unit: "kg", "m²", "€/h".
 var Unitish = pattern.New(`^[\p{L}²³./%\p{Sc}]{1,12}$`)

@@ -10,30 +10,30 @@ import (
 )
 
 const (
-	boxLine = 1.2 // word heights between the lines of a box at most: more is a blank line, which ends it
-	boxRows = 8   // in which they stand, with those of other boxes
+	boxLine = 1.2 // maximum word heights between the lines of a box
+	boxRows = 8   // rows searched, including those of neighbouring boxes
 )
 
-// Boxed says whether a caption heads a box of a form: what it names stands under it, and what stands beside it is the caption
-// of the next box. A list of captions with their values beside them looks the same at first, but goes on beside each line; and
-// of several lines that somebody filled in one has a number, as that of a house.
+// Boxed reports whether the label m heads a form box, so that its value is below it and the text beside it is the
+// next box's label. A list of labels with values beside them looks similar, but has a value beside every line,
+// whereas a filled-in box usually has a line with a number, such as a house number.
 func (r *Page) Boxed(m LabelMatch) bool {
-	return r.amongCaptions(m) || r.overFigure(m) || len(r.box(m)) > 0
+	return r.isInLabelRow(m) || r.hasFigureBelow(m) || len(r.formBoxLines(m)) > 0
 }
 
-// amongCaptions says whether a caption stands in a row of captions, each over its value: the last one is a caption as well, and
-// something begins under both.
-func (r *Page) amongCaptions(m LabelMatch) bool {
+// isInLabelRow reports whether m is in a row of labels that are each above their value: the last cell is a label
+// too, and there is text below both.
+func (r *Page) isInLabelRow(m LabelMatch) bool {
 	end := m.Row.Cells[len(m.Row.Cells)-1]
 	if m.At.To > end.From || m.At != m.cell() || strings.HasSuffix(m.Row.Tokens[end.To-1].Text, ":") ||
 		!slices.ContainsFunc(r.OnLabels(m.Row), func(o LabelMatch) bool { return o.Sim == 1 && o.At == end }) {
 		return false
 	}
-	return r.under(m.Row, m.At) != "" && r.under(m.Row, end) != ""
+	return r.textStartingBelow(m.Row, m.At) != "" && r.textStartingBelow(m.Row, end) != ""
 }
 
-// under gives the text that begins right under a span, on the next row; "" for none.
-func (r *Page) under(rw *layout.Row, at layout.Span) string {
+// textStartingBelow returns the cell in the next row that is left-aligned with the span at, or "".
+func (r *Page) textStartingBelow(rw *layout.Row, at layout.Span) string {
 	h := r.Layout.Heights[rw.Page]
 	if c := r.linesUnder(rw, rw.BoxOf(at)[0], h-1, 1); c != nil && r.Layout.Rows[c[0].Row].Box[1]-rw.Box[3] < Reach*h {
 		return c[0].Raw
@@ -41,7 +41,7 @@ func (r *Page) under(rw *layout.Row, at layout.Span) string {
 	return ""
 }
 
-// linesUnder gives the cells of the next n rows that begin at x, give or take slack pixels.
+// linesUnder returns the cells in the next n rows that start within slack pixels of x.
 func (r *Page) linesUnder(rw *layout.Row, x, slack, n int) (lines []Candidate) {
 	for _, b := range r.Layout.Below(rw, n) {
 		if at, ok := cellAt(b, x, slack); ok {
@@ -51,18 +51,18 @@ func (r *Page) linesUnder(rw *layout.Row, x, slack, n int) (lines []Candidate) {
 	return lines
 }
 
-// overFigure says whether a caption and what stands beside it are both over something, and only what is under the caption has a
-// digit: "Fee paid" beside "Vehicle", over 110.00 and a make.
-func (r *Page) overFigure(m LabelMatch) bool {
+// hasFigureBelow reports whether the label m and the digit-free cell beside it both have text below them, and the
+// text below m has a digit: "Fee paid" beside "Vehicle", above 110.00 and a make.
+func (r *Page) hasFigureBelow(m LabelMatch) bool {
 	k := m.Row.Tokens[m.At.From].Cell
 	if m.At != m.Row.Cells[k] || k+1 == len(m.Row.Cells) || strings.HasSuffix(m.Row.TextOf(m.At), ":") || value.HasDigit(m.Row.TextOf(m.Row.Cells[k+1])) {
 		return false
 	}
-	return value.HasDigit(r.under(m.Row, m.At)) && r.under(m.Row, m.Row.Cells[k+1]) != ""
+	return value.HasDigit(r.textStartingBelow(m.Row, m.At)) && r.textStartingBelow(m.Row, m.Row.Cells[k+1]) != ""
 }
 
-// box gives the lines under a caption that heads a box; none where it heads none.
-func (r *Page) box(m LabelMatch) (lines []Candidate) {
+// formBoxLines returns the lines of the form box that the label m heads, or nil if it heads none.
+func (r *Page) formBoxLines(m LabelMatch) (lines []Candidate) {
 	cell := m.cell()
 	if m.At.To < cell.To || cell.To == len(m.Row.Tokens) || strings.HasSuffix(m.Row.Tokens[cell.To-1].Text, ":") {
 		return nil
@@ -85,10 +85,10 @@ func (r *Page) box(m LabelMatch) (lines []Candidate) {
 	return lines
 }
 
-// boxed gives the text of a box for a field whose caption heads it. Of a name and an address with one caption the first line is
-// the name.
-func (r *Page) boxed(m LabelMatch, spec doc.FieldSpec) (c Candidate, ok bool) {
-	lines := r.box(m)
+// formBoxValue returns the name or address in the form box that the label m heads. If a name and an address share
+// the label, the first line is the name.
+func (r *Page) formBoxValue(m LabelMatch, spec doc.FieldSpec) (c Candidate, ok bool) {
+	lines := r.formBoxLines(m)
 	if len(lines) == 0 || spec.Type != doc.Address && spec.Type != doc.Name {
 		return Candidate{}, false
 	}
@@ -101,7 +101,7 @@ func (r *Page) boxed(m LabelMatch, spec doc.FieldSpec) (c Candidate, ok bool) {
 	}
 	c = lines[0]
 	for _, l := range lines[1:] {
-		c = c.and("\n", l)
+		c = c.joinedWith("\n", l)
 	}
 	c.Type = spec.Type
 	c.Value, ok = value.Canonical(spec.Type, c.Raw, r.Hints)

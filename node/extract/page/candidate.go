@@ -9,29 +9,30 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Candidate is a piece of a page that might be some field's value.
+// Candidate is text on a page that may be a field's value.
 type Candidate struct {
 	Type     doc.FieldType
 	Raw      string // as printed
 	Value    string // canonical
 	Currency string // for money
-	Unit     string // of a number
+	Unit     string // for a number
 	Page     int    // index of the page in the reading
-	Row      int    // index of the row, top to bottom over all pages
+	Row      int    // index of the row, counted across all pages
 	Box      doc.Box
-	Conf     float64 // least confidence of its words, the reader's own
-	Decimals int     // digits behind the mark for money, digits of the year for a date, 1 for a doubtful one
+	Conf     float64 // lowest OCR confidence of its words
+	Decimals int     // decimals of an amount; for a date, digits of the year, or 1 if doubtful
 	Range    int     // 1 for the first and 2 for the second date of a printed range
 
 	At layout.Span
 }
 
-// candidatesOf finds the typed candidates of all rows; one text may be candidate
-// of several types.
-func candidatesOf(l *layout.Text, h value.Hints) []Candidate {
+// findCandidates returns the typed candidates in all rows. The same text can be a candidate of several types.
+func findCandidates(l *layout.Text, h value.Hints) []Candidate {
 	var out []Candidate
 	for _, r := range l.Rows {
-		codes := func(ft doc.FieldType) []Candidate { return foundOn(r, ft, value.FindCodes(ft, r.Text, h)) }
+		codes := func(ft doc.FieldType) []Candidate {
+			return candidatesFromMatches(r, ft, value.FindCodes(ft, r.Text, h))
+		}
 		if strings.ContainsRune(r.Text, '@') {
 			out = append(out, codes(doc.Email)...)
 		}
@@ -39,78 +40,79 @@ func candidatesOf(l *layout.Text, h value.Hints) []Candidate {
 		if d == 0 {
 			continue
 		}
-		dates, rates := datesOn(r, h), foundOn(r, doc.Percent, value.Find(doc.Percent, r.Text, h))
-		out = append(out, slices.Concat(dates, rates, taxedInBrackets(moneyOn(r, h, dates), rates))...)
-		if d >= leastCode {
+		dates, rates := findDatesInRow(r, h), candidatesFromMatches(r, doc.Percent, value.Find(doc.Percent, r.Text, h))
+		out = append(out, slices.Concat(dates, rates, fixBracketedTaxBase(findAmounts(r, h, dates), rates))...)
+		if d >= minCodeDigits {
 			out = append(out, slices.Concat(codes(doc.IBAN), polishIBANs(r), codes(doc.VATID), nationalVATs(l, r), codes(doc.Phone))...)
 		}
 	}
-	rangesOverLines(l, out)
-	for _, whole := range brokenIBANs(l) {
+	markWrappedRanges(l, out)
+	for _, whole := range findWrappedIBANs(l) {
 		out = slices.DeleteFunc(out, func(c Candidate) bool { return c.Type == doc.IBAN && c.Row == whole.Row && c.At.Overlaps(whole.At) })
 		out = append(out, whole)
 	}
 	return out
 }
 
-// leastCode is how many digits the shortest account, VAT or telephone number has.
-const leastCode = 6
+// minCodeDigits is the number of digits in the shortest account, VAT or phone number.
+const minCodeDigits = 6
 
-// Minor gives an amount in hundredths; 0 for what is none.
+// Minor returns the value of c in hundredths, or 0 if it is not an amount.
 func (c Candidate) Minor() int64 {
 	n, _ := value.Minor(c.Value)
 	return n
 }
 
-// amount is one that is printed with cents, in hundredths, and the row and the token at which it begins.
-type amount struct {
+// printedAmount is an amount printed with two decimals: its value in hundredths, its row and its first token.
+type printedAmount struct {
 	n       int64
 	row, at int
 }
 
 func (c Candidate) hasCents() bool { return c.Type == doc.Money && c.Decimals == 2 }
 
-// withCents gives the amounts among candidates that are printed with cents.
-func withCents(cs []Candidate) (out []amount) {
+// amountsWithCents returns the amounts in cs that are printed with two decimals.
+func amountsWithCents(cs []Candidate) (out []printedAmount) {
 	for _, c := range cs {
 		if c.hasCents() {
-			out = append(out, amount{c.Minor(), c.Row, c.At.From})
+			out = append(out, printedAmount{c.Minor(), c.Row, c.At.From})
 		}
 	}
 	return out
 }
 
-// textAt makes a candidate of the tokens of s, which has neither type nor value yet.
+// textAt returns a candidate for the tokens of s, without a type or value.
 func textAt(r *layout.Row, s layout.Span) Candidate {
 	return Candidate{Raw: r.TextOf(s), Page: r.Page, Row: r.Index, Box: r.BoxOf(s), Conf: r.ConfOf(s), At: s}
 }
 
-// and is c with the line that it goes on in.
-func (c Candidate) and(between string, line Candidate) Candidate {
+// joinedWith returns c extended by its continuation line, with between as the separator.
+func (c Candidate) joinedWith(between string, line Candidate) Candidate {
 	c.Raw, c.Box, c.Conf = c.Raw+between+line.Raw, c.Box.Union(line.Box), min(c.Conf, line.Conf)
 	return c
 }
 
-// CandidateAt makes a candidate of bytes [start, end) of a row's text.
+// CandidateAt returns a candidate for the bytes [start, end) of a row's text.
 func CandidateAt(r *layout.Row, ft doc.FieldType, start, end int, value string) Candidate {
 	c := textAt(r, r.SpanAt(start, end))
 	c.Type, c.Raw, c.Value = ft, strings.TrimSpace(strings.ReplaceAll(r.Text[start:end], "\t", " ")), value
 	return c
 }
 
-// foundOn makes candidates of what was found in a row's text.
-func foundOn(r *layout.Row, ft doc.FieldType, found []value.Found) (out []Candidate) {
+// candidatesFromMatches converts matches in the text of row r to candidates of type ft.
+func candidatesFromMatches(r *layout.Row, ft doc.FieldType, found []value.Found) (out []Candidate) {
 	for _, f := range found {
 		out = append(out, CandidateAt(r, ft, f.Start, f.End, f.Value))
 	}
 	return out
 }
 
-func datesOn(r *layout.Row, h value.Hints) []Candidate {
+// findDatesInRow returns the date candidates in row r, marking the two ends of each range.
+func findDatesInRow(r *layout.Row, h value.Hints) []Candidate {
 	var out []Candidate
 	flat := strings.ReplaceAll(r.Text, "\t", " ")
 	found := value.CompleteRanges(flat, h, value.FindDates(flat, h))
-	found = slices.DeleteFunc(found, func(d value.DateSpan) bool { // the cents of an amount and the cell next to it are no date
+	found = slices.DeleteFunc(found, func(d value.DateSpan) bool { // an amount's cents plus the next cell are not a date
 		return d.Start > 1 && strings.Contains(".,", r.Text[d.Start-1:d.Start]) && value.IsDigit(rune(r.Text[d.Start-2])) && strings.Contains(r.Text[d.Start:d.End], "\t")
 	})
 	slices.SortFunc(found, func(a, b value.DateSpan) int { return a.Start - b.Start })
@@ -136,7 +138,7 @@ func datesOn(r *layout.Row, h value.Hints) []Candidate {
 	return out
 }
 
-// YearDigits says how the year is printed: 4 or 2 digits.
+// YearDigits returns the number of digits, 4 or 2, with which raw prints the year of the ISO date day.
 func YearDigits(raw, day string) int {
 	if strings.Contains(strings.Map(value.AsDigit, raw), day[:4]) {
 		return 4
@@ -144,14 +146,14 @@ func YearDigits(raw, day string) int {
 	return 2
 }
 
-// OverlapsAny says whether a span has tokens in common with one of the candidates.
+// OverlapsAny reports whether s shares a token with any of cs.
 func OverlapsAny(s layout.Span, cs []Candidate) bool {
 	return slices.ContainsFunc(cs, func(c Candidate) bool { return s.Overlaps(c.At) })
 }
 
-// rangesOverLines marks the dates of ranges that begin at the end of a cell and end at the
-// beginning of one under it.
-func rangesOverLines(l *layout.Text, all []Candidate) {
+// markWrappedRanges sets Range on the dates of ranges that start at the end of a cell and finish at the start of
+// the cell below.
+func markWrappedRanges(l *layout.Text, all []Candidate) {
 	for i := range all {
 		a := &all[i]
 		if a.Type != doc.Date || a.Range != 0 {
@@ -173,12 +175,12 @@ func rangesOverLines(l *layout.Text, all []Candidate) {
 	}
 }
 
-// nationalVATs gives the numbers that are printed without the prefix of their country, where their
-// name, before them or over their cell, or the check digits say which it is.
+// nationalVATs returns the VAT numbers in row r that are printed without a country prefix. The country is
+// identified by the label before or above the number, or by the check digits.
 func nationalVATs(l *layout.Text, r *layout.Row) []Candidate {
-	out := foundOn(r, doc.VATID, value.VATsNamed(r.Text))
+	out := candidatesFromMatches(r, doc.VATID, value.VATsNamed(r.Text))
 	for _, c := range r.Cells {
-		if d, _ := value.Counts(r.TextOf(c)); d >= leastCode {
+		if d, _ := value.Counts(r.TextOf(c)); d >= minCodeDigits {
 			for _, v := range value.VATsUnder(l.TextOver(r, c), r.TextOf(c)) {
 				out = append(out, CandidateAt(r, doc.VATID, r.Starts[c.From], r.Starts[c.From]+v.End, v.Value))
 			}

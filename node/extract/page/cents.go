@@ -10,13 +10,13 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Forms, tills and old programs print cents apart from the rest of an amount: in a box of their own, raised, or
-// behind a blank where the mark should be.
+// Forms, tills and old programs print the cents apart from the rest of an amount: in a separate box, as a
+// superscript, or after a space instead of a decimal separator.
 
 const (
-	centsGap     = 2    // most heights between an amount and its cents
-	leastApart   = 2    // amounts that a page must write so
-	centsDoubted = 0.85 // the confidence in what was put together: a person looks
+	centsGap              = 2    // maximum text heights between an amount and its cents
+	minSplitAmounts       = 2    // minimum number of such amounts on a page
+	joinedCentsConfidence = 0.85 // confidence of a joined amount; low enough to cause review
 )
 
 var (
@@ -24,18 +24,19 @@ var (
 	moneyPart = pattern.New(`^(?:\p{Sc}|[A-Z]{3}|[Ee]uro?)$`)
 )
 
-// joinCents puts amounts together whose cents stand apart, where the page writes several so.
+// joinCents returns r with detached cents joined to their amounts, on pages that have several such amounts or
+// superscript cents.
 func joinCents(r doc.Reading) doc.Reading {
 	for i, p := range r.Pages {
-		words := lowered(p.Words)
-		at, raised := centsApart(words)
-		if len(at) < leastApart && !raised {
+		words := attachSuperscriptCents(p.Words)
+		at, raised := findDetachedCents(words)
+		if len(at) < minSplitAmounts && !raised {
 			continue
 		}
-		mark := centsMark(p.Words, words, at)
+		mark := inferDecimalSeparator(p.Words, words, at)
 		for _, k := range slices.Backward(at) {
 			a, b := &words[k], words[k+1]
-			a.Text, a.Box, a.Confidence = a.Text+mark+b.Text, a.Box.Union(b.Box), min(a.Confidence, b.Confidence, centsDoubted)
+			a.Text, a.Box, a.Confidence = a.Text+mark+b.Text, a.Box.Union(b.Box), min(a.Confidence, b.Confidence, joinedCentsConfidence)
 			words = slices.Delete(words, k+1, k+2)
 		}
 		r.Pages = slices.Clone(r.Pages)
@@ -44,11 +45,12 @@ func joinCents(r doc.Reading) doc.Reading {
 	return r
 }
 
-// centsMark gives what the page has, or would have, between an amount and its cents: not its mark of thousands.
-func centsMark(printed, words []doc.Word, at []int) string {
-	var n marks
+// inferDecimalSeparator returns the decimal separator that the page uses or, judging by its thousands separator,
+// would use.
+func inferDecimalSeparator(printed, words []doc.Word, at []int) string {
+	var n separatorCounts
 	for _, w := range printed {
-		n.count(w.Text)
+		n.addText(w.Text)
 	}
 	points, commas := n.cents['.'], n.cents[',']
 	for _, k := range at {
@@ -61,9 +63,9 @@ func centsMark(printed, words []doc.Word, at []int) string {
 	return ","
 }
 
-// lowered gives a copy of words in which raised cents stand behind their amount: being higher, they
-// are taken for a line of their own.
-func lowered(ws []doc.Word) []doc.Word {
+// attachSuperscriptCents returns a copy of ws in which superscript cents directly follow their amount. Being
+// raised, they were read as a separate line.
+func attachSuperscriptCents(ws []doc.Word) []doc.Word {
 	behind, moved := map[int][]doc.Word{}, map[int]bool{}
 	for i, b := range ws {
 		if !isCents(b) {
@@ -89,13 +91,14 @@ func lowered(ws []doc.Word) []doc.Word {
 
 func isCents(w doc.Word) bool { return len(w.Text) == 2 && value.DigitsOnly(w.Text) }
 
-// isRaised says whether b is smaller than a and ends above its foot.
+// isRaised reports whether b is a superscript to a: smaller, and ending above the bottom of a.
 func isRaised(a, b doc.Word) bool {
 	return 4*b.Box.H() < 3*a.Box.H() && b.Box[3] < a.Box[3]-a.Box.H()/5
 }
 
-// centsApart gives the words that are followed by cents of their own, and whether some are raised.
-func centsApart(ws []doc.Word) (at []int, raised bool) {
+// findDetachedCents returns the indexes of the words that are followed by detached cents, and whether any of the
+// cents are superscripts.
+func findDetachedCents(ws []doc.Word) (at []int, raised bool) {
 	near := func(a, b doc.Word) bool {
 		gap := b.Box[0] - a.Box[2]
 		return a.Line == b.Line && gap >= -1 && gap <= centsGap*a.Box.H() && b.Box[1] < a.Box[3] && b.Box[3] > a.Box[1]
@@ -108,19 +111,19 @@ func centsApart(ws []doc.Word) (at []int, raised bool) {
 		}
 		sign := i+2 < len(ws) && near(b, ws[i+2])
 		if sign && !moneyPart.MatchString(ws[i+2].Text) {
-			continue // a telephone, a street, a date
+			continue // a phone number, street or date
 		}
 		at, money, raised = append(at, i), money || sign, raised || isRaised(a, b)
 	}
-	if !money && !raised && !columnAddsUp(ws, at) {
+	if !money && !raised && !isCentsColumn(ws, at) {
 		return nil, false
 	}
 	return at, raised
 }
 
-// columnAddsUp says whether the cents of amounts without any sign stand in a column of their own: under each other, one
-// of them written as no number of pieces is, 00 or 05, and two of the amounts come to a third with them.
-func columnAddsUp(ws []doc.Word, at []int) bool {
+// isCentsColumn reports whether the two-digit words after the indexes at form a column of cents: they are aligned,
+// at least one has a leading zero (unlike a quantity), and two of the resulting amounts add up to a third.
+func isCentsColumn(ws []doc.Word, at []int) bool {
 	var sums []int64
 	zero := false
 	for _, k := range at {

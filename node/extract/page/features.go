@@ -6,50 +6,48 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// Relation says how a candidate stands to a label of the field.
+// Relation is the position of a candidate relative to a label of the field.
 type Relation int
 
-// The relations, NoLabel for a candidate that no label points at.
+// The relations. NoLabel is for a candidate without a label.
 const (
 	NoLabel Relation = iota
 	RightOf
 	Below
 )
 
-// Features is how a candidate stands to a field's labels and to its page: what a
-// scorer judges by.
+// Features describes a candidate's relation to a field's labels and to its page. It is the input for scoring.
 type Features struct {
 	Relation  Relation
 	Label     float64 // how well the label is matched, 0..1
 	Strength  float64 // 1 for the field's first label, towards 0 for its last
-	LabelLen  int     // letters of the label: long ones are less likely chance
+	LabelLen  int     // label length; long labels rarely match by chance
 	Edge      bool    // the label ends its cell or has a colon
-	Gap       float64 // blank between label and candidate, in word heights
+	Gap       float64 // distance from the label, in word heights
 	Between   int     // candidates of the same type between label and candidate
 	X, Y      float64 // centre on the page, 0..1
 	PageIndex int     // 0 for the first page
 	Pages     int
-	Height    float64 // against the page's median word
+	Height    float64 // relative to the page's median word height
 	Largest   bool    // no other amount on the document is larger
 	Last      bool    // no other candidate of the type comes later
-	First     bool    // none comes earlier
-	Repeats   int     // how often the same value stands on the document
-	WordConf  float64 // the reader's own confidence of its words
-	Cents     int     // digits behind the mark for money, of the year for a date
-	Dated     bool    // a place stands before it, as letters are dated
-	Clock     bool    // a time of day stands on its row
-	BesideID  bool    // the document's number stands before it on its row
+	First     bool    // no other candidate of the type comes earlier
+	Repeats   int     // occurrences of the same value in the document
+	WordConf  float64 // OCR confidence of its words
+	Cents     int     // decimals of an amount, or digits of a date's year
+	Dated     bool    // preceded by a place name, as in a letter's date line
+	Clock     bool    // its row has a time of day
+	BesideID  bool    // preceded by the document number in its row
 	Rounded   bool    // another amount and a printed rounding add up to it
-	Tender    int     // 1: what was to be paid, -1: what was handed over for it
-	Settled   int     // 1: what was charged on an account and paid, -1: another amount of one
-	Entry     int     // day of an account's entry: 1 the last, -1 another
-	OnEntry   bool    // it is of one entry of an account
-	HasSign   bool    // a currency stands beside it
+	Tender    int     // 1: the amount due, -1: the amount tendered
+	Settled   int     // in a folio, 1: the amount charged and paid, -1: another amount
+	Entry     int     // date of a folio entry, 1: the last, -1: another
+	OnEntry   bool    // it is part of a single folio entry
+	HasSign   bool    // it has a currency beside it
 }
 
-// ruleScore says how likely a candidate is a field's value, 0..1, by the weights
-// of label, place and form. It needs no training, and is what a learned
-// scorer begins from.
+// ruleScore returns the likelihood, in 0..1, that c is the value of the field, using fixed weights for label,
+// position and format. It needs no training and is the starting point for a trained ranker.
 func ruleScore(spec doc.FieldSpec, c Candidate, f Features) float64 {
 	s := LabelScore(f)
 	switch c.Type {
@@ -71,7 +69,7 @@ func ruleScore(spec doc.FieldSpec, c Candidate, f Features) float64 {
 	return AsRead(s, f.WordConf)
 }
 
-// LabelScore is how strongly a caption leads to a candidate, by its words and its place.
+// LabelScore returns how strongly a label points to a candidate, based on the label's wording and position.
 func LabelScore(f Features) float64 {
 	if f.Relation == NoLabel {
 		return 0
@@ -86,6 +84,7 @@ func LabelScore(f Features) float64 {
 	return s - min(weight.GapMost, weight.Gap*f.Gap) - weight.Between*float64(min(f.Between, mostCounted))
 }
 
+// moneyScore adjusts the label score s of an amount by its format, position and role in payment.
 func moneyScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 {
 	if f.Relation == NoLabel {
 		if spec.Hint != "largest" {
@@ -108,7 +107,7 @@ func moneyScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 
 	if f.OnEntry {
 		s -= weight.OnEntry
 	}
-	s += weight.Again * f.again()
+	s += weight.Again * f.extraOccurrences()
 	if spec.Hint == "largest" {
 		s += weight.Low*f.Y + weight.Tall*(f.Height-1)
 		if f.Largest {
@@ -132,6 +131,7 @@ func moneyScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 
 	return s
 }
 
+// dateScore adjusts the label score s of a date by its format, position and place in a range.
 func dateScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 {
 	own, end := spec.Hint == "first", rangeEnd(spec)
 	switch {
@@ -154,7 +154,7 @@ func dateScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 {
 	}
 	switch {
 	case own:
-		return ownDayScore(f, s)
+		return documentDateScore(f, s)
 	case end == 0 || c.Range == 0:
 		return s
 	case c.Range == end:
@@ -163,7 +163,8 @@ func dateScore(spec doc.FieldSpec, c Candidate, f Features, s float64) float64 {
 	return s - weight.RangeEnd
 }
 
-// rangeEnd says which date of a range a field is, as Candidate.Range counts them; 0 for neither.
+// rangeEnd returns 1 if spec is the start of a date range, 2 if it is the end, and otherwise 0, as in
+// Candidate.Range.
 func rangeEnd(spec doc.FieldSpec) int {
 	switch {
 	case spec.Hint == "range-start":
@@ -174,8 +175,8 @@ func rangeEnd(spec doc.FieldSpec) int {
 	return 0
 }
 
-// ownDayScore adds what says that a day is that of the document itself.
-func ownDayScore(f Features, s float64) float64 {
+// documentDateScore adjusts s by the evidence that a date is the document's own date.
+func documentDateScore(f Features, s float64) float64 {
 	if f.Dated {
 		s = max(s, weight.Witnessed) + weight.Dated
 	}
@@ -183,21 +184,22 @@ func ownDayScore(f Features, s float64) float64 {
 		s = max(s, weight.Witnessed) + weight.BesideID
 	}
 	if f.Entry != 0 && f.Relation == Below {
-		s = weight.AnyDate // the head of the column says so of all entries
+		s = weight.AnyDate // a column heading applies to all entries
 	}
-	return s + weight.LastEntry*float64(f.Entry) + weight.Again*f.again()
+	return s + weight.LastEntry*float64(f.Entry) + weight.Again*f.extraOccurrences()
 }
 
-// mostCounted is how many repetitions of a value count, and how many values between it and its label.
+// mostCounted caps the number of repetitions of a value, and of values between it and its label, that affect a
+// score.
 const mostCounted = 3
 
-// again counts the other places where the value stands.
-func (f Features) again() float64 { return float64(min(max(f.Repeats-1, 0), mostCounted)) }
+// extraOccurrences returns the number of other occurrences of the value, up to mostCounted.
+func (f Features) extraOccurrences() float64 { return float64(min(max(f.Repeats-1, 0), mostCounted)) }
 
-// AsRead gives a score, 0..1, less what the doubt in its words takes; conf is the reader's confidence in them.
+// AsRead reduces score according to the OCR confidence conf, and clamps it to 0..1.
 func AsRead(score, conf float64) float64 {
 	return Clamp(score * (1 - weight.Legible + weight.Legible*conf))
 }
 
-// Clamp keeps a score between 0 and 1.
+// Clamp limits x to the range 0..1.
 func Clamp(x float64) float64 { return max(0, min(1, x)) }

@@ -11,16 +11,18 @@ import (
 )
 
 var (
-	// decimals is a mark, as the first group, before cents or, as the second, before thousandths.
+	// decimals matches a separator (group 1) before two digits, or before three digits (group 2).
 	decimals  = pattern.New(`\d([.,])(?:\d\d(?:\D|$)|(\d{3})(?:[^\d.,]|$))`)
 	dollar    = pattern.New(`\$\s?\d`)
 	clockAMPM = pattern.New(`(?i)\d{1,2}:\d{2}(?::\d{2})?\s?[ap]m\b`)
 )
 
-// marks counts the points and commas that stand before cents, and before thousandths.
-type marks struct{ cents, thousandths ['.' + 1]int }
+// separatorCounts counts the points and commas that precede two digits (cents) or three digits (thousandths). The
+// arrays are indexed by the separator.
+type separatorCounts struct{ cents, thousandths ['.' + 1]int }
 
-func (n *marks) count(text string) {
+// addText adds the separators in text to the counts.
+func (n *separatorCounts) addText(text string) {
 	for _, m := range decimals.FindAllStringSubmatch(text, -1) {
 		if m[2] == "" {
 			n.cents[m[1][0]]++
@@ -30,18 +32,18 @@ func (n *marks) count(text string) {
 	}
 }
 
-// hints learns from the whole document how its dates and amounts are written.
-func (o origin) hints() value.Hints {
+// inferHints infers the date order, usual year, decimal separator and currency from the whole document.
+func (o originEvidence) inferHints() value.Hints {
 	var h value.Hints
-	var n marks
+	var n separatorCounts
 	dollars, order := 0, 0
-	years, short := map[int]int{}, map[int]int{} // by year: days, and the order of those that may be other numbers
+	years, short := map[int]int{}, map[int]int{} // by year: number of dates; date order of those with a two-digit year
 	for _, r := range o {
 		if d, _ := value.Counts(r.Text); d < 3 {
 			continue
 		}
 		ds := value.FindDates(r.Text, h)
-		n.count(withoutDates(r.Text, ds))
+		n.addText(withoutDates(r.Text, ds))
 		dollars += len(dollar.FindAllString(r.Text, -1))
 		for _, d := range ds {
 			switch year := value.Int(d.Value[:4]); {
@@ -58,23 +60,24 @@ func (o origin) hints() value.Hints {
 		}
 	}
 	for y, days := range years {
-		if days > years[h.Year] || days == years[h.Year] && y > h.Year { // the later one of two, so that the same page always gives the same answer
+		if days > years[h.Year] || days == years[h.Year] && y > h.Year { // break ties by the later year, for determinism
 			h.Year = y
 		}
-		if len(years) == 1 || days > 1 || years[y-1]+years[y+1] > 0 { // in a year of its own "04-25-77" is a bank's code
+		if len(years) == 1 || days > 1 || years[y-1]+years[y+1] > 0 { // "04-25-77" with an isolated year is a bank sort code
 			order += short[y]
 		}
 	}
-	h.Currency, h.Money = o.currency()
-	h.Decimal, h.DollarSigns = n.decimal(h.Currency), dollars > 1
+	h.Currency, h.Money = o.inferCurrency()
+	h.Decimal, h.DollarSigns = n.decimalSeparator(h.Currency), dollars > 1
 	if h.MonthFirst, h.Order = order < 0, value.Seen; order == 0 {
-		h.MonthFirst, h.Order = o.shownOrder(h)
+		h.MonthFirst, h.Order = o.dateOrderFromCountries(h)
 	}
 	return h
 }
 
-// decimal gives the mark that far most cents stand behind or else, for a currency with thousandths, most of these; 0 for none.
-func (n *marks) decimal(currency string) byte {
+// decimalSeparator returns the separator that clearly dominates before cents or else, for a three-decimal
+// currency, before thousandths. It returns 0 if neither applies.
+func (n *separatorCounts) decimalSeparator(currency string) byte {
 	switch {
 	case n.cents['.'] > 2*n.cents[',']:
 		return '.'
@@ -88,8 +91,9 @@ func (n *marks) decimal(currency string) byte {
 	return '.'
 }
 
-// shownOrder says by the countries that a document shows, or else by its money, how it writes dates.
-func (o origin) shownOrder(h value.Hints) (monthFirst bool, by value.Proof) {
+// dateOrderFromCountries infers the date order from the countries that the document indicates, or else from its
+// currency. by is the strength of the evidence.
+func (o originEvidence) dateOrderFromCountries(h value.Hints) (monthFirst bool, by value.Proof) {
 	dayFirst := h.Money != value.Guessed && locale.DayFirst(h.Currency)
 	for _, r := range o {
 		if !value.HasDigit(r.Text) {
@@ -105,28 +109,29 @@ func (o origin) shownOrder(h value.Hints) (monthFirst bool, by value.Proof) {
 			}
 		}
 	}
-	if dayFirst && !o.showsMonthFirst() { // else one writes to the other, in the other's money
+	if dayFirst && !o.hasMonthFirstCountry() { // otherwise it may be cross-border, in the recipient's currency
 		return false, value.Shown
 	}
-	// Dollars and hours up to twelve are American enough.
+	// US dollars and a 12-hour clock suggest the US order.
 	return h.Currency == "USD" && slices.ContainsFunc(o, func(r originRow) bool { return clockAMPM.MatchString(r.Text) }), value.Guessed
 }
 
-// showsMonthFirst says whether a document shows a country that writes the month first.
-func (o origin) showsMonthFirst() bool {
+// hasMonthFirstCountry reports whether the document indicates a country that writes the month first.
+func (o originEvidence) hasMonthFirstCountry() bool {
 	return slices.ContainsFunc(o, func(r originRow) bool {
 		shown, _ := r.countries()
 		return slices.ContainsFunc(shown, func(e *locale.Entry) bool { return e.MonthFirst })
 	})
 }
 
-// inLongerNumber says whether what looks like a day goes on with its own mark and more digits, as the telephone number 02.25.77.99.96 does.
+// inLongerNumber reports whether the apparent date d continues with the same separator and more digits, like the
+// phone number 02.25.77.99.96.
 func inLongerNumber(text string, d value.DateSpan) bool {
 	at := strings.IndexAny(text[d.Start:d.End], ".-")
 	return at >= 0 && d.End < len(text) && text[d.End] == text[d.Start+at] && value.LeadingDigits(text[d.End+1:]) > 0
 }
 
-// withoutDates blanks the dates of a text: 22.01.2019 has no cents.
+// withoutDates replaces the dates ds in text with spaces, so that 22.01.2019 is not read as having cents.
 func withoutDates(text string, ds []value.DateSpan) string {
 	for _, d := range ds {
 		text = text[:d.Start] + strings.Repeat(" ", d.End-d.Start) + text[d.End:]
@@ -134,15 +139,15 @@ func withoutDates(text string, ds []value.DateSpan) string {
 	return text
 }
 
-// KnownHints gives the hints of a page with how its sender writes, or else the site itself, where the page says nothing of
-// it and they would be guessed. sender may be nil.
+// KnownHints returns the page's hints with a guessed currency or date order replaced by the conventions of sender,
+// or else of the organisation. sender may be nil.
 func (r *Page) KnownHints(sender *site.Supplier) value.Hints {
 	h := r.Hints
 	for _, w := range r.Site.Writers(sender) {
-		if h.Money == value.Guessed && w.Currency != "" && r.mayMean(w.Currency) {
+		if h.Money == value.Guessed && w.Currency != "" && r.allowsCurrency(w.Currency) {
 			h.Currency, h.Money = w.Currency, value.Known
 		}
-		if h.Order == value.Guessed && w.Dates != "" && (sender != nil || w.Dates == site.MonthFirst || !r.origin.showsMonthFirst()) {
+		if h.Order == value.Guessed && w.Dates != "" && (sender != nil || w.Dates == site.MonthFirst || !r.origin.hasMonthFirstCountry()) {
 			h.MonthFirst, h.Order = w.Dates == site.MonthFirst, value.Known
 		}
 	}

@@ -11,53 +11,54 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// identifier makes a candidate of the number that begins somewhere in s.
-func (r *Page) identifier(row *layout.Row, s layout.Span, spec doc.FieldSpec) (Candidate, bool) {
+// identifierCandidate returns the identifier, such as an invoice number, that starts within s.
+func (r *Page) identifierCandidate(row *layout.Row, s layout.Span, spec doc.FieldSpec) (Candidate, bool) {
 	begin, first := s.From, row.Tokens[s.From].Text
 	if pageCount.MatchString(row.TextOf(s)) {
 		return Candidate{}, false
 	}
-	if kindCode.MatchString(first) && (spec.Pattern == "" || !r.fits(spec, strings.Trim(first, "()"))) {
+	if kindCode.MatchString(first) && (spec.Pattern == "" || !r.matchesFieldPattern(spec, strings.Trim(first, "()"))) {
 		s.From = min(s.From+1, s.To-1) // "Rechnung (380) Nr. 4711"
 	}
 	s = identifierSpan(row, s)
 	c, ok := r.valueAt(row, s, spec)
-	if s.From > begin { // behind words it may be a date: "September 2026", "by phone 12/01", "next service 05.2027"
+	if s.From > begin { // after words it may be a date: "September 2026", "by phone 12/01", "next service 05.2027"
 		word := row.Tokens[s.From-1].Text
-		ok = ok && !(s.To-s.From == 1 && len(c.Raw) == len("2026") && value.IsMonth(word)) && !(dayOrMonth.MatchString(c.Raw) && value.HasLetters(word, 2) && !numberMark(word))
+		ok = ok && !(s.To-s.From == 1 && len(c.Raw) == len("2026") && value.IsMonth(word)) && !(dayOrMonth.MatchString(c.Raw) && value.HasLetters(word, 2) && !isNumberMark(word))
 	}
-	if !ok || strings.HasSuffix(c.Raw, "%") || spec.Pattern == "" && !value.LooksLikeIdentifier(c.Value) && !codeWord(row, s) && !r.countsByMonth(c.Raw) {
+	if !ok || strings.HasSuffix(c.Raw, "%") || spec.Pattern == "" && !value.LooksLikeIdentifier(c.Value) && !isDigitlessReference(row, s) && !r.isMonthlySequenceNumber(c.Raw) {
 		return Candidate{}, false
 	}
 	return c, true
 }
 
 var (
-	// pageCount is what stands beside the title of a paper often: "Pag. 1".
+	// pageCount matches a page number, which often follows a document's title: "Pag. 1".
 	pageCount = locale.NewPattern(`(?i)^{pages}\D{0,3}\d`)
-	// kindCode is the code of a kind of document in brackets: "Rechnung (575)".
+	// kindCode matches a bracketed document type code: "Rechnung (575)".
 	kindCode   = pattern.New(`^\(\d{2,3}\)$`)
 	dayOrMonth = pattern.New(`^\d{1,2}[./]\d{2,4}$`)
-	// spacedNumber has a blank in it: one behind that of the office which gave it, "81 214/3387", or that of a vehicle, "BD63 TRW".
+	// spacedNumber matches an identifier that contains a space: after the issuing office's number ("81 214/3387"),
+	// or in a vehicle registration ("BD63 TRW").
 	spacedNumber = pattern.New(`^\d{2,3} \d{3,4}/\d{4,5}(?: |$)|^[A-Z]{1,2}\d{1,3} [A-Z]{3}$`)
-	// personalReference is one without digits, by who wrote: "mk/ab", "DT/Moreau".
+	// personalReference matches a reference made of the author's initials or name: "mk/ab", "DT/Moreau".
 	personalReference = pattern.New(`^\pL{1,4}/\pL{1,12}$|^\p{Lu}{2,3}-\pL{2,12}$`)
 )
 
-// numberMark says whether a word announces a number, as "No" does.
-func numberMark(word string) bool { return word == "#" || locale.Is("numbers", word) }
+// isNumberMark reports whether word introduces a number, like "No" or "#".
+func isNumberMark(word string) bool { return word == "#" || locale.Is("numbers", word) }
 
-// identifierSpan takes the first token with a digit, and what hangs on it: pieces
-// that a dash or slash at an edge joins.
+// identifierSpan narrows s to the identifier: the first token with a digit, and the tokens joined to it by a dash
+// or slash.
 func identifierSpan(row *layout.Row, s layout.Span) layout.Span {
 	digit := func(i int) bool { return i < s.To && value.HasDigit(row.Tokens[i].Text) }
-	s.From = afterDay(row, s)
+	s.From = skipLeadingDate(row, s)
 	from := s.From
 	for from < s.To && (!digit(from) || kindCode.MatchString(row.Tokens[from].Text)) {
 		from++
 	}
-	for i := s.From; i < min(from, s.From+mostBefore); i++ { // "Rechnung des Versicherers (575) Nr. 1234"
-		if numberMark(row.Tokens[i].Text) && (digit(i+1) || digit(i+2) && isSeries(row.Tokens[i+1])) {
+	for i := s.From; i < min(from, s.From+maxWordsBeforeMark); i++ { // "Rechnung des Versicherers (575) Nr. 1234"
+		if isNumberMark(row.Tokens[i].Text) && (digit(i+1) || digit(i+2) && isSeries(row.Tokens[i+1])) {
 			s.From = i + 1
 			break
 		}
@@ -72,7 +73,7 @@ func identifierSpan(row *layout.Row, s layout.Span) layout.Span {
 	for ; to < s.To; to++ {
 		last, next := row.Tokens[to-1].Text, row.Tokens[to].Text
 		if !value.HasAlnum(next) && (!digit(to+1) || BeginsWithDay(row.TextOf(layout.Span{From: to + 1, To: s.To}))) {
-			break // a dash stands between two things: "A4711 - Page", "4711 / 14.03.2026"
+			break // the dash is a separator: "A4711 - Page", "4711 / 14.03.2026"
 		}
 		joined := strings.ContainsAny(last[len(last)-1:]+next[:1], "-/") || value.DigitsOnly(last+next) && len(last) < 6
 		if !joined && digit(to-1) && !spacedNumber.MatchString(row.TextOf(layout.Span{From: to - 1, To: s.To})) {
@@ -82,14 +83,15 @@ func identifierSpan(row *layout.Row, s layout.Span) layout.Span {
 	return layout.Span{From: from, To: to}
 }
 
-// mostBefore is how many words stand at most between a caption and the mark of its number.
-const mostBefore = 6
+// maxWordsBeforeMark is the maximum number of words between a label and a number mark such as "No".
+const maxWordsBeforeMark = 6
 
-// afterDay gives where the number begins in "Facture du 4 juin 2026 n° 4711": behind the day and the mark.
-func afterDay(row *layout.Row, s layout.Span) int {
-	for i := s.From + 1; i < s.To-1 && i <= s.From+mostBefore; i++ {
-		if numberMark(row.Tokens[i].Text) {
-			for k := s.From; k <= s.From+1 && k < i; k++ { // a preposition may stand before it
+// skipLeadingDate returns the index of the token after a leading date and number mark, as in "Facture du 4 juin
+// 2026 n° 4711", or s.From if there are none.
+func skipLeadingDate(row *layout.Row, s layout.Span) int {
+	for i := s.From + 1; i < s.To-1 && i <= s.From+maxWordsBeforeMark; i++ {
+		if isNumberMark(row.Tokens[i].Text) {
+			for k := s.From; k <= s.From+1 && k < i; k++ { // a preposition may precede the date
 				if BeginsWithDay(row.TextOf(layout.Span{From: k, To: i})) {
 					return i + 1
 				}
@@ -100,19 +102,19 @@ func afterDay(row *layout.Row, s layout.Span) int {
 	return s.From
 }
 
-// BeginsWithDay says whether a text begins with a whole date.
+// BeginsWithDay reports whether s begins with a date that has a four-digit year.
 func BeginsWithDay(s string) bool {
 	return slices.ContainsFunc(value.FindDates(s, value.Hints{}), func(d value.DateSpan) bool { return d.Start == 0 && YearDigits(s[:d.End], d.Value) == 4 })
 }
 
-// isSeries says whether a word is a short series in capitals, as stands before a number: "RE 2026-1".
+// isSeries reports whether t is a short upper-case series prefix, as in "RE 2026-1".
 func isSeries(t layout.Token) bool {
 	return len(t.Squash) <= 4 && value.AllUpper(t.Text) && value.HasAlnum(t.Text)
 }
 
-// codeWord says whether a span is a reference without digits, alone in its cell: that of a person, or behind a
-// colon a word in capitals, "Service: SERVEXEC".
-func codeWord(row *layout.Row, s layout.Span) bool {
+// isDigitlessReference reports whether s is a single word that ends its cell and is a reference without digits: a
+// personal reference, or an upper-case word after a colon ("Service: SERVEXEC").
+func isDigitlessReference(row *layout.Row, s layout.Span) bool {
 	if s.From == 0 || s.To-s.From != 1 || s.To != row.CellOf(s.From).To {
 		return false
 	}
@@ -121,9 +123,9 @@ func codeWord(row *layout.Row, s layout.Span) bool {
 		len(text) >= 4 && value.AllUpper(text) && !strings.ContainsAny(text, "0123456789:.") && strings.HasSuffix(row.Tokens[s.From-1].Text, ":")
 }
 
-// countsByMonth says whether what looks like a day is a number with its month and year, as many give their invoices in Poland and
-// Italy: the days of the page are written with another mark.
-func (r *Page) countsByMonth(raw string) bool {
+// isMonthlySequenceNumber reports whether the date-like raw is really number/month/year, as invoices are often
+// numbered in Poland and Italy. That is assumed if the document's other dates do not use slashes.
+func (r *Page) isMonthlySequenceNumber(raw string) bool {
 	if strings.Count(raw, "/") != 2 || !value.DigitsOnly(strings.ReplaceAll(raw, "/", "")) {
 		return false
 	}

@@ -14,7 +14,7 @@ func TestFaintLabel(t *testing.T) {
 		"total": "total", "tuial": "total", "iuial": "total", "kuunding": "rounding",
 		"trial": "", "tidal": "", "local": "", "iu": "", "vokal": "",
 	} {
-		found, sim := x.find(form)
+		found, sim := x.lookup(form)
 		got := ""
 		if len(found) == 1 {
 			got = found[0].Form

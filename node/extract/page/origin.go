@@ -13,38 +13,42 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// origin is what the rows of a document say of its money and its country. Much asks for it, and finding it takes long.
-type origin []originRow
+// originEvidence holds, per row, the evidence for a document's currency and country. It is computed once, because
+// it is expensive and widely used.
+type originEvidence []originRow
 
+// originRow is a row with its evidence for the currency and country.
 type originRow struct {
 	*layout.Row
-	signs     []sign
-	named     []value.Found // currencies in full
-	exchange  []string      // both currencies of a rate, as groups of that pattern
-	inMiddle  bool          // on neither the first two pages nor the last, where a sender names itself
+	signs     []currencyMark
+	named     []value.Found // currencies named in full
+	exchange  []string      // submatches of the exchange rate pattern
+	inMiddle  bool          // not on the first two pages or the last, where a sender identifies itself
 	countries func() (shown, suggested []*locale.Entry)
 }
 
-// sign is a sign, code or name of a currency.
-type sign struct {
+// currencyMark is a currency symbol, code or name found in a row.
+type currencyMark struct {
 	value.Found
-	shared []string // the currencies that it may stand for, where it is not that of one alone
+	shared []string // other currencies that the symbol may mean
 }
 
-func (s sign) mayMean(currency string) bool {
+// mayMean reports whether s can denote currency.
+func (s currencyMark) mayMean(currency string) bool {
 	return s.Value == currency || slices.Contains(s.shared, currency)
 }
 
-// exchange is the rate at which a sum was converted, for a card of another country: "1 EUR = 1.0850 USD".
-var exchange = pattern.New(`\b1(?:[.,]0+)?\s?([A-Z]{3})\s?=\s?\d[\d.,]*\s?([A-Z]{3})\b`)
+// exchangeRate matches a printed exchange rate, as for a foreign card: "1 EUR = 1.0850 USD".
+var exchangeRate = pattern.New(`\b1(?:[.,]0+)?\s?([A-Z]{3})\s?=\s?\d[\d.,]*\s?([A-Z]{3})\b`)
 
-func originOf(l *layout.Text) origin {
-	o := make(origin, len(l.Rows))
+// findOriginEvidence collects the currency evidence of each row in l. Countries are detected lazily.
+func findOriginEvidence(l *layout.Text) originEvidence {
+	o := make(originEvidence, len(l.Rows))
 	for i, rw := range l.Rows {
-		r := originRow{Row: rw, exchange: exchange.FindStringSubmatch(rw.Text), inMiddle: rw.Page > 1 && rw.Page < len(l.Pages)-1}
+		r := originRow{Row: rw, exchange: exchangeRate.FindStringSubmatch(rw.Text), inMiddle: rw.Page > 1 && rw.Page < len(l.Pages)-1}
 		r.countries = sync.OnceValues(func() (shown, suggested []*locale.Entry) { return locale.Shown(rw.Text) })
 		for _, c := range value.FindCurrencies(rw.Text, value.Hints{}) {
-			r.signs = append(r.signs, sign{c, value.SharedSign(rw.Text[c.Start:c.End])})
+			r.signs = append(r.signs, currencyMark{c, value.SharedSign(rw.Text[c.Start:c.End])})
 		}
 		if len(r.signs) > 0 {
 			r.named = value.CurrencyNamed(rw.Text)
@@ -54,14 +58,15 @@ func originOf(l *layout.Text) origin {
 	return o
 }
 
-// Shown gives the countries of which a row has what only their own papers show.
+// Shown returns the countries that rw identifies by text unique to their documents.
 func (r *Page) Shown(rw *layout.Row) []*locale.Entry {
 	shown, _ := r.origin[rw.Index].countries()
 	return shown
 }
 
-// withoutConverted leaves out the amounts in the other currency of a printed rate: they say the same again.
-func (r *Page) withoutConverted(all []Candidate) []Candidate {
+// dropConvertedAmounts removes the amounts in the other currency of a printed exchange rate, which only repeat the
+// document's amounts.
+func (r *Page) dropConvertedAmounts(all []Candidate) []Candidate {
 	own, other := r.Hints.Currency, ""
 	for _, rw := range r.origin {
 		switch m := rw.exchange; {
@@ -82,13 +87,15 @@ func (r *Page) withoutConverted(all []Candidate) []Candidate {
 	})
 }
 
-// unitRM is a unit, as of rolls and reams, in a column of its own or behind a stroke, and no ringgit.
+// unitRM matches "RM" as a unit for rolls or reams, in its own column or after a slash, rather than as the
+// ringgit.
 var unitRM = pattern.New(`\d\tRM\t|/RM\b`)
 
-// currency gives the one that a document names most, and whether that is beyond doubt.
-func (o origin) currency() (string, value.Proof) {
+// inferCurrency returns the document's currency, normally the one mentioned most often, and the strength of the
+// evidence.
+func (o originEvidence) inferCurrency() (string, value.Proof) {
 	said, named, seen := "", "", map[string]int{}
-	shared, sure := map[string][]string{}, map[string]bool{} // by currency: what else its sign may stand for, and whether it has another
+	shared, sure := map[string][]string{}, map[string]bool{} // by currency: other meanings of its symbol; whether it also has an unambiguous one
 	for _, r := range o {
 		if r.exchange != nil || r.signs == nil {
 			continue
@@ -103,7 +110,7 @@ func (o origin) currency() (string, value.Proof) {
 		seen["MYR"] -= len(unitRM.FindAllString(r.Text, -1))
 	}
 	delete(seen, "")
-	for _, c := range slices.Sorted(maps.Keys(seen)) { // so that the same page always gives the same answer
+	for _, c := range slices.Sorted(maps.Keys(seen)) { // sorted for determinism
 		if seen[c] > seen[said] {
 			said = c
 		}
@@ -114,12 +121,12 @@ func (o origin) currency() (string, value.Proof) {
 	if slices.Contains(shared[said], named) { // "Amounts are in Canadian funds"
 		return named, value.Seen
 	}
-	return o.currencyHere(said, shared[said])
+	return o.currencyFromCountry(said, shared[said])
 }
 
-// currencyHere gives the currency of the country that the document shows, where its amounts have no sign or one
-// that several currencies share. shared are these currencies.
-func (o origin) currencyHere(said string, shared []string) (string, value.Proof) {
+// currencyFromCountry infers the currency from the countries that the document indicates, for amounts with no
+// symbol or an ambiguous one. said is the symbol's default currency and shared are its other meanings.
+func (o originEvidence) currencyFromCountry(said string, shared []string) (string, value.Proof) {
 	if len(shared) > 0 {
 		shared = append(slices.Clone(shared), said)
 	}
@@ -132,13 +139,13 @@ func (o origin) currencyHere(said string, shared []string) (string, value.Proof)
 			return said, value.Shown
 		}
 		sure, maybe := r.countries()
-		countMoney(shown, slices.Concat(sure, locale.Reached(r.Text)), shared)
-		countMoney(suggested, maybe, shared)
+		countCurrencies(shown, slices.Concat(sure, locale.Reached(r.Text)), shared)
+		countCurrencies(suggested, maybe, shared)
 	}
-	if c := mostSeen(shown); shown[c] > shown[said] {
+	if c := mostFrequentCurrency(shown); shown[c] > shown[said] {
 		return c, value.Shown
 	}
-	if c := mostSeen(suggested); shown[said] == 0 && suggested[c] > suggested[said] && (len(shared) > 0 || leads(suggested, c)) {
+	if c := mostFrequentCurrency(suggested); shown[said] == 0 && suggested[c] > suggested[said] && (len(shared) > 0 || leadsByTwo(suggested, c)) {
 		return c, value.Guessed
 	}
 	if shown[said] > 0 {
@@ -147,8 +154,9 @@ func (o origin) currencyHere(said string, shared []string) (string, value.Proof)
 	return said, value.Guessed
 }
 
-// leads says whether words of the countries with a currency stand on two lines more than those of any other.
-func leads(seen map[string]int, currency string) bool {
+// leadsByTwo reports whether the count of currency in seen is at least two, and at least two more than any other
+// count.
+func leadsByTwo(seen map[string]int, currency string) bool {
 	for c, n := range seen {
 		if c != currency && seen[currency] < n+2 {
 			return false
@@ -157,8 +165,9 @@ func leads(seen map[string]int, currency string) bool {
 	return seen[currency] > 1
 }
 
-// countMoney adds one to each currency of countries that is among those asked for; none asked for: all.
-func countMoney(seen map[string]int, countries []*locale.Entry, among []string) {
+// countCurrencies increments seen once for each distinct currency of countries. If among is not empty, only its
+// currencies are counted.
+func countCurrencies(seen map[string]int, countries []*locale.Entry, among []string) {
 	on := map[string]bool{}
 	for _, e := range countries {
 		if c := e.Money(); c != "" && !on[c] && (len(among) == 0 || slices.Contains(among, c)) {
@@ -168,9 +177,9 @@ func countMoney(seen map[string]int, countries []*locale.Entry, among []string) 
 	}
 }
 
-// mostSeen gives the currency that was counted most. Ties go to others than the euro, whose countries show most, and
-// then to the code that sorts first, so that the same page always gives the same answer.
-func mostSeen(seen map[string]int) string {
+// mostFrequentCurrency returns the currency with the highest count. Ties go against the euro, whose countries
+// match most often, and then to the code that sorts first, for determinism.
+func mostFrequentCurrency(seen map[string]int) string {
 	best := ""
 	for _, c := range slices.Sorted(maps.Keys(seen)) {
 		if seen[c] > seen[best] || seen[c] == seen[best] && best == "EUR" {
@@ -180,9 +189,9 @@ func mostSeen(seen map[string]int) string {
 	return best
 }
 
-// mayMean says whether the amounts of a page may be in a currency: no sign is that of others alone, and nothing suggests
-// a country with another one.
-func (r *Page) mayMean(currency string) bool {
+// allowsCurrency reports whether the document's amounts can be in currency: every symbol can denote it or, if
+// there are no symbols, no other currency was inferred.
+func (r *Page) allowsCurrency(currency string) bool {
 	signed := false
 	for _, rw := range r.origin {
 		for _, s := range rw.signs {

@@ -8,10 +8,11 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
-// Rank gives the candidates of field i, best first, each value once.
+// Rank returns the candidates for field i, best first, with each value once.
 func (r *Page) Rank(i int) []Scored { return r.BestOfEach(r.Found(i)) }
 
-// Found gives the candidates of field i in no order, a value as often as something leads to it.
+// Found returns the scored candidates for field i, unordered. A value appears once for each label or rule that
+// yields it.
 func (r *Page) Found(i int) []Scored {
 	spec := r.Fields[i]
 	var out []Scored
@@ -28,18 +29,18 @@ func (r *Page) Found(i int) []Scored {
 		}
 	}
 	if spec.Hint == "largest" {
-		out = append(out, r.charged(spec)...)
+		out = append(out, r.settledTotalCandidates(spec)...)
 	}
 	return out
 }
 
-// wideTypes are the types whose values are all tried as a value of each field.
+// wideTypes are the types for which a wide Page tries every candidate for every field.
 var wideTypes = map[doc.FieldType]bool{doc.Money: true, doc.Date: true, doc.IBAN: true, doc.VATID: true, doc.Email: true, doc.Percent: true}
 
-// besideID says whether the label of the document's own number is the last one
-// before c on its row: "Invoice No. 4711 of 5 March 2026", and not "refers to
-// invoice 4711 of" nor "invoice for order 12 of".
-func (r *Page) besideID(c Candidate) bool {
+// followsDocumentNumber reports whether the last identifier label before c in its row is that of the document's
+// own number: "Invoice No. 4711 of 5 March 2026", but not "refers to invoice 4711 of" or "invoice for order 12
+// of".
+func (r *Page) followsDocumentNumber(c Candidate) bool {
 	var last LabelMatch
 	for _, m := range r.rowLabels[c.Row] {
 		if m.At.To < c.At.From && r.Fields[m.Field].Type == doc.Identifier && m.At.To > last.At.To {
@@ -50,20 +51,20 @@ func (r *Page) besideID(c Candidate) bool {
 		return false
 	}
 	spec := r.Fields[last.Field]
-	return spec.Required && !r.inText(last, spec)
+	return spec.Required && !r.isLabelInSentence(last, spec)
 }
 
 var datedPlace = locale.NewPattern(`^\p{Lu}[\p{L}.\-]+(?:[ /]\p{L}[\p{L}.\-]*){0,3}(?:, ?|,? {dating words} )(?:{dating words} )?$`)
 
-// Placed says whether a day stands as letters are dated, wherever on the page: nothing but a place stands before it
-// in its cell, as in "Potsdam, den 11.09.2026".
+// Placed reports whether the date c is set like the date line of a letter: preceded in its cell only by a place
+// name ("Potsdam, den 11.09.2026"), or alone on a line near the top of the first page.
 func (r *Page) Placed(c Candidate) bool {
 	rw := r.Layout.Rows[c.Row]
 	cell := rw.CellOf(c.At.From)
 	if c.At.To != cell.To {
 		return false
 	}
-	if c.At.From == cell.From { // alone on its line at the head
+	if c.At.From == cell.From { // alone on its line near the top
 		_, height := r.Extent(r.Layout.Pages[c.Page])
 		return len(rw.Cells) == 1 && c.Page == 0 && c.Box[3] < height*2/5
 	}

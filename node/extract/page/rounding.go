@@ -7,10 +7,10 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// maxRounding is the most that a till rounds by, in hundredths.
+// maxRounding is the largest rounding on a till receipt, in hundredths.
 const maxRounding = 50
 
-// Roundings gives an amount, and then what it comes to with each rounding that a line of the page has, whose sign may not be printed.
+// Roundings returns n followed by n minus and plus each printed rounding, whose sign may be omitted on the page.
 func (r *Page) Roundings(n int64) []int64 {
 	out := []int64{n}
 	for _, by := range r.RoundedBy {
@@ -19,10 +19,9 @@ func (r *Page) Roundings(n int64) []int64 {
 	return out
 }
 
-// roundings finds the amounts that are the sum of another amount and of what a
-// line of the page says was rounded: where a till prints both, the rounded one
-// is what was paid.
-func (r *Page) roundings(all []amount) map[int64]bool {
+// findRoundedAmounts returns the amounts that equal another amount plus a printed rounding, and sets r.RoundedBy.
+// If a receipt prints both amounts, the rounded one was paid.
+func (r *Page) findRoundedAmounts(all []printedAmount) map[int64]bool {
 	out := map[int64]bool{}
 	amounts := map[int64]bool{}
 	for _, a := range all {
@@ -37,13 +36,13 @@ func (r *Page) roundings(all []amount) map[int64]bool {
 			if n > maxRounding && amounts[n+d] {
 				out[n+d] = true
 			}
-			// many tills print the amount of a rounding without its sign
+			// Many tills print a rounding without its sign.
 			if n > maxRounding && amounts[n-d] && (n-d)%5 == 0 && n%5 != 0 {
 				out[n-d] = true
 			}
 		}
 	}
-	for _, d := range r.RoundedBy { // what is rounded again is not the end
+	for _, d := range r.RoundedBy { // drop amounts that are rounded again
 		for n := range out {
 			if n%5 != 0 && out[n+d] {
 				delete(out, n)

@@ -12,51 +12,50 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// Scored is a candidate with what a scorer said about it for one field.
+// Scored is a candidate with its features and score for one field.
 type Scored struct {
 	Candidate
 	Features
 	Score    float64
-	Lines    []string // of an address of several, each as it is read
-	Rule     float64  // what the rules said, where something learned has scored since
-	Recalled bool     // memory of the vendor speaks for it
-	Unaided  float64  // the score before memory of the vendor was asked
-	Near     Nearness // it is read as a value that was confirmed before
-	Unfit    bool     // does not have the form that the field demands
+	Lines    []string // lines of a multi-line address, as read
+	Rule     float64  // rule-based score, if a trained model has since rescored it
+	Recalled bool     // vendor memory supports it
+	Unaided  float64  // score before vendor memory was applied
+	Near     Nearness // whether it was corrected to a confirmed value
+	Unfit    bool     // does not match the field's pattern
 	Method   string
 }
 
-// Nearness says how a reading comes near to what was confirmed.
+// Nearness describes how much of a candidate was corrected to a previously confirmed value.
 type Nearness int
 
-// How near a reading comes.
+// The values of Nearness.
 const (
-	NotNear    Nearness = iota // nothing like it was confirmed
-	NearInPart                 // lines of it are lines of a confirmed value misread
-	NearInAll                  // it is a confirmed value misread
+	NotNear    Nearness = iota // resembles no confirmed value
+	NearInPart                 // some lines are misread lines of a confirmed value
+	NearInAll                  // the whole is a misread confirmed value
 )
 
-// ByScorer is the method of what something learned has chosen.
+// ByScorer is the extraction method of a value chosen by a trained model.
 const ByScorer = "scorer"
 
-// Derived is the method of a value that is worked out of what is printed.
+// Derived is the extraction method of a value computed from printed values.
 const Derived = "derived"
 
-// FoundOnPage is the check that a value was found again on its page, letter by
-// letter.
+// FoundOnPage is the check passed by a value that appears verbatim on its page.
 const FoundOnPage = "found-on-page"
 
-// Proven is the check that a value needs no other proof: its check digits hold, three printed amounts agree, or two
-// kinds of places on the page say the same.
+// Proven is the check passed by a value that the page itself confirms: its check digits are valid, three printed
+// amounts agree, or two independent places agree.
 const Proven = "proven"
 
-// MinScore is the score under which a candidate is no answer at all. The weights are set against it.
+// MinScore is the score below which a candidate is rejected. The weights are tuned against it.
 const MinScore = 0.2
 
-// Score scores c for spec.
+// Score returns c scored by the rules as a value of spec, given its features f.
 func (r *Page) Score(spec doc.FieldSpec, c Candidate, f Features) Scored {
 	s := Scored{Candidate: c, Features: f, Score: ruleScore(spec, c, f), Method: "label"}
-	if spec.Pattern != "" && !r.fits(spec, c.Value) {
+	if spec.Pattern != "" && !r.matchesFieldPattern(spec, c.Value) {
 		s.Score, s.Unfit = 0, true
 	}
 	if f.Relation == NoLabel {
@@ -65,13 +64,14 @@ func (r *Page) Score(spec doc.FieldSpec, c Candidate, f Features) Scored {
 	return s
 }
 
-// fits says whether a value has the form that the field demands.
-func (r *Page) fits(spec doc.FieldSpec, value string) bool {
+// matchesFieldPattern reports whether value matches the pattern of spec, or spec has none.
+func (r *Page) matchesFieldPattern(spec doc.FieldSpec, value string) bool {
 	re := r.patterns[spec.Pattern]
 	return re == nil || re.MatchString(value)
 }
 
-// LineValue makes a scored candidate of part of a row.
+// LineValue returns a candidate for text at the span at of rw, with score scaled by the OCR confidence. It repairs
+// OCR errors in names and addresses.
 func (r *Page) LineValue(ft doc.FieldType, rw *layout.Row, at layout.Span, text string, score float64) Scored {
 	read := text
 	if layout.SourceOf(r.Layout.Pages[rw.Page]) == doc.FromOCR {
@@ -88,8 +88,8 @@ func (r *Page) LineValue(ft doc.FieldType, rw *layout.Row, at layout.Span, text 
 	return Scored{Candidate: c, Features: r.FeaturesOf(c), Score: AsRead(score, c.Conf), Method: "layout"}
 }
 
-// BestOfEach ranks candidates by score, each value once; what the rules think
-// nothing of stays only for a scorer that learned.
+// BestOfEach sorts candidates by score and keeps the best for each value. Candidates with a zero score are kept
+// only on a wide Page.
 func (r *Page) BestOfEach(in []Scored) []Scored {
 	slices.SortStableFunc(in, func(a, b Scored) int { return cmp.Compare(b.Score, a.Score) })
 	var out []Scored
@@ -103,12 +103,12 @@ func (r *Page) BestOfEach(in []Scored) []Scored {
 	return out
 }
 
-// minExtraScore is from which score on a repeated field has another value: one too many is seen, and so
-// is one that is missing.
+// minExtraScore is the score at which a repeated field gains another value. A surplus value and a missing value
+// are equally noticeable.
 const minExtraScore = 0.5
 
-// EachValue gives the candidates of each value of a field, the chosen one first. A repeated field has,
-// besides the likeliest, all that are likelier than not and stand elsewhere, in the order of their places.
+// EachValue returns a candidate list for each value of a field, with the chosen candidate first. A repeated field
+// has the best candidate and every other distinct one that scores at least minExtraScore, in page order.
 func EachValue(spec doc.FieldSpec, ranked []Scored) [][]Scored {
 	if !spec.Repeated {
 		return [][]Scored{ranked}
@@ -121,13 +121,13 @@ func EachValue(spec doc.FieldSpec, ranked []Scored) [][]Scored {
 			continue
 		}
 		same := slices.IndexFunc(chosen, func(o Scored) bool {
-			return shortFor(form(c), form(o)) || o.Row == c.Row && o.At.Overlaps(c.At)
+			return isSameOrPrefix(form(c), form(o)) || o.Row == c.Row && o.At.Overlaps(c.At)
 		})
 		switch {
 		case same < 0:
 			chosen = append(chosen, c)
 		case strings.HasPrefix(form(c), form(chosen[same])+" "):
-			chosen[same] = c // the name in full
+			chosen[same] = c // prefer the full name
 		}
 	}
 	slices.SortStableFunc(chosen, func(a, b Scored) int { return cmp.Or(a.Row-b.Row, a.At.From-b.At.From) })
@@ -138,14 +138,14 @@ func EachValue(spec doc.FieldSpec, ranked []Scored) [][]Scored {
 	return out
 }
 
-// shortFor says whether two values name one thing: they are the same, or one goes on where the other
-// ends ("PALM" and "PALM INC").
-func shortFor(a, b string) bool {
+// isSameOrPrefix reports whether a and b are equal, or one extends the other by whole words ("PALM" and "PALM
+// INC").
+func isSameOrPrefix(a, b string) bool {
 	return a == b || strings.HasPrefix(a, b+" ") || strings.HasPrefix(b, a+" ")
 }
 
-// Respelled says whether a name or address was read as words of the lexicon, so
-// that its value is not, letter by letter, what stands on the page.
+// Respelled reports whether the value of a name, address or text was spell-corrected and so differs from the
+// printed text.
 func Respelled(c Scored) bool {
 	switch c.Type {
 	case doc.Name, doc.Address, doc.Text:
@@ -154,7 +154,7 @@ func Respelled(c Scored) bool {
 	return false
 }
 
-// FeaturesOf gives the features of c that need no label.
+// FeaturesOf returns the features of c that do not depend on a label.
 func (r *Page) FeaturesOf(c Candidate) Features {
 	p := r.Layout.Pages[c.Page]
 	f := Features{
@@ -168,23 +168,25 @@ func (r *Page) FeaturesOf(c Candidate) Features {
 	f.Height = float64(c.Box.H()) / float64(r.Layout.Heights[c.Page])
 	if n, ok := value.Minor(c.Value); ok && c.Type == doc.Money {
 		f.Largest = value.Abs(n) >= r.Largest
-		f.Rounded, f.Tender, f.Settled = r.rounded[n], r.Tender[n], r.account.says(n)
+		f.Rounded, f.Tender, f.Settled = r.rounded[n], r.Tender[n], r.account.classifyAmount(n)
 		f.OnEntry = r.account.rows[c.Row]
 	}
 	if c.Type == doc.Date {
-		f.BesideID, f.Entry = r.besideID(c), r.account.days[c.Value]
-		f.Dated, f.Clock = f.Y < datedAbove && r.Placed(c), clock.MatchString(r.Layout.Rows[c.Row].Text)
+		f.BesideID, f.Entry = r.followsDocumentNumber(c), r.account.days[c.Value]
+		f.Dated, f.Clock = f.Y < maxDateLineY && r.Placed(c), clockPattern.MatchString(r.Layout.Rows[c.Row].Text)
 	}
 	return f
 }
 
-// datedAbove is how far down its page a letter is dated at most: a place and a day further down are those of a signature.
-const datedAbove = 0.6
+// maxDateLineY is the lowest position of a letter's date line, as a fraction of the page height. A place and date
+// further down belong to a signature.
+const maxDateLineY = 0.6
 
-// clock is what may be a time of day.
-var clock = pattern.New(`\d\s?[:.]\s?\d{2}`)
+// clockPattern matches text that may be a time of day.
+var clockPattern = pattern.New(`\d\s?[:.]\s?\d{2}`)
 
-// Labelled gives the features of c as the value of the label at m.
+// Labelled returns the features of c as the value of the label m. between is the number of other candidates
+// between the two.
 func (r *Page) Labelled(m LabelMatch, c Candidate, rel Relation, between int) Features {
 	f := r.FeaturesOf(c)
 	f.Relation, f.Label, f.LabelLen, f.Edge, f.Between = rel, m.Sim, len(m.Form), m.Edge, between

@@ -6,17 +6,17 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// withoutSuggested leaves out the amounts that a receipt only proposes: under the total, rows with a rate for the tip,
-// the tip, and what the total would be with it. Nobody paid these.
-func withoutSuggested(all []Candidate) []Candidate {
-	on, printed := map[int][]int64{}, map[int64]int{} // the amounts by row, and the row where each stands first
-	for _, a := range withCents(all) {
+// dropSuggestedTips removes the amounts that a receipt only suggests: rows below the total with a tip rate, the
+// tip and the resulting total. These amounts were not paid.
+func dropSuggestedTips(all []Candidate) []Candidate {
+	on, printed := map[int][]int64{}, map[int64]int{} // amounts by row; first row of each amount
+	for _, a := range amountsWithCents(all) {
 		on[a.row] = append(on[a.row], a.n)
 		if _, before := printed[a.n]; !before {
 			printed[a.n] = a.row
 		}
 	}
-	offers := map[int64][]Candidate{} // the rates, by the total that they add a tip to
+	offers := map[int64][]Candidate{} // tip rates, by the total that they apply to
 	for _, c := range all {
 		if ns := on[c.Row]; c.Type == doc.Percent && len(ns) == 2 && ns[0] > 0 && ns[1] > 2*ns[0] {
 			offers[ns[1]-ns[0]] = append(offers[ns[1]-ns[0]], c)

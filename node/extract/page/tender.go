@@ -23,16 +23,16 @@ const (
 //
 // What was to be paid may be off by so many cents. By more than none, three amounts meet
 // by chance often enough that only a scorer that learned may use it.
-func (r *Page) tendered(all []amount, off int64) map[int64]int {
-	var ps []amount
+func (r *Page) tendered(all []printedAmount, off int64) map[int64]int {
+	var ps []printedAmount
 	for _, a := range all {
 		if a.n = value.Abs(a.n); a.n > 0 { // change is often printed with a minus
 			ps = append(ps, a)
 		}
 	}
 	// On one row with what is due the change is a basis or its tax, and a zero before it is the change itself.
-	noChange := func(given, change amount) bool {
-		return slices.ContainsFunc(all, func(a amount) bool {
+	noChange := func(given, change printedAmount) bool {
+		return slices.ContainsFunc(all, func(a printedAmount) bool {
 			return a.n == 0 && a.row > given.row && a.row < change.row || a.row == change.row && a.at != change.at && value.Abs(a.n) == given.n-change.n
 		})
 	}
@@ -66,6 +66,6 @@ func (r *Page) tendered(all []amount, off int64) map[int64]int {
 
 // mayBeHanded says whether an amount may have been handed over. On an invoice a way to pay must say so: its sums stand over their parts
 // as often as cash does over the change.
-func (r *Page) mayBeHanded(a amount) bool {
+func (r *Page) mayBeHanded(a printedAmount) bool {
 	return r.FieldHinted("payable") < 0 || locale.Has("payment methods", r.Layout.Rows[a.row].Text)
 }

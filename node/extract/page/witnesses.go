@@ -9,15 +9,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// MoneyProven says whether a page proves its currency: by a sign or code that no other has, or by two kinds of witnesses of
-// its country more than speak for others. These are what only papers of a country show, how the sender is reached, a tax
-// number whose digits hold, and common words.
+// MoneyProven reports whether the document confirms currency: by naming it in full, by an unambiguous symbol or
+// code, or by a net two kinds of evidence for its country. Those kinds are text unique to the country, the
+// sender's contact details, a valid tax number and common words.
 func (r *Page) MoneyProven(currency string) bool {
 	const kinds = 5
 	var own, against [kinds]bool
-	shared := false            // a sign of this currency and others, as "$"
-	marks := map[string]bool{} // of the first kind: two different ones bear each other out
-	said := map[string]bool{}  // in full
+	shared := false            // a symbol shared with other currencies, such as "$"
+	marks := map[string]bool{} // country-specific text; two different markers corroborate
+	said := map[string]bool{}  // currencies named in full
 	for _, rw := range r.origin {
 		if rw.exchange != nil || rw.inMiddle || locale.Has("converted", rw.Text) {
 			continue
@@ -50,7 +50,7 @@ func (r *Page) MoneyProven(currency string) bool {
 		switch {
 		case own[k]:
 			n++
-		case against[k] && k < kinds-1: // words of other countries say little
+		case against[k] && k < kinds-1: // common words of other countries are weak evidence
 			n--
 		}
 	}
@@ -58,10 +58,11 @@ func (r *Page) MoneyProven(currency string) bool {
 	return n > 1 || n > 0 && (own[0] || !abroad && (shared && !own[4] || len(marks) > 1))
 }
 
-// leastSigns are rows that have the sign of a currency: one alone may be misread, unless the page is text.
-const leastSigns = 2
+// minSymbolRows is the number of rows that must have a currency symbol. A single symbol may be an OCR error.
+const minSymbolRows = 2
 
-// AmountsSay says whether a page has signs or codes that only this currency has, and none of another.
+// AmountsSay reports whether the document has enough unambiguous symbols or codes of currency, and no other
+// currency symbols.
 func (r *Page) AmountsSay(currency string) bool {
 	said := 0
 	for _, rw := range r.origin {
@@ -70,11 +71,11 @@ func (r *Page) AmountsSay(currency string) bool {
 			if s.Value != currency || len(s.shared) > 0 {
 				return false
 			}
-			code := value.HasLetters(rw.Text[s.Start:s.End], 3) && rw.ConfOf(rw.SpanAt(s.Start, s.End)) >= value.CertainWord // it says more than a sign
+			code := value.HasLetters(rw.Text[s.Start:s.End], 3) && rw.ConfOf(rw.SpanAt(s.Start, s.End)) >= value.CertainWord // a clearly read code outweighs a symbol
 			if code || layout.SourceOf(r.Layout.Pages[rw.Page]) == doc.FromText {
-				said = leastSigns
+				said = minSymbolRows
 			}
 		}
 	}
-	return said >= leastSigns
+	return said >= minSymbolRows
 }

@@ -1,4 +1,4 @@
-// Package papertest sets text as the pages of a reading, for tests of the reading rules.
+// Package papertest builds readings from plain text, as fixtures for tests of the extraction rules.
 package papertest
 
 import (
@@ -12,12 +12,12 @@ import (
 )
 
 const (
-	foot   = 36 // the first line of a page's foot
-	column = 30 // letters from one cell of Lines to the next
+	footerLine  = 36 // first line of the page footer
+	columnWidth = 30 // column width of Lines, in characters
 )
 
-// Pages sets each text as it looks: a letter is 10 pixels wide and 20 high, a line 30. Two blanks or more part
-// columns, and what follows a line of three points stands at the foot.
+// Pages lays out each text as one page, with characters of 10×20 pixels and a line pitch of 30. Two or more spaces
+// separate columns, and text after a line "..." goes in the footer.
 func Pages(texts ...string) doc.Reading {
 	var r doc.Reading
 	for i, text := range texts {
@@ -25,7 +25,7 @@ func Pages(texts ...string) doc.Reading {
 		lines, y := 0, -1
 		for line := range strings.SplitSeq(strings.Trim(text, "\n"), "\n") {
 			if y++; line == "..." {
-				y = foot - 1
+				y = footerLine - 1
 				continue
 			}
 			at, apart := 0, 2
@@ -50,13 +50,13 @@ func Pages(texts ...string) doc.Reading {
 	return r
 }
 
-// Lines sets one page of lines in which "|" begins the next column.
+// Lines lays out one page from lines in which "|" starts the next column.
 func Lines(lines ...string) doc.Reading {
 	set := make([]string, len(lines))
 	for i, line := range lines {
 		for k, cell := range strings.Split(line, "|") {
 			if k > 0 {
-				set[i] += strings.Repeat(" ", max(2, column*k-utf8.RuneCountInString(set[i])))
+				set[i] += strings.Repeat(" ", max(2, columnWidth*k-utf8.RuneCountInString(set[i])))
 			}
 			set[i] = strings.TrimRight(set[i]+strings.TrimSpace(cell), " ")
 		}
@@ -64,7 +64,7 @@ func Lines(lines ...string) doc.Reading {
 	return Pages(strings.Join(set, "\n"))
 }
 
-// Type gives a shipped type.
+// Type returns the named built-in document type, or fails the test.
 func Type(t testing.TB, name string) doc.Type {
 	t.Helper()
 	all := types.Shipped()
@@ -75,7 +75,7 @@ func Type(t testing.TB, name string) doc.Type {
 	return all[i]
 }
 
-// Field gives the first field of a name, or an empty one.
+// Field returns the first field in fs with the given name, or a zero Field.
 func Field(fs []doc.Field, name string) doc.Field {
 	if i := slices.IndexFunc(fs, func(f doc.Field) bool { return f.Name == name }); i >= 0 {
 		return fs[i]
@@ -83,11 +83,12 @@ func Field(fs []doc.Field, name string) doc.Field {
 	return doc.Field{}
 }
 
-// OnPage wants of a field and its cells that they say how they were found, and that their places lie on a page, where words are.
-func OnPage(t testing.TB, r doc.Reading, f doc.Field) {
+// AssertOnPage checks that f and its table cells have a valid confidence, a source and a method, and that their
+// boxes lie on a page of r and overlap a word.
+func AssertOnPage(t testing.TB, r doc.Reading, f doc.Field) {
 	t.Helper()
 	for _, cell := range slices.Concat(f.Rows...) {
-		OnPage(t, r, cell)
+		AssertOnPage(t, r, cell)
 	}
 	if f.Confidence < 0 || f.Confidence > 1 || f.Source == "" || f.Method == "" {
 		t.Errorf("%s: confidence %v, source %q, method %q", f.Name, f.Confidence, f.Source, f.Method)

@@ -12,17 +12,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// HeadAddress joins the lines of the address at the top of the page.
+// HeadAddress returns the ranked address candidates formed from the lines of the letterhead.
 func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
-	head := r.head()
+	head := r.receiptHeader()
 	var out []page.Scored
 	for i := 0; i < len(head); i++ {
 		if !isAddress(head[i]) {
 			continue
 		}
-		lines, last := r.gather(head, i)
-		if len(lines) > 1 && slices.ContainsFunc(lines[1:], func(l Line) bool { return alike(l.Text, lines[0].Text) }) {
-			lines = lines[1:] // the branch is named by its place, which follows
+		lines, last := r.collectAddressLines(head, i)
+		if len(lines) > 1 && slices.ContainsFunc(lines[1:], func(l Line) bool { return equalNormalised(l.Text, lines[0].Text) }) {
+			lines = lines[1:] // the first line names the branch by its town, which follows
 		}
 		lines = slices.DeleteFunc(lines, func(l Line) bool { return trimAddress(l.Text) == "" })
 		signs := 0
@@ -30,7 +30,7 @@ func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
 			signs += addressScore(l.Text)
 		}
 		if c, ok := r.HeadRun(spec, lines); ok {
-			c.WordConf = lines[0].Row.ConfOf(lines[0].At) // as the shipped models have learned it
+			c.WordConf = lines[0].Row.ConfOf(lines[0].At) // as the built-in models were trained
 			c.Score = page.AsRead(weight.HeadAddress+min(weight.AddressSignsMost, weight.AddressSign*float64(signs))-weight.RowAbove*float64(i), c.Conf)
 			out = append(out, c)
 			i = last
@@ -39,63 +39,64 @@ func (r *Reader) HeadAddress(spec doc.FieldSpec) []page.Scored {
 	return r.page.BestOfEach(out)
 }
 
-// gather takes the lines of the address that begins at head[from]: up to the
-// line with the postcode and a state or country under it, else to the first line
-// that is something else.
-func (r *Reader) gather(head []Line, from int) (out []Line, last int) {
+// collectAddressLines returns the lines of the address that starts at head[from] and the index at which it ends.
+// The address runs to the postcode line and any state or country below it, or else to the first line of another
+// kind.
+func (r *Reader) collectAddressLines(head []Line, from int) (out []Line, last int) {
 	coded := false
 	for i := from; i < len(head); i++ {
 		l := head[i]
 		switch {
-		case !l.mayName() && !isAddress(l), coded && (l.kind == companyLine || l.kind == plainLine && !isTail(l.Text, head[i-1].Text)):
+		case !l.mayBeName() && !isAddress(l), coded && (l.kind == companyLine || l.kind == plainLine && !continuesAddress(l.Text, head[i-1].Text)):
 			return out, i
-		case l.kind == companyLine: // the name stood under the first lines: begin again behind it
+		case l.kind == companyLine: // the name comes after these lines: start again below it
 			out = nil
 			continue
 		case i > from && r.gapLines(head[i-1], l) > blockGap:
 			return out, i
 		}
 		out, last = append(out, l), i
-		coded = coded || hasPostcode(l.Text) || i > from && endsInCode(head[i-1].Text)
-		if endsInCode(l.Text) && lineOf(head, i+1).kind == plainLine {
-			coded = false // the place stands on the next line
+		coded = coded || hasPostcode(l.Text) || i > from && endsInPostcode(head[i-1].Text)
+		if endsInPostcode(l.Text) && lineAt(head, i+1).kind == plainLine {
+			coded = false // the town is on the next line
 		}
 	}
 	return out, last
 }
 
-// endsInCode says whether a line ends in as many digits as a postcode has.
-func endsInCode(s string) bool {
+// endsInPostcode reports whether s ends in at least five digits.
+func endsInPostcode(s string) bool {
 	s = strings.TrimRight(s, "., ")
 	return len(s)-len(strings.TrimRightFunc(s, value.IsDigit)) >= len("12345")
 }
 
-// branch is the number of a branch and where it is: "1245-Desa Sri".
-var branch = pattern.New(`^\d{3,4}\s?[-–]\s?\p{L}{3}[\p{L} ]*$`)
+// branchLine matches a branch number and its location: "1245-Desa Sri".
+var branchLine = pattern.New(`^\d{3,4}\s?[-–]\s?\p{L}{3}[\p{L} ]*$`)
 
-// isTail says whether a line under the postcode still belongs to the address: a state, a
-// branch, or the rest of a line that ended in a comma, which is short or ends in a state.
-func isTail(s, before string) bool {
-	if begins(s, "areas") || branch.MatchString(s) {
+// continuesAddress reports whether the line s below the postcode is still part of the address: a state, a branch,
+// or the rest of a line (before) that ended in a comma, if that rest is short or ends in a state.
+func continuesAddress(s, before string) bool {
+	if beginsWithKeyword(s, "areas") || branchLine.MatchString(s) {
 		return true
 	}
 	words := strings.Fields(s)
 	return !value.HasDigit(s) && (strings.HasPrefix(s, "(") && strings.HasSuffix(s, ")") ||
-		endsInComma(before) && (len(words) <= 3 || begins(strings.Join(words[len(words)-2:], " "), "areas")))
+		endsInComma(before) && (len(words) <= 3 || beginsWithKeyword(strings.Join(words[len(words)-2:], " "), "areas")))
 }
 
-// trimAddress cuts what follows an address on its line, a telephone number, and the word for a branch before it.
+// trimAddress removes trailing contact details, such as a phone number, and a leading word for "branch" from an
+// address line.
 func trimAddress(s string) string {
 	if word, rest, _ := strings.Cut(s, " "); locale.Is("branches", word) && value.HasDigit(rest) && Street.MatchString(rest) {
 		s = rest
 	}
-	if at := contact.FindStringIndex(s); at != nil && at[0] > leastPlace {
+	if at := contact.FindStringIndex(s); at != nil && at[0] > minPlaceLen {
 		s = s[:at[0]]
 	}
 	return strings.Trim(s, "*|=_~;:-– ")
 }
 
-// JoinLines joins lines with ", " and not with two commas.
+// JoinLines joins address lines with ", ", without doubling commas.
 func JoinLines(lines []string) string {
 	out := make([]string, len(lines))
 	for i, l := range lines {

@@ -11,34 +11,34 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// A block is lines that stand under each other, as those of an address do: its name, its street and its place.
+// A block is a stack of lines, such as the name, street and town of an address.
 
-// blockGap is how many usual heights of letters lie between two lines of a block at most.
+// blockGap is the maximum gap between two lines of a block, in median text heights.
 const blockGap = 3
 
-// setting is a way to set lines under each other: the two edges of a box whose middle is the same in all of them.
-type setting [2]int
+// alignment is a horizontal text alignment, given as the two box edges whose midpoint is the same on all lines.
+type alignment [2]int
 
-// settings are to the left, as most blocks are, to the right, and in the middle.
-var settings = []setting{{0, 0}, {2, 2}, {0, 2}}
+// alignments are left (the most common), right and centred.
+var alignments = []alignment{{0, 0}, {2, 2}, {0, 2}}
 
-// lines says whether two boxes are set so, but for h pixels.
-func (s setting) lines(a, b doc.Box, h int) bool {
+// aligns reports whether boxes a and b have this alignment, within h pixels.
+func (s alignment) aligns(a, b doc.Box, h int) bool {
 	return value.Abs(a[s[0]]+a[s[1]]-b[s[0]]-b[s[1]]) <= 2*h
 }
 
-// Where a column goes on.
+// Directions in which a column is followed.
 const (
 	up   = -1
 	down = 1
 )
 
-// column gives the cells above or below a piece that are set as it is, without their labels, nearest first. Where one
-// setting finds no second line, the others may.
-func (r *Reader) column(from piece, step, most int) []piece {
+// followColumn returns up to most cells above or below from (step is up or down) that are aligned with it, without
+// their labels, nearest first. It tries each alignment until one yields two lines.
+func (r *Reader) followColumn(from piece, step, most int) []piece {
 	var best []piece
-	for _, s := range settings {
-		if ps := r.aligned(from, step, most, s); len(ps) > len(best) {
+	for _, s := range alignments {
+		if ps := r.followAlignment(from, step, most, s); len(ps) > len(best) {
 			best = ps
 		}
 		if len(best) >= min(most, 2) {
@@ -48,8 +48,8 @@ func (r *Reader) column(from piece, step, most int) []piece {
 	return best
 }
 
-// aligned is column for one setting.
-func (r *Reader) aligned(from piece, step, most int, s setting) []piece {
+// followAlignment is followColumn for a single alignment.
+func (r *Reader) followAlignment(from piece, step, most int, s alignment) []piece {
 	rows, h := r.page.Layout.Rows, r.page.Layout.Heights[from.Row.Page]
 	first, last := from.box(), from.box()
 	var out []piece
@@ -58,11 +58,11 @@ func (r *Reader) aligned(from piece, step, most int, s setting) []piece {
 		if step == down {
 			gap = rows[i].Box[1] - last[3]
 		}
-		if gap > max(blockGap*h, last.H()*7/2) { // what is set in large type stands farther apart
+		if gap > max(blockGap*h, last.H()*7/2) { // large type has wider line spacing
 			break
 		}
 		for _, c := range rows[i].Cells {
-			if p := pieceAt(rows[i], c).afterLabel(); s.lines(first, rows[i].BoxOf(c), h) || s.lines(first, p.box(), h) {
+			if p := pieceAt(rows[i], c).afterLabel(); s.aligns(first, rows[i].BoxOf(c), h) || s.aligns(first, p.box(), h) {
 				out, last = append(out, p), p.box()
 				break
 			}
@@ -71,7 +71,7 @@ func (r *Reader) aligned(from piece, step, most int, s setting) []piece {
 	return out
 }
 
-// afterLabel drops a label with a colon from the front of a piece.
+// afterLabel returns p without a leading label that ends in a colon.
 func (p piece) afterLabel() piece {
 	for i := p.At.From; i < p.At.To-1; i++ {
 		if strings.HasSuffix(p.Row.Tokens[i].Text, ":") {
@@ -81,7 +81,8 @@ func (p piece) afterLabel() piece {
 	return p
 }
 
-// label gives the label in front of a piece in its own cell, or else the cell before it on its row, squashed; "" for none.
+// label returns the normalised label of p: the preceding text in its cell, or else the previous cell. It returns
+// "" if there is none.
 func (p piece) label() string {
 	k := p.Row.Tokens[p.At.From].Cell
 	if first := p.Row.Cells[k].From; first < p.At.From {
@@ -91,136 +92,140 @@ func (p piece) label() string {
 		return ""
 	}
 	left := p.Row.TextOf(p.Row.Cells[k-1])
-	if !strings.HasSuffix(left, ":") && (strings.ContainsAny(left, ":@0123456789") || hasForm(left)) {
-		return "" // not a label, but what stands in the next column
+	if !strings.HasSuffix(left, ":") && (strings.ContainsAny(left, ":@0123456789") || hasLegalForm(left)) {
+		return "" // text of a neighbouring column, not a label
 	}
 	return value.Squash(left)
 }
 
-// gapTo gives the blank between a piece and one above it, in halves of the height of its row.
+// gapTo returns the vertical gap between p and the piece above, in half row heights.
 func (p piece) gapTo(above piece) int {
 	return 2 * (p.box()[1] - above.box()[3]) / max(p.Row.Box.H(), 1)
 }
 
-// paragraph is such a gap from which two lines do not belong together.
-const paragraph = 3
+// paragraphGap is the gapTo value at which two lines belong to different blocks.
+const paragraphGap = 3
 
-// careOf begins a line between a name and its street that says who or what is meant there, what the company was called, or its capital.
+// careOf matches a line between a name and its street that gives a contact, owner, PO box, department, former name
+// or share capital.
 var careOf = locale.NewPattern(`(?i)^(?:{attention}|{owners}[.:]|{post boxes}\W*(?:\pL?\d|$)|(?:[\pL&]+ ){0,3}{departments}|(?:\S+\s){0,3}{capital}|\W*{former names})`)
 
-// between says whether a line is such a one, by its words or by its label: who to turn to, a number for the tax or of a register.
-func (p piece) between() bool {
+// isSupplementLine reports whether p is a supplementary line of an address: it matches careOf, or is labelled as a
+// contact person, tax number or registration number.
+func (p piece) isSupplementLine() bool {
 	label := p.label()
-	return careOf.MatchString(p.Text) || has(label, "contact persons") || locale.Is("tax numbers", label) || locale.Is("company numbers", label)
+	return careOf.MatchString(p.Text) || hasKeyword(label, "contact persons") || locale.Is("tax numbers", label) || locale.Is("company numbers", label)
 }
 
-// describes says whether a line only tells the trade of a name, in smaller letters: "Cleaning Services".
-func (p piece) describes(name piece) bool {
-	return !hasForm(p.Text) && endsName(p.Text) && p.smaller(name)
+// isTradeDescription reports whether p only states the trade of name, in smaller type: "Cleaning Services".
+func (p piece) isTradeDescription(name piece) bool {
+	return !hasLegalForm(p.Text) && isNameSuffix(p.Text) && p.hasSmallerType(name)
 }
 
-// smaller says whether a piece is in clearly smaller letters than another.
-func (p piece) smaller(o piece) bool {
-	letter := func(p piece) int { return p.box().W() * p.box().H() / max(utf8.RuneCountInString(p.Text), 1) } // the room that one takes
+// hasSmallerType reports whether p is set in clearly smaller type than o.
+func (p piece) hasSmallerType(o piece) bool {
+	letter := func(p piece) int { return p.box().W() * p.box().H() / max(utf8.RuneCountInString(p.Text), 1) } // area per character
 	return 4*letter(p) < 3*letter(o)
 }
 
-// names says whether a line over an address may name somebody. A word of streets or titles does not speak against that here.
-func names(s string) bool {
+// canBeName reports whether a line above an address can be a name. Street words and titles do not rule that out.
+func canBeName(s string) bool {
 	_, isAddress := parseOneLine(s)
 	_, isPlace := parsePlace(s)
 	d, l := value.Counts(s)
-	return !isAddress && !isPlace && l >= 2 && d <= l && (d < 4 || len(value.FindDates(s, value.Hints{})) == 0) && !isCaption(s)
+	return !isAddress && !isPlace && l >= 2 && d <= l && (d < 4 || len(value.FindDates(s, value.Hints{})) == 0) && !isLabelOrContact(s)
 }
 
-// isCaption says whether a line is a caption, or how somebody is reached.
-func isCaption(s string) bool {
-	kind := classOf(s)
+// isLabelOrContact reports whether s is a label, a heading or a line of contact details.
+func isLabelOrContact(s string) bool {
+	kind := classifyLine(s)
 	return kind == contactLine || kind == headingLine || strings.HasSuffix(s, ":")
 }
 
-// nameIn takes the name from the lines above a place, nearest first: the line that names
-// somebody, and those above it that begin the name or below it that end it.
-func nameIn(above []piece) piece {
-	at, name := nameLine(above)
+// nameFromBlock returns the name in the lines above a postcode line, which are given nearest first. It joins the
+// main name line with the lines above and below that are part of the name.
+func nameFromBlock(above []piece) piece {
+	at, name := findNameLine(above)
 	if at < 0 {
 		return name
 	}
-	// No slogan stands between a name and its street, so any line that begins with a link goes on with the name.
+	// Slogans do not appear between a name and its street, so any line that starts with a linking word continues
+	// the name.
 	goes := func(a, b string) bool {
-		return goesOn(a, b) || beginsWithLink(b) || value.AllUpper(a+b) && beginsWithLink(strings.ToLower(b))
+		return nameContinues(a, b) || beginsWithConnector(b) || value.AllUpper(a+b) && beginsWithConnector(strings.ToLower(b))
 	}
-	for k := at - 1; k > 0 && (!above[k].between() && !above[k].describes(name) && goes(name.Text, above[k].Text) || locale.Is("salutations", name.Text)); k-- {
+	for k := at - 1; k > 0 && (!above[k].isSupplementLine() && !above[k].isTradeDescription(name) && goes(name.Text, above[k].Text) || locale.Is("salutations", name.Text)); k-- {
 		name.Text += " " + above[k].Text
 	}
-	for k := at + 1; k < len(above) && names(above[k].Text) && goes(above[k].Text, name.Text); k++ {
-		name = above[k].saying(above[k].Text + " " + name.Text)
+	for k := at + 1; k < len(above) && canBeName(above[k].Text) && goes(above[k].Text, name.Text); k++ {
+		name = above[k].withText(above[k].Text + " " + name.Text)
 	}
 	return name
 }
 
-// nameLine gives the topmost line of the block that is a name, or the one with a legal form, and
-// which it is; -1 where the name is whole, or the line just over the place has to do.
-func nameLine(above []piece) (at int, best piece) {
+// findNameLine returns the index and text of the topmost name line of a block, or of the line with a legal form.
+// The index is -1 if the name is already complete, or if the line directly above the postcode line is used as a
+// fallback.
+func findNameLine(above []piece) (at int, best piece) {
 	at = -1
 	for i := 1; i < len(above); i++ {
-		a, gap := above[i], paragraph
+		a, gap := above[i], paragraphGap
 		if i+1 < len(above) {
 			gap = a.gapTo(above[i+1])
 		}
-		if a.between() || i == 1 && gap < paragraph && locale.Is("addresses", a.Text) {
+		if a.isSupplementLine() || i == 1 && gap < paragraphGap && locale.Is("addresses", a.Text) {
 			continue
 		}
 		switch labelled := strings.Contains(a.label(), "name"); {
-		case !names(a.Text), at >= 0 && strings.HasPrefix(a.Text, "("):
+		case !canBeName(a.Text), at >= 0 && strings.HasPrefix(a.Text, "("):
 		case labelled && at >= 0 && best.label() == "":
-			return -1, a.saying(a.Text + " " + best.Text) // the name takes two lines
+			return -1, a.withText(a.Text + " " + best.Text) // the name takes two lines
 		case labelled && gap <= 0 && above[i+1].label() == "":
-			return -1, a.saying(above[i+1].Text + " " + a.Text) // the label stands at the middle of two lines
-		case value.HasLetters(a.Text, 3) && holds(best.Text, a.Text) && !alike(best.Text, a.Text): // a logo over the name
+			return -1, a.withText(above[i+1].Text + " " + a.Text) // the label is centred between two lines
+		case value.HasLetters(a.Text, 3) && containsNormalised(best.Text, a.Text) && !equalNormalised(best.Text, a.Text): // a logo above the name
 		default:
-			if at, best = i, a; !hasForm(a.Text) && gap < paragraph {
+			if at, best = i, a; !hasLegalForm(a.Text) && gap < paragraphGap {
 				continue
 			}
 		}
 		break
 	}
-	if at < 0 && !looksStreet(above[0].Text) {
+	if at < 0 && !looksLikeStreet(above[0].Text) {
 		best = above[0]
 	}
 	return at, best
 }
 
-// houseApart is how many heights of letters from its street the number of a house stands at most in a cell of its own.
-const houseApart = 12
+// maxHouseNumberGap is the maximum distance, in text heights, from a street to a house number in a separate cell.
+const maxHouseNumberGap = 12
 
-// streetIn takes the street from the lines above a place, with its house number.
-func (r *Reader) streetIn(above []piece) piece {
+// streetFromBlock returns the street and house number in the lines above a postcode line.
+func (r *Reader) streetFromBlock(above []piece) piece {
 	street := above[0]
 	if len(above) > 1 && street.label() == "" && beginsStreet(above[1], street.Text) {
-		street = above[1].saying(above[1].Text + ", " + street.Text)
+		street = above[1].withText(above[1].Text + ", " + street.Text)
 	}
 	if rw := street.Row; !value.HasDigit(street.Text) && street.At.To < len(rw.Tokens) {
 		next := pieceAt(rw, rw.Cells[rw.Tokens[street.At.To].Cell])
-		if houseNumber.MatchString(next.Text) && next.box()[0]-street.box()[2] < houseApart*r.page.Layout.Heights[rw.Page] {
+		if houseNumber.MatchString(next.Text) && next.box()[0]-street.box()[2] < maxHouseNumberGap*r.page.Layout.Heights[rw.Page] {
 			street.Text, street.At = street.Text+" "+next.Text, street.At.With(next.At)
 		}
 	}
 	return street
 }
 
-// beginsStreet says whether the line over the last one of a street is its first: a label
-// stands at its left, or the lower one only adds a floor or a house.
+// beginsStreet reports whether upper is the first line of a two-line street that ends with lower: upper has a
+// label or a numbered street, or lower only adds a floor or building.
 func beginsStreet(upper piece, lower string) bool {
 	label, numbered, worded := upper.label(), value.HasDigit(upper.Text), hasStreetWord(upper.Text)
-	return label != "" && !strings.Contains(label, "name") && !upper.between() && (!looksStreet(lower) || looksStreet(upper.Text)) ||
-		worded && numbered && !hasStreetWord(lower) && !hasForm(upper.Text) ||
-		begins(lower, "parts of houses") && (numbered || worded)
+	return label != "" && !strings.Contains(label, "name") && !upper.isSupplementLine() && (!looksLikeStreet(lower) || looksLikeStreet(upper.Text)) ||
+		worded && numbered && !hasStreetWord(lower) && !hasLegalForm(upper.Text) ||
+		beginsWithKeyword(lower, "parts of houses") && (numbered || worded)
 }
 
-// fromName adds the lines between a name and a street without a number, as British addresses have:
-// a house or an estate, then the street.
-func fromName(street, name piece, above []piece) piece {
+// withBuildingLines prepends the lines between name and a street without a number to the street. British addresses
+// have a house or estate name there.
+func withBuildingLines(street, name piece, above []piece) piece {
 	if value.HasDigit(street.Text) || name.Row == nil {
 		return street
 	}
@@ -228,13 +233,14 @@ func fromName(street, name piece, above []piece) piece {
 		if a.Row == name.Row || careOf.MatchString(a.Text) {
 			break
 		}
-		street = a.saying(a.Text + ", " + street.Text)
+		street = a.withText(a.Text + ", " + street.Text)
 	}
 	return street
 }
 
-// underName gives the lines of an address between its place and its name, nearest first; all above the place where it has no name.
-func (p *party) underName() []piece {
+// linesBelowName returns the address lines between the postcode line and the name, nearest to the postcode first.
+// Without a name it returns all lines above the postcode line.
+func (p *party) linesBelowName() []piece {
 	if k := slices.IndexFunc(p.lines, func(l piece) bool { return l.Row == p.name.Row }); k >= 0 {
 		return p.lines[:k]
 	}

@@ -10,32 +10,33 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// HeadNames gives what may name the company of a paper that has no address under its name, each with a score.
+// HeadNames returns ranked candidates for the issuing company's name, for documents that have no address block
+// below the name.
 func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
-	head := r.head()
+	head := r.receiptHeader()
 	first := slices.IndexFunc(head, isAddress)
 	if first < 0 {
 		first = len(head)
 	}
 	var out []page.Scored
-	seen, joined := 0, -1 // names above; the last line that goes on with one of them
+	seen, joined := 0, -1 // names seen above; last line joined to one of them
 	for i, l := range head {
 		name := l.name()
-		if d, n := value.Counts(name.Text); !l.mayName() || n < 2 || d > n || n < leastName && l.kind == companyLine {
+		if d, n := value.Counts(name.Text); !l.mayBeName() || n < 2 || d > n || n < leastName && l.kind == companyLine {
 			continue
 		}
-		s := r.weigh(head, i, first, name) - weight.LineAbove*float64(seen)
+		s := r.scoreHeadName(head, i, first, name) - weight.LineAbove*float64(seen)
 		seen++
 		if i <= joined {
 			s -= weight.NameGoesOn
 		}
-		// offer gives the name with the lines down to the last one, unless it is the beginning of a legal name.
+		// offer adds the name joined with the lines down to last, unless it is the start of a legal name.
 		offer := func(last int, more float64) bool {
-			whole := l.saying(joinNames(head[i : last+1])).name().Text
-			if last == i || i > first || inFull(head, whole) || inFull(head, name.Text) {
+			whole := l.withText(joinNames(head[i : last+1])).name().Text
+			if last == i || i > first || isPrefixOfLegalName(head, whole) || isPrefixOfLegalName(head, name.Text) {
 				return false
 			}
-			c := r.candidate(spec.Type, name.saying(whole), page.Clamp(s+more))
+			c := r.candidate(spec.Type, name.withText(whole), page.Clamp(s+more))
 			c.Box = c.Box.Union(head[last].box())
 			out = append(out, c)
 			return true
@@ -43,7 +44,7 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 		if last := endOfName(head, i); offer(last, weight.NameJoined) {
 			joined = max(joined, last)
 		}
-		if last := r.endOfStack(head, i); endsName(head[last].name().Text) {
+		if last := r.endOfShopSign(head, i); isNameSuffix(head[last].name().Text) {
 			offer(last, weight.NameJoined)
 		} else {
 			offer(last, weight.NameStacked)
@@ -55,14 +56,15 @@ func (r *Reader) HeadNames(spec doc.FieldSpec) []page.Scored {
 			}
 		}
 	}
-	return r.page.BestOfEach(slices.Concat(out, r.companies(spec, weight.Imprint), r.senders(spec)))
+	return r.page.BestOfEach(slices.Concat(out, r.legalNameCandidates(spec, weight.Imprint), r.returnAddressCandidates(spec)))
 }
 
-// largeFrom is of how many usual heights letters are that stand out: capitals alone make a line a little higher.
-const largeFrom = 1.3
+// largeTypeRatio is the multiple of the median text height at which type counts as large. Capitals alone make a
+// line slightly taller.
+const largeTypeRatio = 1.3
 
-// weigh scores the name on line i of a head whose address begins at line first.
-func (r *Reader) weigh(head []Line, i, first int, name piece) float64 {
+// scoreHeadName scores the name on line i of a letterhead whose address starts at line first.
+func (r *Reader) scoreHeadName(head []Line, i, first int, name piece) float64 {
 	s, company := weight.HeadLine, head[i].kind == companyLine
 	switch {
 	case company:
@@ -76,35 +78,38 @@ func (r *Reader) weigh(head []Line, i, first int, name piece) float64 {
 	case i == first-1:
 		s += weight.OverAddress
 	}
-	if !company && (isAside(name.Text) || inAddress(head[i+1:], name.Text)) {
+	if !company && (isNameAnnotation(name.Text) || isRepeatedInAddress(head[i+1:], name.Text)) {
 		s -= weight.NameAside
 	}
-	if tall := float64(name.box().H()) / float64(r.page.Layout.Heights[0]); tall > largeFrom {
+	if tall := float64(name.box().H()) / float64(r.page.Layout.Heights[0]); tall > largeTypeRatio {
 		s += min(weight.TallNameMost, weight.TallName*(tall-1))
 	}
 	return s
 }
 
-// isAside says whether a line tells something beside the name: a branch in brackets, or who runs the place.
-func isAside(s string) bool { return strings.HasPrefix(s, "(") || begins(s, "persons", "owners") }
+// isNameAnnotation reports whether s only annotates a name: a branch in brackets, or the proprietor.
+func isNameAnnotation(s string) bool {
+	return strings.HasPrefix(s, "(") || beginsWithKeyword(s, "persons", "owners")
+}
 
-// inFull says whether a line of the head names a company by its legal name that begins with
-// a name: the sign over the shop is only a part of it then.
-func inFull(head []Line, name string) bool {
+// isPrefixOfLegalName reports whether a letterhead line has a legal company name that starts with name, in which
+// case name is only the shop sign.
+func isPrefixOfLegalName(head []Line, name string) bool {
 	return slices.ContainsFunc(head, func(l Line) bool {
 		return l.kind == companyLine && strings.HasPrefix(value.Squash(l.Text), value.Squash(name))
 	})
 }
 
-// leastPlace is of how many letters the name of a place is that an address repeats.
-const leastPlace = 8
+// minPlaceLen is the minimum length of a place name that an address repeats.
+const minPlaceLen = 8
 
-// inAddress says whether an address line repeats a text: it is the place where the business is then.
-func inAddress(ls []Line, text string) bool {
-	return len(value.Squash(text)) >= leastPlace && slices.ContainsFunc(ls, func(l Line) bool { return isAddress(l) && holds(l.Text, text) })
+// isRepeatedInAddress reports whether an address line in ls contains text, in which case text is the location of
+// the business rather than its name.
+func isRepeatedInAddress(ls []Line, text string) bool {
+	return len(value.Squash(text)) >= minPlaceLen && slices.ContainsFunc(ls, func(l Line) bool { return isAddress(l) && containsNormalised(l.Text, text) })
 }
 
-// joinNames gives what lines say as one name.
+// joinNames joins the text of ls into one name.
 func joinNames(ls []Line) string {
 	text := ls[0].Text
 	for _, l := range ls[1:] {
@@ -113,23 +118,24 @@ func joinNames(ls []Line) string {
 	return text
 }
 
-// endOfName gives the last line of the name that begins on line i, by its words. A legal form ends it.
+// endOfName returns the last line of the name that starts on line i, judging by the words. A legal form ends the
+// name.
 func endOfName(head []Line, i int) int {
 	last := i
-	for head[last].kind == plainLine && lineOf(head, last+1).mayName() && goesOn(joinNames(head[i:last+1]), head[last+1].name().Text) {
+	for head[last].kind == plainLine && lineAt(head, last+1).mayBeName() && nameContinues(joinNames(head[i:last+1]), head[last+1].name().Text) {
 		last++
 	}
 	return last
 }
 
-// endOfStack gives the same by its print: the last line of a sign. In large letters a line may have more words, if it is no
-// wider than the first: it is the rest of one that was full.
-func (r *Reader) endOfStack(head []Line, i int) int {
+// endOfShopSign returns the last line of the name that starts on line i, judging by the typography of a shop sign.
+// A line in large type may have more words if it is no wider than the first, because it continues a full line.
+func (r *Reader) endOfShopSign(head []Line, i int) int {
 	fits := func(l Line) bool {
 		return l.kind == plainLine && (isShort(l) || r.isLarge(l.Row.Box.H()) && l.Row.Box.W() <= head[i].Row.Box.W())
 	}
 	last := i
-	for last+1 < min(len(head), i+signLines) && fits(head[last]) && fits(head[last+1]) && oneSign(head[last], head[last+1]) {
+	for last+1 < min(len(head), i+signLines) && fits(head[last]) && fits(head[last+1]) && inSameBanner(head[last], head[last+1]) {
 		last++
 	}
 	return last

@@ -12,93 +12,98 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// mended gives the name that was chosen as the rest of the page has it. Each step leaves alone what it knows nothing of.
-func (r *Reader) mended(name page.Scored, witnesses int, others []page.Scored) page.Scored {
-	// Who is meant.
-	name = r.besideBuyer(name)
-	name = r.businessOf(name)
-	name = r.tradesAs(name)
+// refineName corrects the chosen seller name using the rest of the page. Each step returns the name unchanged if
+// the step does not apply.
+func (r *Reader) refineName(name page.Scored, witnesses int, others []page.Scored) page.Scored {
+	// Decide which entity is meant.
+	name = r.trimBuyerColumn(name)
+	name = r.businessAboveOwner(name)
+	name = r.preferTradingName(name)
 	if witnesses < 2 {
-		name = r.overAddress(name)
+		name = r.preferNameAboveAddress(name)
 	}
-	name = r.companyOf(name, others)
-	// Where the name begins and ends.
+	name = r.preferParentCompany(name, others)
+	// Decide where the name begins and ends.
 	if short := cutAddress(name.Value); short != name.Value {
-		name = r.instead(name, r.pieceOf(name).part(short))
+		name = r.replaceCandidate(name, r.pieceOf(name).narrowTo(short))
 	}
-	name = r.wholeSign(r.inOneColumn(name))
-	name = r.lineAbove(name)
-	name = r.inFull(name)
-	return r.withoutLogo(name)
+	name = r.extendToBanner(r.trimToFirstColumn(name))
+	name = r.prependLineAbove(name)
+	name = r.expandName(name)
+	return r.trimLogoCharacter(name)
 }
 
-// pieceOf gives where a candidate stands, with its value.
+// pieceOf returns the position and value of a candidate as a piece.
 func (r *Reader) pieceOf(c page.Scored) piece { return piece{r.page.Layout.Rows[c.Row], c.At, c.Value} }
 
-// inPlaceOf gives the place of a name to another one, which is as likely, and instead gives it to a piece.
-func inPlaceOf(of, c page.Scored) page.Scored {
+// inheritScore returns c with the method, score and rule of the candidate that c replaces.
+func inheritScore(of, c page.Scored) page.Scored {
 	c.Method, c.Score, c.Rule = of.Method, of.Score, of.Rule
 	return c
 }
 
-func (r *Reader) instead(of page.Scored, p piece) page.Scored {
-	return inPlaceOf(of, r.candidate(of.Type, p, of.Score))
+// replaceCandidate returns a candidate for p that has the type, method, score and rule of the candidate it
+// replaces.
+func (r *Reader) replaceCandidate(of page.Scored, p piece) page.Scored {
+	return inheritScore(of, r.candidate(of.Type, p, of.Score))
 }
 
-// captionWithin is how many rows under a label of buyers they are named at most.
+// captionWithin is the maximum number of rows between a buyer label and the buyer's name.
 const captionWithin = 3
 
-// besideBuyer cuts off a name what stands on its line under a label of buyers.
-func (r *Reader) besideBuyer(name page.Scored) page.Scored {
+// trimBuyerColumn removes from a name any text on the same row that lies under a buyer label.
+func (r *Reader) trimBuyerColumn(name page.Scored) page.Scored {
 	rw, h := r.page.Layout.Rows[name.Row], r.page.Layout.Heights[name.Page]
 	for _, c := range rw.Cells {
 		if c.From > name.At.From && c.From < name.At.To && slices.ContainsFunc(r.parties().marks, func(m page.LabelMatch) bool {
-			return roles[m.Field] == "buyer" && isOver(m.Row, rw, captionWithin) && value.Abs(m.Row.BoxOf(m.At)[0]-rw.BoxOf(c)[0]) <= 2*h
+			return roles[m.Field] == "buyer" && isWithinRowsAbove(m.Row, rw, captionWithin) && value.Abs(m.Row.BoxOf(m.At)[0]-rw.BoxOf(c)[0]) <= 2*h
 		}) {
-			return r.instead(name, pieceAt(rw, layout.Span{From: name.At.From, To: c.From}).name())
+			return r.replaceCandidate(name, pieceAt(rw, layout.Span{From: name.At.From, To: c.From}).name())
 		}
 	}
 	return name
 }
 
-// inOneColumn cuts off a name what stands far behind it on its line, such as the title of the paper.
-func (r *Reader) inOneColumn(name page.Scored) page.Scored {
+// trimToFirstColumn removes from a name any text far to its right on the same row, such as the document title.
+func (r *Reader) trimToFirstColumn(name page.Scored) page.Scored {
 	whole := r.pieceOf(name)
-	if whole.At.To <= whole.cell().At.To || !alike(name.Value, whole.Row.TextOf(whole.At)) {
+	if whole.At.To <= whole.cell().At.To || !equalNormalised(name.Value, whole.Row.TextOf(whole.At)) {
 		return name
 	}
-	parts := r.columnsOf(Line{piece: whole})
-	if len(parts) < 2 || parts[1].At.From >= whole.At.To || !parts[0].mayName() || !value.HasLetters(parts[0].Text, leastName) ||
-		hasForm(name.Value) != hasForm(parts[0].Text) {
+	parts := r.splitAtColumnGaps(Line{piece: whole})
+	if len(parts) < 2 || parts[1].At.From >= whole.At.To || !parts[0].mayBeName() || !value.HasLetters(parts[0].Text, leastName) ||
+		hasLegalForm(name.Value) != hasLegalForm(parts[0].Text) {
 		return name
 	}
-	return r.instead(name, parts[0].name())
+	return r.replaceCandidate(name, parts[0].name())
 }
 
-// businessOf gives the name of a business over the line that says who owns it: "Malerbetrieb Kettler", "Inh. Bernd Kettler".
-func (r *Reader) businessOf(name page.Scored) page.Scored {
-	if !begins(name.Value, "owners") {
+// businessAboveOwner replaces an owner line with the business name above it: "Malerbetrieb Kettler" for "Inh.
+// Bernd Kettler".
+func (r *Reader) businessAboveOwner(name page.Scored) page.Scored {
+	if !beginsWithKeyword(name.Value, "owners") {
 		return name
 	}
-	if above := r.column(r.pieceOf(name).cell(), up, 1); len(above) > 0 && names(above[0].Text) && !value.HasDigit(above[0].Text) {
-		return r.instead(name, above[0])
+	if above := r.followColumn(r.pieceOf(name).cell(), up, 1); len(above) > 0 && canBeName(above[0].Text) && !value.HasDigit(above[0].Text) {
+		return r.replaceCandidate(name, above[0])
 	}
 	return name
 }
 
-// overAddress gives for a name without a legal form the one that stands over an address and is that of a web or mail address on
-// the page, wherever that is: some receipts say last who thanks.
-func (r *Reader) overAddress(name page.Scored) page.Scored {
-	if len(r.sites()) == 0 || isCompany(name.Value) {
+// preferNameAboveAddress replaces a name that has no legal form with a name that is printed above an address and
+// matches a web or e-mail domain. It searches the whole document, because some receipts name the seller at the
+// end.
+func (r *Reader) preferNameAboveAddress(name page.Scored) page.Scored {
+	if len(r.domainNames()) == 0 || isCompany(name.Value) {
 		return name
 	}
 	for _, c := range r.cells() {
 		next := r.page.Layout.Below(c.Row, 1)
-		if len(c.Row.Cells) > 1 || len(next) == 0 || !r.hasSite(c.name().Text) || addressScore(next[0].Text) < addressSign || r.inBuyer(c.Row, c.Text) {
+		if len(c.Row.Cells) > 1 || len(next) == 0 || !r.matchesDomain(c.name().Text) || addressScore(next[0].Text) < addressSign || r.onlyInBuyerAddress(c.Row, c.Text) {
 			continue
 		}
 		other := r.candidate(name.Type, c.name(), weight.NameInSite)
-		if other.Method, other.Rule = name.Method, name.Rule; !alikeParts(other.Value, name.Value) {
+		if other.Method, other.Rule = name.Method, name.Rule; !eitherContainsOther(other.Value, name.Value) {
 			return other
 		}
 		break
@@ -106,58 +111,61 @@ func (r *Reader) overAddress(name page.Scored) page.Scored {
 	return name
 }
 
-// companyOf gives the company of which a name is a part, unless that is whom it bills: "Contoso Ltd" for "Contoso Billing".
-func (r *Reader) companyOf(name page.Scored, others []page.Scored) page.Scored {
-	if hasForm(name.Value) {
+// preferParentCompany replaces a name with a company in others whose core name it starts with, unless that company
+// is the buyer: "Contoso Ltd" for "Contoso Billing".
+func (r *Reader) preferParentCompany(name page.Scored, others []page.Scored) page.Scored {
+	if hasLegalForm(name.Value) {
 		return name
 	}
-	b, own := r.parties().buyer, coreOf(name.Value)
+	b, own := r.parties().buyer, coreName(name.Value)
 	for _, c := range others {
-		if core := coreOf(c.Value); len(core) > leastName && strings.HasPrefix(own, core) && hasForm(c.Value) &&
-			(b == nil || b.role != "buyer" || !r.inBuyer(r.page.Layout.Rows[c.Row], core)) {
+		if core := coreName(c.Value); len(core) > leastName && strings.HasPrefix(own, core) && hasLegalForm(c.Value) &&
+			(b == nil || b.role != "buyer" || !r.onlyInBuyerAddress(r.page.Layout.Rows[c.Row], core)) {
 			return c
 		}
 	}
 	return name
 }
 
-// inFull gives a name as the page has it elsewhere, between the marks that part a foot line or with the line under it: where that
-// adds its legal form in a narrow column, or a web or mail address says how the name goes on, with a form that may not be known.
-func (r *Reader) inFull(name page.Scored) page.Scored {
-	if hasForm(name.Value) && (len(r.sites()) == 0 || r.hasSite(name.Value)) {
+// expandName returns a longer form of the name found elsewhere on the page, between the separators of a footer
+// line or continued on the next line. The longer form must either add a legal form in a narrow column or match a
+// web or e-mail domain, which also covers unknown legal forms.
+func (r *Reader) expandName(name page.Scored) page.Scored {
+	if hasLegalForm(name.Value) && (len(r.domainNames()) == 0 || r.matchesDomain(name.Value)) {
 		return name
 	}
 	best := name
 	take := func(p piece, box doc.Box, formed bool) {
-		if len(p.Text) > len(best.Value) && holds(p.Text, name.Value) &&
-			(formed || r.hasSite(p.Text) && !value.HasDigit(p.Text) && !contact.MatchString(p.Text) && !bareSite.MatchString(p.Text)) {
-			best = r.instead(name, p)
+		if len(p.Text) > len(best.Value) && containsNormalised(p.Text, name.Value) &&
+			(formed || r.matchesDomain(p.Text) && !value.HasDigit(p.Text) && !contact.MatchString(p.Text) && !bareSite.MatchString(p.Text)) {
+			best = r.replaceCandidate(name, p)
 			best.Box = best.Box.Union(box)
 		}
 	}
 	for _, c := range r.cells() {
-		if len(r.sites()) == 0 && !alike(c.Text, name.Value) {
+		if len(r.domainNames()) == 0 && !equalNormalised(c.Text, name.Value) {
 			continue
 		}
 		parts := strings.FieldsFunc(c.Text, func(r rune) bool { return strings.ContainsRune("|·•:;,", r) })
 		for _, text := range parts {
-			take(c.part(strings.TrimSpace(text)), doc.Box{}, false)
+			take(c.narrowTo(strings.TrimSpace(text)), doc.Box{}, false)
 		}
-		for _, below := range r.column(c, down, 1) {
-			formed := alike(c.Text, name.Value) && !hasForm(c.Text) && hasForm(below.Text) && coreOf(below.Text) == ""
-			if formed || len(parts) == 1 && !r.hasSite(c.Text) && !isRoleLabel(c.Text) {
-				take(c.saying(c.Text+" "+below.Text), below.box(), formed)
+		for _, below := range r.followColumn(c, down, 1) {
+			formed := equalNormalised(c.Text, name.Value) && !hasLegalForm(c.Text) && hasLegalForm(below.Text) && coreName(below.Text) == ""
+			if formed || len(parts) == 1 && !r.matchesDomain(c.Text) && !isRoleLabel(c.Text) {
+				take(c.withText(c.Text+" "+below.Text), below.box(), formed)
 			}
 		}
 	}
 	return best
 }
 
-// withoutLogo cuts off a character before a name that its web address has without it: a part of the logo was read as one.
-func (r *Reader) withoutLogo(name page.Scored) page.Scored {
+// trimLogoCharacter removes a single leading character from a name if the rest matches a web domain on the page.
+// Such a character is part of the logo misread as text.
+func (r *Reader) trimLogoCharacter(name page.Scored) page.Scored {
 	mark, rest, _ := strings.Cut(name.Value, " ")
-	if utf8.RuneCountInString(mark) != 1 || !slices.Contains(r.sites(), coreOf(rest)) {
+	if utf8.RuneCountInString(mark) != 1 || !slices.Contains(r.domainNames(), coreName(rest)) {
 		return name
 	}
-	return r.instead(name, r.pieceOf(name).part(rest))
+	return r.replaceCandidate(name, r.pieceOf(name).narrowTo(rest))
 }

@@ -12,39 +12,42 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// of gives the address of the seller or the buyer, and that of the other one.
-func (ps *parties) of(role string) (mine, other *party) {
+// byRole returns the party with the given role ("seller" or "buyer") and the opposite party.
+func (ps *parties) byRole(role string) (mine, other *party) {
 	if role == "buyer" {
 		return ps.buyer, ps.seller
 	}
 	return ps.seller, ps.buyer
 }
 
-// says gives a part of an address where it stands; without a text where the address lacks it.
-func (p *party) says(part string) piece {
+// component returns the named part of the address: "name", "street", "postcode", "city" or "country". The text is
+// empty if p is nil or lacks that part.
+func (p *party) component(part string) piece {
 	if p == nil {
 		return piece{}
 	}
-	return map[string]piece{"name": p.name, "street": p.street, "postcode": p.city.saying(p.postcode), "city": p.city.saying(p.town),
-		"country": cmp.Or(p.land, p.city).saying(p.country)}[part]
+	return map[string]piece{"name": p.name, "street": p.street, "postcode": p.city.withText(p.postcode), "city": p.city.withText(p.town),
+		"country": cmp.Or(p.land, p.city).withText(p.country)}[part]
 }
 
-// Part answers one part of the seller's or buyer's address.
+// Part returns ranked candidates for field i, which is one part (name, street, postcode, city, country or VAT
+// number) of the seller or buyer.
 func (r *Reader) Part(i int, spec doc.FieldSpec, role, part string) []page.Scored {
 	switch part {
 	case "vat":
 		return r.partyVAT(i, role)
 	case "name":
-		return slices.DeleteFunc(r.addressPart(i, spec, role, part), func(c page.Scored) bool { return r.cannotName(role, c) })
+		return slices.DeleteFunc(r.addressPart(i, spec, role, part), func(c page.Scored) bool { return r.isInvalidName(role, c) })
 	}
 	return r.addressPart(i, spec, role, part)
 }
 
-// cannotName says whether a candidate is no name of a party: captions, a legal form alone or its street. Nor is the seller what a
-// label of buyers heads, or the buyer's name over two addresses side by side.
-func (r *Reader) cannotName(role string, c page.Scored) bool {
-	mine, other := r.parties().of(role)
-	if r.onlyCaptions(c) || hasForm(c.Value) && coreOf(c.Value) == "" || alike(c.Value, mine.says("street").Text) && isStreet(c.Value) {
+// isInvalidName reports whether c cannot be the name of the party because c is only labels, only a legal form, or
+// the party's street. For the seller it also rejects the name under a buyer label, and the buyer's name repeated
+// above two adjacent addresses.
+func (r *Reader) isInvalidName(role string, c page.Scored) bool {
+	mine, other := r.parties().byRole(role)
+	if r.consistsOfLabels(c) || hasLegalForm(c.Value) && coreName(c.Value) == "" || equalNormalised(c.Value, mine.component("street").Text) && isStreet(c.Value) {
 		return true
 	}
 	if role != "seller" || other == nil {
@@ -52,27 +55,28 @@ func (r *Reader) cannotName(role string, c page.Scored) bool {
 	}
 	at := r.pieceOf(c)
 	return other.labelled && other.role == "buyer" && other.name.position() == at.position() ||
-		at.At.To > at.cell().At.To && alike(c.Value, other.name.Text+other.name.Text)
+		at.At.To > at.cell().At.To && equalNormalised(c.Value, other.name.Text+other.name.Text)
 }
 
-// onlyCaptions says whether nothing but captions of fields and addresses were taken for a name, and no web address has it.
-func (r *Reader) onlyCaptions(name page.Scored) bool {
+// consistsOfLabels reports whether a name candidate consists only of field and address labels and matches no web
+// domain.
+func (r *Reader) consistsOfLabels(name page.Scored) bool {
 	rw, said := r.page.Layout.Rows[name.Row], ""
 	for _, c := range rw.Cells {
-		if cell := pieceAt(rw, c); c.Within(name.At) && (r.isFieldCaption(cell) || isRoleLabel(cell.Text)) {
+		if cell := pieceAt(rw, c); c.Within(name.At) && (r.isFieldLabel(cell) || isRoleLabel(cell.Text)) {
 			said += cell.Text
 		}
 	}
-	return said != "" && alike(said, name.Value) && !r.hasSite(name.Value)
+	return said != "" && equalNormalised(said, name.Value) && !r.matchesDomain(name.Value)
 }
 
-// addressPart ranks what may be the name, street, postcode, city or country of a party.
+// addressPart returns ranked candidates for the name, street, postcode, city or country of a party.
 func (r *Reader) addressPart(i int, spec doc.FieldSpec, role, part string) []page.Scored {
-	p, _ := r.parties().of(role)
-	own, ranked := p.says(part), append(r.page.Rank(i), r.otherValues(spec, role, part, p)...)
-	if role == "seller" && part == "name" { // others are not named with their register, but some have a number
-		ranked = append(ranked, r.companies(spec, weight.ImprintOnLetter)...)
-		if own.Text = own.name().Text; own.Text == "" || looksStreet(own.Text) { // the name stands elsewhere
+	p, _ := r.parties().byRole(role)
+	own, ranked := p.component(part), append(r.page.Rank(i), r.otherValues(spec, role, part, p)...)
+	if role == "seller" && part == "name" { // only the seller is printed with register details, though other parties may have a number
+		ranked = append(ranked, r.legalNameCandidates(spec, weight.ImprintOnLetter)...)
+		if own.Text = own.name().Text; own.Text == "" || looksLikeStreet(own.Text) { // the name is printed elsewhere
 			if ranked = append(ranked, r.HeadNames(spec)...); p == nil {
 				ranked = append(ranked, r.accountHolders(spec)...)
 			}
@@ -89,7 +93,7 @@ func (r *Reader) addressPart(i int, spec doc.FieldSpec, role, part string) []pag
 	switch {
 	case p.role == role:
 		score = weight.AddressCaptioned
-	case part == "name" && p.oneLine && !p.footer && hasForm(own.Text):
+	case part == "name" && p.oneLine && !p.footer && hasLegalForm(own.Text):
 		score = weight.NameInWindow
 	}
 	c := r.candidate(spec.Type, own, score)
@@ -105,23 +109,25 @@ func (r *Reader) addressPart(i int, spec doc.FieldSpec, role, part string) []pag
 	return r.page.BestOfEach(append(ranked, c))
 }
 
-// Addressee offers whom a paper is addressed to, unless that is only a caption.
+// Addressee returns the name that the document is addressed to as a candidate, or nil if there is none or it is
+// only a label.
 func (r *Reader) Addressee(spec doc.FieldSpec) []page.Scored {
-	name := r.parties().buyer.says("name")
+	name := r.parties().buyer.component("name")
 	if name.Row == nil || r.page.Captioned(name.Text) {
 		return nil
 	}
 	return []page.Scored{r.candidate(spec.Type, name.name(), weight.Addressee)}
 }
 
-// otherValues gives what may also be a part of the party mine: the same part of all parties, and other lines of its own block.
+// otherValues returns alternative candidates for one address part of the party mine: the same part of all parties,
+// and other lines of mine's own block.
 func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, mine *party) []page.Scored {
 	var out []page.Scored
 	for _, p := range r.parties().list {
-		if part == "country" || !r.outer(p.page, 2) || role == "seller" && part != "name" && p != mine && p.role != "" && p.role != role {
+		if part == "country" || !r.isOuterPage(p.page, 2) || role == "seller" && part != "name" && p != mine && p.role != "" && p.role != role {
 			continue
 		}
-		pieces, score := []piece{p.says(part)}, weight.OtherBlock
+		pieces, score := []piece{p.component(part)}, weight.OtherBlock
 		if p == mine {
 			pieces, score = append(pieces, p.otherLines(part)...), weight.OwnBlock
 		}
@@ -134,50 +140,53 @@ func (r *Reader) otherValues(spec doc.FieldSpec, role, part string, mine *party)
 	return out
 }
 
-// otherLines gives other ways to cut the lines of an address into its name or its street.
+// otherLines returns alternative readings of the address lines as the name or the street.
 func (p *party) otherLines(part string) (out []piece) {
 	switch part {
 	case "name":
 		for k := 1; k < len(p.lines); k++ {
-			if out = append(out, p.lines[k]); k+1 < len(p.lines) && p.lines[k].gapTo(p.lines[k+1]) < paragraph && !isRoleLabel(p.lines[k+1].Text) {
-				out = append(out, p.lines[k+1].saying(p.lines[k+1].Text+" "+p.lines[k].Text))
+			if out = append(out, p.lines[k]); k+1 < len(p.lines) && p.lines[k].gapTo(p.lines[k+1]) < paragraphGap && !isRoleLabel(p.lines[k+1].Text) {
+				out = append(out, p.lines[k+1].withText(p.lines[k+1].Text+" "+p.lines[k].Text))
 			}
 		}
 	case "street":
 		text := ""
-		for _, l := range p.underName() {
+		for _, l := range p.linesBelowName() {
 			text = strings.TrimSuffix(l.Text+", "+text, ", ")
-			out = append(out, l.saying(text))
+			out = append(out, l.withText(text))
 		}
 	}
 	return out
 }
 
-// Domestic is the method of a country that is not printed but the sender's own.
+// Domestic is the method of a buyer country that is not printed and is assumed to be the seller's country.
 const Domestic = "domestic"
 
-// likely says whether the first of ranked is good enough for an answer.
-func likely(ranked []page.Scored) bool { return len(ranked) > 0 && ranked[0].Score >= page.MinScore }
+// hasViableCandidate reports whether the best candidate in ranked reaches page.MinScore.
+func hasViableCandidate(ranked []page.Scored) bool {
+	return len(ranked) > 0 && ranked[0].Score >= page.MinScore
+}
 
-// impliedCountry adds the country of an address that names none: that of the party's VAT number; else for the seller that of the
-// account, which most have at home, and for the buyer the seller's, since letters within a country are addressed without it.
+// impliedCountry adds an inferred country to ranked for an address that names none. It uses the party's VAT number
+// first. Failing that, the seller gets the country of the IBAN, since most accounts are domestic, and the buyer
+// gets the seller's country, since domestic letters omit the country.
 func (r *Reader) impliedCountry(spec doc.FieldSpec, role string, ranked []page.Scored) []page.Scored {
 	with := func(c page.Scored, code, method string, score float64) []page.Scored {
 		c.Type, c.Value, c.Method, c.Score = spec.Type, code, method, score
 		return r.page.BestOfEach(append(ranked, c))
 	}
 	if k := r.page.FieldHinted(role + " vat"); k >= 0 {
-		if vs := r.partyVAT(k, role); likely(vs) && value.VATCountry(vs[0].Value) != "" {
+		if vs := r.partyVAT(k, role); hasViableCandidate(vs) && value.VATCountry(vs[0].Value) != "" {
 			return with(vs[0], value.VATCountry(vs[0].Value), "prefix", weight.CountryOfTax)
 		}
 	}
 	if k := slices.IndexFunc(r.page.Fields, func(f doc.FieldSpec) bool { return f.Type == doc.IBAN }); k >= 0 && role == "seller" {
-		if as := r.page.Rank(k); likely(as) && len(as[0].Value) > 2 {
+		if as := r.page.Rank(k); hasViableCandidate(as) && len(as[0].Value) > 2 {
 			return with(as[0], as[0].Value[:2], "prefix", weight.CountryOfAccount)
 		}
 	}
-	if k := r.page.FieldHinted("seller country"); k >= 0 && role == "buyer" && r.parties().seller != nil && r.parties().buyer.hasPlace() && !likely(ranked) {
-		if cs := r.Part(k, r.page.Fields[k], "seller", "country"); likely(cs) {
+	if k := r.page.FieldHinted("seller country"); k >= 0 && role == "buyer" && r.parties().seller != nil && r.parties().buyer.hasPlace() && !hasViableCandidate(ranked) {
+		if cs := r.Part(k, r.page.Fields[k], "seller", "country"); hasViableCandidate(cs) {
 			c := r.candidate(spec.Type, r.parties().buyer.city, weight.CountryOfSeller)
 			return with(c, cs[0].Value, Domestic, c.Score)
 		}
@@ -185,21 +194,22 @@ func (r *Reader) impliedCountry(spec doc.FieldSpec, role string, ranked []page.S
 	return ranked
 }
 
-// KeepApart lets a name or VAT number be only one party's, since nobody sends invoices to
-// themselves: of names the seller's, unless the addresses say that it is the buyer's, of numbers
-// whose they more likely are. What is the site's own is no seller's at all.
+// KeepApart removes candidates from ranked so that the seller and the buyer do not share a name, VAT number or
+// address line. A shared name goes to the seller unless the addresses show it to be the buyer's; a shared VAT
+// number goes to the party with the higher score. The organisation's own names and numbers are removed from the
+// seller's candidates.
 func (r *Reader) KeepApart(ranked [][]page.Scored) {
-	r.dropOurs(ranked)
+	r.dropOwnCompanies(ranked)
 	for _, part := range []string{"street", "postcode", "city"} {
-		r.keepLineApart(ranked, part)
+		r.separateAddressPart(ranked, part)
 	}
 	for _, part := range []string{"name", "vat"} {
 		seller, buyer := r.page.FieldHinted("seller "+part), r.page.FieldHinted("buyer "+part)
 		for seller >= 0 && buyer >= 0 && len(ranked[seller]) > 0 && len(ranked[buyer]) > 0 {
 			s, b, ps := ranked[seller][0], ranked[buyer][0], r.parties()
 			_, named, _ := strings.Cut(s.Value, ": ") // "To: Ash Ltd"
-			buyers := part == "vat" && s.Score < b.Score || part == "name" && alike(ps.buyer.says(part).Text, b.Value)
-			if !alike(s.Value, b.Value) && !alike(named, b.Value) || part == "name" && buyers && alike(ps.seller.says(part).Text, s.Value) {
+			buyers := part == "vat" && s.Score < b.Score || part == "name" && equalNormalised(ps.buyer.component(part).Text, b.Value)
+			if !equalNormalised(s.Value, b.Value) && !equalNormalised(named, b.Value) || part == "name" && buyers && equalNormalised(ps.seller.component(part).Text, s.Value) {
 				break
 			}
 			if buyers {
@@ -211,12 +221,13 @@ func (r *Reader) KeepApart(ranked [][]page.Scored) {
 	}
 }
 
-// keepLineApart lets one line of the page be the street, postcode or city of one party only: the one whose address has it.
-func (r *Reader) keepLineApart(ranked [][]page.Scored, part string) {
+// separateAddressPart removes candidates so that one line of the page is the street, postcode or city of only one
+// party: the party whose address contains the line.
+func (r *Reader) separateAddressPart(ranked [][]page.Scored, part string) {
 	seller, buyer := r.page.FieldHinted("seller "+part), r.page.FieldHinted("buyer "+part)
 	for seller >= 0 && buyer >= 0 && len(ranked[seller]) > 0 && len(ranked[buyer]) > 0 {
 		s, b, ps := ranked[seller][0], ranked[buyer][0], r.parties()
-		sellers, buyers := alike(ps.seller.says(part).Text, s.Value), alike(ps.buyer.says(part).Text, b.Value)
+		sellers, buyers := equalNormalised(ps.seller.component(part).Text, s.Value), equalNormalised(ps.buyer.component(part).Text, b.Value)
 		switch {
 		case s.Row != b.Row || s.At != b.At || sellers && buyers:
 			return

@@ -13,48 +13,49 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// party is a postal address found on the page and whose it is.
+// party is a postal address found in the document, with the role of its owner.
 type party struct {
-	role                     string // seller, buyer, other, or empty when nothing says
+	role                     string // seller, buyer, other, or empty if unknown
 	name, street, city, land piece
-	lines                    []piece // above the place, nearest first
+	lines                    []piece // above the postcode line, nearest first
 	place
-	page, row       int     // of the place
-	box             doc.Box // of name to place
-	oneLine, headed bool    // on one line with its name, or under it
-	footer, note    bool    // at the foot; with telephone or the like beside it
-	addressed       bool    // to somebody there: a letter goes to it, and does not come from it
-	labelled        bool    // its name is the first line that a label heads
-	entry           bool    // a name alone behind its label, as in a form: what stands under it is the next entry
-	registered      bool    // where a company says to be registered
+	page, row       int     // of the postcode line
+	box             doc.Box // from the name to the postcode line
+	oneLine, headed bool    // on one line with its name; on one line under its name
+	footer, note    bool    // in the footer; has contact details next to it
+	addressed       bool    // has an attention line, so it is the recipient's
+	labelled        bool    // the name is the first line under a label
+	entry           bool    // only a name after its label, as in a form; the next line is another entry
+	registered      bool    // is a company's registered office
 }
 
+// parties holds all addresses of a document and the two chosen as seller and buyer.
 type parties struct {
 	list          []*party
 	seller, buyer *party
-	marks         []page.LabelMatch // captions of addresses, by the number of their role
+	marks         []page.LabelMatch // address labels; Field is an index into roles
 }
 
-// parties finds the postal addresses of the document and says who is who.
+// parties returns the postal addresses of the document with their roles assigned. The result is cached.
 func (r *Reader) parties() *parties {
 	if r.found != nil {
 		return r.found
 	}
-	r.found = &parties{marks: r.roleMarks()}
+	r.found = &parties{marks: r.findRoleLabels()}
 	for _, c := range r.cells() {
 		if !value.HasDigit(c.Text) {
 			continue // no postcode
 		}
-		p := r.onOneLine(c)
+		p := r.parseSingleCellAddress(c)
 		if p == nil {
-			p = r.endingIn(c.afterLabel())
+			p = r.parseAddressEndingAt(c.afterLabel())
 		}
 		if p != nil {
 			r.found.list = append(r.found.list, p)
 		}
 	}
 	r.found.dropStreets()
-	bare := r.readLabelled(r.found)
+	bare := r.readLabelledBlocks(r.found)
 	r.assignRoles(r.found)
 	if r.found.buyer == nil && len(bare) > 0 {
 		r.found.buyer = bare[0]
@@ -62,23 +63,24 @@ func (r *Reader) parties() *parties {
 	return r.found
 }
 
-// dropStreets drops what only looks like a place, since it has no street and is that of the place under it: "64731 James Branch".
+// dropStreets removes parties whose postcode line is really the street of the address below, such as "64731 James
+// Branch". Such parties have no street of their own.
 func (ps *parties) dropStreets() {
-	streets := map[position]bool{}
+	streets := map[cellPosition]bool{}
 	for _, p := range ps.list {
 		if len(p.lines) > 0 && p.lines[0] != p.city && !strings.HasPrefix(p.city.Text, p.postcode) {
 			streets[p.lines[0].position()] = true
 		}
 	}
 	ps.list = slices.DeleteFunc(ps.list, func(p *party) bool {
-		return streets[p.city.position()] && strings.HasPrefix(p.city.Text, p.postcode) && !looksStreet(p.street.Text)
+		return streets[p.city.position()] && strings.HasPrefix(p.city.Text, p.postcode) && !looksLikeStreet(p.street.Text)
 	})
 }
 
-// hasPlace says whether an address was found by its place, and not by its label alone.
+// hasPlace reports whether the address was found by its postcode line and not only by its label.
 func (p *party) hasPlace() bool { return p.postcode != "" }
 
-// BuyerCountry gives the country of the buyer's address; "" where the page does not say it.
+// BuyerCountry returns the country of the buyer's address, or "" if the document does not show it.
 func (r *Reader) BuyerCountry() string {
 	if b := r.parties().buyer; b != nil {
 		return b.country
@@ -86,34 +88,35 @@ func (r *Reader) BuyerCountry() string {
 	return ""
 }
 
-// partyAt begins the address whose place stands on a line.
+// partyAt returns a new party whose postcode line is line, already parsed as pl.
 func (r *Reader) partyAt(line piece, pl place) *party {
 	rw := line.Row
-	return &party{place: pl, city: line, page: rw.Page, row: rw.Index, box: line.box(), footer: rw.Box[1] > r.down(rw.Page, footerFrom)}
+	return &party{place: pl, city: line, page: rw.Page, row: rw.Index, box: line.box(), footer: rw.Box[1] > r.yAtPercent(rw.Page, footerFrom)}
 }
 
-// How many lines of an address are read above its place and below it.
+// The number of address lines read above and below the postcode line.
 const (
 	linesAbove = 6
 	linesBelow = 5
 )
 
-// endingIn reads the address whose last line is a piece; nil for none.
-func (r *Reader) endingIn(line piece) *party {
+// parseAddressEndingAt parses the multi-line address whose last line is line. It returns nil if there is no such
+// address.
+func (r *Reader) parseAddressEndingAt(line piece) *party {
 	pl, ok := parsePlace(line.Text)
 	if !ok && !isCodeAlone(line.Text) {
 		return nil
 	}
-	p, above := r.partyAt(line, pl), r.column(line, up, linesAbove)
-	if cells, k := line.Row.Cells, line.Row.Tokens[line.At.From].Cell; len(above) == 0 && k > 1 && looksStreet(line.Row.TextOf(cells[k-1])) {
-		above = []piece{pieceAt(line.Row, cells[k-1]), pieceAt(line.Row, cells[k-2])} // side by side, as at the foot of a page
+	p, above := r.partyAt(line, pl), r.followColumn(line, up, linesAbove)
+	if cells, k := line.Row.Cells, line.Row.Tokens[line.At.From].Cell; len(above) == 0 && k > 1 && looksLikeStreet(line.Row.TextOf(cells[k-1])) {
+		above = []piece{pieceAt(line.Row, cells[k-1]), pieceAt(line.Row, cells[k-2])} // side by side, as in a footer
 	}
 	if !ok && len(above) > 2 && locale.Is("counties", above[0].Text) {
 		above = above[1:]
 	}
 	if !ok && len(above) > 1 {
 		both := above[0].Text + " " + line.Text
-		if isCaption(both) { // "Customer" over "ID 60013" is no town of Idaho
+		if isLabelOrContact(both) { // "Customer" above "ID 60013" is not a town in Idaho
 			return nil
 		}
 		p.place, ok = parsePlace(both)
@@ -122,53 +125,55 @@ func (r *Reader) endingIn(line piece) *party {
 	if len(above) == 0 || !ok {
 		return nil
 	}
-	p.lines, p.street, p.name = above, r.streetIn(above), nameIn(above)
+	p.lines, p.street, p.name = above, r.streetFromBlock(above), nameFromBlock(above)
 	if p.isBritish() {
-		p.street = fromName(p.street, p.name, above)
+		p.street = withBuildingLines(p.street, p.name, above)
 	}
-	for _, a := range above[:min(len(p.underName())+1, len(above))] {
+	for _, a := range above[:min(len(p.linesBelowName())+1, len(above))] {
 		p.box = p.box.Union(a.box())
-		p.addressed = p.addressed || begins(a.cell().Text, "attention")
+		p.addressed = p.addressed || beginsWithKeyword(a.cell().Text, "attention")
 	}
-	for _, b := range r.column(line, down, linesBelow) {
+	for _, b := range r.followColumn(line, down, linesBelow) {
 		name, _, _ := strings.Cut(b.Text, " - ") // a region may follow
 		if code, ok := value.CanonicalCountry(strings.Trim(name, " .,")); ok && p.land.Row == nil && b.Row.Index <= p.row+2 {
 			p.land, p.country = b, cmp.Or(p.country, code)
 		}
-		// A number for the tax stands under buyers too.
-		p.note = p.note || has(b.cell().Text, "reached by", "company numbers") || linked.MatchString(b.Text) || isPhone(b.Text)
+		// Tax numbers do not count, because they also appear under buyer addresses.
+		p.note = p.note || hasKeyword(b.cell().Text, "reached by", "company numbers") || linked.MatchString(b.Text) || isPhone(b.Text)
 	}
 	return p
 }
 
-// isPhone says whether a line is a telephone number without a caption. A date may begin with a zero as well.
+// isPhone reports whether s is an unlabelled telephone number. It excludes dates, which may also start with a
+// zero.
 func isPhone(s string) bool {
 	return page.BareNumber.MatchString(s) && !slices.ContainsFunc(value.FindDates(s, value.Hints{}), func(d value.DateSpan) bool { return d.End-d.Start == len(s) })
 }
 
 var (
-	// office is where a company says to be registered, within a sentence.
+	// office matches a company's registered office within a sentence.
 	office = locale.NewPattern(`(?i){registered offices}\s*(?:: ?|– |- )*([^:]*?)(?:\.(?:\s|$)|$)`)
-	// firstSentence is that of several which ends in a postcode, or the town behind one.
+	// firstSentence matches the first of several sentences if it ends in a postcode, or in a postcode and town.
 	firstSentence = pattern.New(`^(.{12,130}?(?:\d[A-Z]{2}|\d{4,5} \p{Lu}[\p{L}\- ]+))\. +\p{Lu}`)
 )
 
-// longestLine is how many bytes an address on one line has at most.
+// longestLine is the length limit, in bytes, of a single-line address.
 const longestLine = 140
 
-// onOneLine reads an address that stands in one cell: a sender's with its name, as in the window
-// of an envelope, or that of a letterhead, whose name is above it or earlier in the sentence. nil for none.
-func (r *Reader) onOneLine(cell piece) *party {
+// parseSingleCellAddress parses an address printed in one cell: either a return address with its name, as in an
+// envelope window, or a letterhead address whose name is above it or earlier in the sentence. It returns nil if
+// the cell holds no address.
+func (r *Reader) parseSingleCellAddress(cell piece) *party {
 	line, registered := cell, office.FindStringSubmatch(cell.Text)
 	if registered != nil {
-		line = cell.part(registered[1])
+		line = cell.narrowTo(registered[1])
 	}
 	a, ok := parseOneLine(line.Text)
-	if m := firstSentence.FindStringSubmatch(line.Text); !ok && m != nil { // a company's line at the foot goes on about its register
-		line = line.part(m[1])
+	if m := firstSentence.FindStringSubmatch(line.Text); !ok && m != nil { // a footer line may continue with register details
+		line = line.narrowTo(m[1])
 		a, ok = parseOneLine(line.Text)
 	}
-	if bare := line.afterLabel(); bare != line && (!ok || isCaption(a.name)) {
+	if bare := line.afterLabel(); bare != line && (!ok || isLabelOrContact(a.name)) {
 		line = bare
 		a, ok = parseOneLine(line.Text)
 	}
@@ -176,21 +181,21 @@ func (r *Reader) onOneLine(cell piece) *party {
 		return nil
 	}
 	p := r.partyAt(line, a.place)
-	p.street, p.oneLine, p.headed, p.registered = line.saying(a.street), a.name != "", a.name == "", registered != nil
+	p.street, p.oneLine, p.headed, p.registered = line.withText(a.street), a.name != "", a.name == "", registered != nil
 	if p.oneLine {
-		p.role, a.name = ledByRole(a.name)
-		p.name = line.saying(a.name)
+		p.role, a.name = cutBareRoleLabel(a.name)
+		p.name = line.withText(a.name)
 		return p
 	}
-	if p.name = pieceAt(cell.Row, layout.Span{From: cell.At.From, To: line.At.From}).company(); p.name.Row != nil {
+	if p.name = pieceAt(cell.Row, layout.Span{From: cell.At.From, To: line.At.From}).extractCompanyName(); p.name.Row != nil {
 		return p
 	}
-	above := r.column(line, up, linesAbove-2)
+	above := r.followColumn(line, up, linesAbove-2)
 	if len(above) == 0 {
-		above = r.column(cell, up, linesAbove-2)
+		above = r.followColumn(cell, up, linesAbove-2)
 	}
 	p.lines = slices.Insert(above, 0, line)
-	if name := nameIn(p.lines); name.Row != cell.Row {
+	if name := nameFromBlock(p.lines); name.Row != cell.Row {
 		p.name = name
 	}
 	return p

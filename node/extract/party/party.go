@@ -1,18 +1,19 @@
-// Package party finds who a document is from and to: names, addresses, VAT numbers, and whose
-// each is.
+// Package party finds the seller and buyer of a document: their names, addresses and VAT numbers.
 //
-// A line is classed in one way (line.go), and one rule says where a name ends and whether it goes on in the
-// next line (name.go). Papers differ in where the search begins. A letter has several addresses, each found by
-// its postal place and read upwards (place.go, blocks.go, parties.go), and then given to seller or buyer (roles.go).
-// What a label of sellers or buyers heads is also read downwards, and needs no place (labelled.go).
-// A till prints one address, often without a postcode, so its head is read downwards (head.go, company.go, address.go).
+// All documents share the line classifier (line.go) and the rules for where a name ends and whether it continues
+// on the next line (name.go). They differ in where the search starts. A letter has several addresses, each found
+// by its postcode line and read upwards (place.go, blocks.go, parties.go), then assigned to seller or buyer
+// (roles.go). Text under a seller or buyer label is also read downwards and needs no postcode (labelled.go). A
+// receipt has one address, often without a postcode, so its header is read downwards (head.go, company.go,
+// address.go).
 //
-// The two readers stay apart because they have different evidence. On a letter the postal place fixes the street and the name
-// by their position, whatever their words, so a name is scored by whose address it heads (Part). On a till the place may be missing,
-// misread or printed first, so the words of each line decide, and a name is scored by its own words and print (weigh).
+// The two approaches are separate because their evidence differs. On a letter the postcode line fixes the street
+// and the name by position, whatever their words, so a name is scored by the role of its address (Part). On a
+// receipt the postcode line may be missing, misread or printed first, so the words of each line decide, and a name
+// is scored by its own words and typography.
 //
-// Whichever way a name was found, the page is asked who else vouches for it (vouch.go), and what is missing
-// of it or too much (mend.go). Package weight has the scores.
+// However a name was found, it is cross-checked against the rest of the page, then extended or trimmed
+// (refine.go). Package weight holds the scores.
 package party
 
 import (
@@ -26,49 +27,52 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Reader reads parties off one page. What it has worked out it keeps; it is not safe for concurrent use.
+// Reader extracts the parties of one document. It caches its results and is not safe for concurrent use.
 type Reader struct {
 	page *page.Page
 
 	all     []piece  // see cells
 	found   *parties // see parties
-	rows    []Line   // of the head, each classed by itself
+	rows    []Line   // header rows, each classified in isolation
 	lines   []Line   // see HeadLines
-	forms   []string // of the rows, as they are compared
+	forms   []string // row texts, normalised for comparison
 	domains []string // see sites
 	sender  *Sender  // see Sender
 }
 
-// New makes the reader of a page.
+// New returns a Reader for p.
 func New(p *page.Page) *Reader { return &Reader{page: p} }
 
-// piece is a cell or a part of one. Its text may be less than its words, or go on in the next line.
+// piece is a cell or part of a cell, with its text. The text may be shorter than the span or continue on the next
+// line.
 type piece layout.Piece
 
+// pieceAt returns the piece for the tokens of rw in the span at.
 func pieceAt(rw *layout.Row, at layout.Span) piece { return piece{rw, at, rw.TextOf(at)} }
 
 func wholeRow(rw *layout.Row) piece { return pieceAt(rw, layout.Span{To: len(rw.Tokens)}) }
 
 func (p piece) box() doc.Box { return p.Row.BoxOf(p.At) }
 
-// cell gives the whole cell in which p begins.
+// cell returns the whole cell in which p begins.
 func (p piece) cell() piece { return pieceAt(p.Row, p.Row.Cells[p.Row.Tokens[p.At.From].Cell]) }
 
-// saying gives p with another text.
-func (p piece) saying(text string) piece { return piece{p.Row, p.At, text} }
+// withText returns a copy of p with its text replaced.
+func (p piece) withText(text string) piece { return piece{p.Row, p.At, text} }
 
-// part gives the words of p that say a text; all of them where it is not found.
-func (p piece) part(text string) piece {
+// narrowTo returns p with the given text and its span narrowed to the words of that text. The span is unchanged if
+// p does not contain the text.
+func (p piece) narrowTo(text string) piece {
 	if i := strings.Index(p.Text, text); i >= 0 && text != "" {
 		start := p.Row.Starts[p.At.From] + i
 		if at := p.Row.SpanAt(start, start+len(text)); at.From < min(at.To, p.At.To) {
 			p.At = layout.Span{From: at.From, To: min(at.To, p.At.To)}
 		}
 	}
-	return p.saying(text)
+	return p.withText(text)
 }
 
-// cells gives all cells of the document.
+// cells returns all cells of the document. The result is cached.
 func (r *Reader) cells() []piece {
 	if r.all == nil {
 		for _, rw := range r.page.Layout.Rows {
@@ -80,58 +84,64 @@ func (r *Reader) cells() []piece {
 	return r.all
 }
 
-// candidate offers a piece as a value.
+// candidate returns p as a candidate value with the given type and score.
 func (r *Reader) candidate(ft doc.FieldType, p piece, score float64) page.Scored {
 	return r.page.LineValue(ft, p.Row, p.At, withoutBoxes(p.Text), score)
 }
 
-// outer says whether a page is among the first n or the last one: those between name nobody new.
-func (r *Reader) outer(page, n int) bool { return page < n || page == len(r.page.Layout.Pages)-1 }
+// isOuterPage reports whether page is among the first n pages or is the last. The pages between name no new party.
+func (r *Reader) isOuterPage(page, n int) bool { return page < n || page == len(r.page.Layout.Pages)-1 }
 
-// Parts of a page, in hundredths of its height.
+// Boundaries of page regions, as a percentage of the page height.
 const (
-	letterheadTo = 9 // the window of an envelope begins lower
+	letterheadTo = 9 // an envelope window starts lower
 	headTo       = 30
 	imprintFrom  = 60
 	footerFrom   = 78
 )
 
-// down gives how far down a page so many hundredths of its height are.
-func (r *Reader) down(page, hundredths int) int {
+// yAtPercent returns the y coordinate at the given percentage of a page's height.
+func (r *Reader) yAtPercent(page, hundredths int) int {
 	_, height := r.page.Extent(r.page.Layout.Pages[page])
 	return hundredths * height / 100
 }
 
-// isOver says whether a row is one of the n over another on its page.
-func isOver(a, b *layout.Row, n int) bool {
+// isWithinRowsAbove reports whether row a is one of the n rows above row b on the same page.
+func isWithinRowsAbove(a, b *layout.Row, n int) bool {
 	return a.Page == b.Page && a.Index < b.Index && a.Index >= b.Index-n
 }
 
-// inColumn says whether two boxes stand over each other, and inRow whether side by side.
+// inColumn reports whether two boxes overlap horizontally, so that one is above the other.
 func inColumn(a, b doc.Box) bool { return a[0] < b[2] && b[0] < a[2] }
-func inRow(a, b doc.Box) bool    { return a[1] < b[3] && b[1] < a[3] }
 
-// has says whether a word of any of some kinds stands in s, and begins whether s begins with one.
-func has(s string, kinds ...locale.Kind) bool {
+// inRow reports whether two boxes overlap vertically, so that they are side by side.
+func inRow(a, b doc.Box) bool { return a[1] < b[3] && b[1] < a[3] }
+
+// hasKeyword reports whether s contains a word from any of the given locale word lists.
+func hasKeyword(s string, kinds ...locale.Kind) bool {
 	return slices.ContainsFunc(kinds, func(k locale.Kind) bool { return locale.Has(k, s) })
 }
 
-func begins(s string, kinds ...locale.Kind) bool {
+// beginsWithKeyword reports whether s begins with a word from any of the given locale word lists.
+func beginsWithKeyword(s string, kinds ...locale.Kind) bool {
 	return slices.ContainsFunc(kinds, func(k locale.Kind) bool { return locale.Begins(k, s) })
 }
 
-// hasForm says whether a legal form stands in s.
-func hasForm(s string) bool { return value.LegalForm.MatchString(s) }
+// hasLegalForm reports whether s contains a legal form such as "GmbH" or "Ltd".
+func hasLegalForm(s string) bool { return value.LegalForm.MatchString(s) }
 
-func withoutForm(s string) string { return value.LegalForm.ReplaceAllString(s, " ") }
+func withoutLegalForm(s string) string { return value.LegalForm.ReplaceAllString(s, " ") }
 
-// holds says whether a text is in another, but for blanks, marks and capitals.
-func holds(s, part string) bool { return strings.Contains(value.Squash(s), value.Squash(part)) }
+// containsNormalised reports whether s contains part, ignoring spaces, punctuation and case.
+func containsNormalised(s, part string) bool {
+	return strings.Contains(value.Squash(s), value.Squash(part))
+}
 
-// alike says whether two texts are one, but for the same.
-func alike(a, b string) bool { return value.Squash(a) == value.Squash(b) }
+// equalNormalised reports whether a and b are equal, ignoring spaces, punctuation and case.
+func equalNormalised(a, b string) bool { return value.Squash(a) == value.Squash(b) }
 
-// alikeParts says whether two names or streets are one, though one may be longer.
-func alikeParts(a, b string) bool {
-	return min(len(value.Squash(a)), len(value.Squash(b))) >= leastName && (holds(a, b) || holds(b, a))
+// eitherContainsOther reports whether one of two names or streets contains the other after normalisation. Very
+// short texts never match.
+func eitherContainsOther(a, b string) bool {
+	return min(len(value.Squash(a)), len(value.Squash(b))) >= leastName && (containsNormalised(a, b) || containsNormalised(b, a))
 }

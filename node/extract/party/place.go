@@ -10,22 +10,22 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// place is the last line of a postal address.
+// place is the parsed last line of a postal address: postcode, town and country.
 type place struct {
 	postcode, town, country string
 }
 
-// isBritish says whether a place is one of Britain or Ireland, whose addresses have counties and houses with names.
+// isBritish reports whether p is in Britain or Ireland, where addresses have counties and named houses.
 func (p place) isBritish() bool { return p.country == "GB" || p.country == "IE" }
 
-// placeForm is a way to write the last line of an address.
-type placeForm struct {
-	line   *pattern.Pattern // with groups named land, code, town and region, as far as it has them
-	behind bool             // the postcode stands behind the town
-	by     []placeCountry
+// placeFormat is one format of the postcode line of an address, with the countries that use the format.
+type placeFormat struct {
+	line         *pattern.Pattern // with the groups land, code, town and region, where present
+	postcodeLast bool             // the postcode follows the town
+	countries    []placeCountry
 }
 
-// placeCountry is a country with the form of its postcodes.
+// placeCountry is a country with the pattern of its postcodes.
 type placeCountry struct {
 	*locale.Entry
 	code *pattern.Pattern
@@ -33,35 +33,39 @@ type placeCountry struct {
 
 const townForm = `[\p{L}][\p{L}\s.'’()/\-]{1,40}?`
 
-// districtForm is a part of a town, or the area around it, on the line of a town that is known.
+// districtForm matches a district or surrounding area on the same line as a known town.
 const districtForm = `\pL[\pL .]{1,24}`
 
-// placeForms are the ways of all countries, those first whose postcode stands before the town.
-var placeForms = sync.OnceValue(func() []placeForm {
-	return []placeForm{
-		formOf(`^(?P<land>[A-Z]{1,3}\s?[-–]?\s?)?{code}\s+(?P<town>`+townForm+`(?:\s(?i:cedex)?\s?\d{0,2})?)(?:\s*,\s*(?P<tail>[A-Z]{2}))?$`, digitsFirst, "postcode town", "postcode town region"),
-		formOf(`^{code}\s+(?P<town>`+townForm+`)$`, lettersFirst, "postcode town"),
-		formOf(`^(?P<town>`+townForm+`),?\s+{region}\.?,?\s+{code}(?:,?\s+{country})?$`, anyCode, "town region postcode"),
-		formOf(`^(?P<town>`+townForm+`)(?:,?\s+|\s*[-–]\s*){code},?\s+{region}(?:,?\s+{country})?$`, anyCode, "town postcode region"),
-		formOf(`^(?P<town>`+townForm+`(?:\s\d{1,2})?),?\s+{code}$`, lettersFirst, "town postcode"),
-		formOf(`^(?:`+districtForm+`,\s*){0,2}?(?P<town>{known})(?:\s*[,\-–]\s*`+districtForm+`){0,2}(?:,?\s+|\s*[-–]\s*){code}(?:,?\s+{country})?$`, digitsFirst, "town postcode"),
+// placeFormats returns the postcode line formats of all countries. Formats with the postcode before the town come
+// first.
+var placeFormats = sync.OnceValue(func() []placeFormat {
+	return []placeFormat{
+		newPlaceFormat(`^(?P<land>[A-Z]{1,3}\s?[-–]?\s?)?{code}\s+(?P<town>`+townForm+`(?:\s(?i:cedex)?\s?\d{0,2})?)(?:\s*,\s*(?P<tail>[A-Z]{2}))?$`, digitsFirst, "postcode town", "postcode town region"),
+		newPlaceFormat(`^{code}\s+(?P<town>`+townForm+`)$`, lettersFirst, "postcode town"),
+		newPlaceFormat(`^(?P<town>`+townForm+`),?\s+{region}\.?,?\s+{code}(?:,?\s+{country})?$`, anyCode, "town region postcode"),
+		newPlaceFormat(`^(?P<town>`+townForm+`)(?:,?\s+|\s*[-–]\s*){code},?\s+{region}(?:,?\s+{country})?$`, anyCode, "town postcode region"),
+		newPlaceFormat(`^(?P<town>`+townForm+`(?:\s\d{1,2})?),?\s+{code}$`, lettersFirst, "town postcode"),
+		newPlaceFormat(`^(?:`+districtForm+`,\s*){0,2}?(?P<town>{known})(?:\s*[,\-–]\s*`+districtForm+`){0,2}(?:,?\s+|\s*[-–]\s*){code}(?:,?\s+{country})?$`, digitsFirst, "town postcode"),
 	}
 })
 
-func anyCode(string) bool           { return true }
+func anyCode(string) bool { return true }
+
+// digitsFirst reports whether the postcode pattern code starts with a digit.
 func digitsFirst(code string) bool  { return strings.HasPrefix(code, `\d`) }
 func lettersFirst(code string) bool { return !digitsFirst(code) }
 
-// formOf makes a form of the countries that write one of some lines, with postcodes of a kind. In the expression
-// {code}, {region}, {country} and {known} stand for what these countries have.
-func formOf(expr string, kind func(code string) bool, lines ...string) placeForm {
-	f := placeForm{behind: strings.HasPrefix(lines[0], "town")}
+// newPlaceFormat builds the format for the countries that use one of the given line layouts and whose postcode
+// pattern satisfies kind. In expr, {code}, {region}, {country} and {known} expand to those countries' postcodes,
+// regions, names and known towns.
+func newPlaceFormat(expr string, kind func(code string) bool, lines ...string) placeFormat {
+	f := placeFormat{postcodeLast: strings.HasPrefix(lines[0], "town")}
 	var codes, regions, names, known []string
 	for _, e := range locale.All() {
 		if !slices.ContainsFunc(e.Place.Lines, func(l string) bool { return slices.Contains(lines, l) }) || !kind(e.Place.Postcode) {
 			continue
 		}
-		f.by = append(f.by, placeCountry{e, pattern.New(`^(?:` + e.Place.Postcode + `)$`)})
+		f.countries = append(f.countries, placeCountry{e, pattern.New(`^(?:` + e.Place.Postcode + `)$`)})
 		codes, regions, known = append(codes, e.Place.Postcode), append(regions, e.Place.Regions...), append(known, e.Suggests...)
 		names = append(append(names, e.Code, e.Name), e.Names...)
 	}
@@ -72,10 +76,11 @@ func formOf(expr string, kind func(code string) bool, lines ...string) placeForm
 	return f
 }
 
-// country gives the country that writes a postcode and region so; "" where several do.
-func (f placeForm) country(code, region string) string {
+// country returns the code of the only country that matches the postcode and region, or "" if none or several
+// match.
+func (f placeFormat) country(code, region string) string {
 	found := ""
-	for _, e := range f.by {
+	for _, e := range f.countries {
 		if !e.code.MatchString(code) || region != "" && !slices.ContainsFunc(e.Place.Regions, func(r string) bool { return strings.EqualFold(r, region) }) {
 			continue
 		}
@@ -87,7 +92,7 @@ func (f placeForm) country(code, region string) string {
 	return found
 }
 
-// province is what Italian and Spanish addresses have behind the town.
+// province matches the province after the town in Italian and Spanish addresses.
 var province = sync.OnceValue(func() *pattern.Pattern {
 	var regions []string
 	for _, e := range locale.All() {
@@ -98,33 +103,34 @@ var province = sync.OnceValue(func() *pattern.Pattern {
 	return pattern.New(`\s*\((?:[A-Z]{2}|(?i:` + strings.Join(regions, `|`) + `))\)$|(\p{Ll})\s[A-Z]{2}$|(\p{Lu}{3})\s(?:` + strings.Join(regions, `|`) + `)$`)
 })
 
-// codeUnderTown is a postcode of a country that writes it behind the town, perhaps with its region.
+// codeUnderTown matches a lone postcode, with an optional region, of a country that writes the postcode after the
+// town.
 var codeUnderTown = sync.OnceValue(func() *pattern.Pattern {
-	return formOf(`^(?:{region},?\s+)?{code}$`, digitsFirst, "town postcode", "town region postcode").line
+	return newPlaceFormat(`^(?:{region},?\s+)?{code}$`, digitsFirst, "town postcode", "town region postcode").line
 })
 
-// isCodeAlone says whether a line is a postcode that may stand by itself under the town. Without its blank an
-// Irish one looks like any other number.
+// isCodeAlone reports whether s is a postcode that may be on its own line under the town. An Irish postcode needs
+// its space, because without the space it looks like any other number.
 func isCodeAlone(s string) bool {
-	country := placeForms()[1].country(s, "") // of those with letters first
+	country := placeFormats()[1].country(s, "") // the format for postcodes that start with letters
 	return country == "GB" || country == "IE" && strings.Contains(s, " ") || codeUnderTown().MatchString(s)
 }
 
-// beginsWithPlace says whether a line is a place, or begins with one.
+// beginsWithPlace reports whether s is, or begins with, a postcode and town.
 func beginsWithPlace(s string) bool {
 	_, whole := parsePlace(s)
 	_, first := parsePlace(partSeparator.Split(s, 2)[0])
 	return whole || first
 }
 
-// parsePlace reads a line such as "80333 München", "DE 80333 München",
-// "75018 PARIS, FR", "M1 1AA Manchester" or "Fremont, CA 94538".
+// parsePlace parses a postcode line such as "80333 München", "DE 80333 München", "75018 PARIS, FR", "M1 1AA
+// Manchester" or "Fremont, CA 94538".
 func parsePlace(s string) (place, bool) {
 	if !value.HasDigit(s) {
 		return place{}, false
 	}
 	s = strings.TrimSpace(strings.Trim(value.Tidy(s), ",;.·•|"))
-	for _, f := range placeForms() {
+	for _, f := range placeFormats() {
 		m := f.line.FindStringSubmatch(s)
 		if m == nil {
 			continue
@@ -136,8 +142,8 @@ func parsePlace(s string) (place, bool) {
 			return ""
 		}
 		p := place{part("code"), part("town"), f.country(part("code"), part("region"))}
-		if f.behind {
-			p.postcode = strings.Replace(p.postcode, " O", " 0", 1) // as OCR reads a British one
+		if f.postcodeLast {
+			p.postcode = strings.Replace(p.postcode, " O", " 0", 1) // OCR misreads 0 as O in British postcodes
 			return p, true
 		}
 		land := strings.Trim(part("land"), " -–")
@@ -163,7 +169,7 @@ func parsePlace(s string) (place, bool) {
 	return place{}, false
 }
 
-// countryOf gives the country by the letters before a postcode: those of its cars, or its code.
+// countryOf returns the country for a postcode prefix, which is a vehicle registration code or a country code.
 func countryOf(letters string) (string, bool) {
 	for _, e := range locale.All() {
 		if letters == e.Car {
@@ -175,22 +181,22 @@ func countryOf(letters string) (string, bool) {
 
 var partSeparator = pattern.New(`\s*[·•●∙|◦■*]\s*|\s+[-–—:/]\s+|\s*,\s+|\s*;\s*`)
 
-// oneLine is an address on one line.
-type oneLine struct {
+// oneLineAddress is a parsed single-line address.
+type oneLineAddress struct {
 	name, street string
 	place
 }
 
-// parseOneLine reads one, with separators: name, street and place as in the
-// window of an envelope, or only street and place, as under the name of a letterhead.
-func parseOneLine(s string) (oneLine, bool) {
+// parseOneLine parses a single-line address: name, street and place, as in an envelope window, or only street and
+// place, as under the name in a letterhead.
+func parseOneLine(s string) (oneLineAddress, bool) {
 	parts := partSeparator.Split(strings.TrimSpace(s), -1)
 	if len(parts) == 1 {
-		parts = unmarkedParts(parts[0])
+		parts = splitUnseparatedAddress(parts[0])
 	}
 	if len(parts) == 2 && hasStreetWord(parts[1]) && value.HasDigit(parts[1]) && !hasStreetWord(parts[0]) { // "6728 Szeged, Bor utca 8."
 		if p, ok := parsePlace(parts[0]); ok {
-			return oneLine{"", parts[1], p}, true
+			return oneLineAddress{"", parts[1], p}, true
 		}
 	}
 	for n := len(parts) - 1; n >= 1; n-- {
@@ -207,22 +213,23 @@ func parseOneLine(s string) (oneLine, bool) {
 			p.town, before = before[k], before[:k]
 		}
 		first := before[0]
-		if len(before) == 1 && !looksStreet(first) && !endsInStreet(first) && !begins(first, "streets before") {
+		if len(before) == 1 && !looksLikeStreet(first) && !endsInStreet(first) && !beginsWithKeyword(first, "streets before") {
 			continue
 		}
 		if len(before) == 1 || bothOfStreet(first, before[1]) {
-			return oneLine{"", strings.Join(before, ", "), p}, true
+			return oneLineAddress{"", strings.Join(before, ", "), p}, true
 		}
-		return oneLine{first, strings.Join(before[1:], ", "), p}, first != ""
+		return oneLineAddress{first, strings.Join(before[1:], ", "), p}, first != ""
 	}
-	return oneLine{}, false
+	return oneLineAddress{}, false
 }
 
-// streetAndPlace are these two with nothing but a blank between them.
+// streetAndPlace matches a street followed by postcode and town, separated only by white space.
 var streetAndPlace = pattern.New(`^\s+(\pL.{2,40}\d\s?[a-z]?)\s+((?:[A-Z]{1,2}-)?\d{4,5}\s+\pL\D+)$`)
 
-// unmarkedParts cuts an address without separators behind its legal form and before its postcode: "Ash GmbH Hundsberg 13 97950 Ulm".
-func unmarkedParts(s string) []string {
+// splitUnseparatedAddress splits an address without separators after its legal form and before its postcode: "Ash
+// GmbH Hundsberg 13 97950 Ulm". It returns nil if s has another shape.
+func splitUnseparatedAddress(s string) []string {
 	if !value.HasDigit(s) {
 		return nil
 	}
@@ -237,9 +244,9 @@ func unmarkedParts(s string) []string {
 	return nil
 }
 
-// bothOfStreet says whether the first two parts of an address on one line are both of its street: "Avenida Baleares, 2", and
-// not "Studio 54 · Hauptstr. 1".
+// bothOfStreet reports whether the first two parts of a single-line address both belong to the street: true for
+// "Avenida Baleares, 2", false for "Studio 54 · Hauptstr. 1".
 func bothOfStreet(first, second string) bool {
 	return houseNumber.MatchString(second) ||
-		looksStreet(first) && (!looksStreet(second) || Street.MatchString(first) || begins(first, "estates"))
+		looksLikeStreet(first) && (!looksLikeStreet(second) || Street.MatchString(first) || beginsWithKeyword(first, "estates"))
 }

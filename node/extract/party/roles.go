@@ -16,7 +16,7 @@ import (
 
 var roles = []string{"seller", "buyer", "other"}
 
-// roleLabels are what stands over an address; the field of each is the number of its role.
+// roleLabels returns the labels that head an address. The Field of each label is an index into roles.
 var roleLabels = sync.OnceValue(func() (out []page.Label) {
 	for i, words := range [][]string{locale.Words("sellers"), locale.Words("buyers"), locale.Words("other addresses")} {
 		for k, s := range words {
@@ -26,7 +26,7 @@ var roleLabels = sync.OnceValue(func() (out []page.Label) {
 	return out
 })
 
-// roleOfLabel gives whose address a label stands over; "" for any other text.
+// roleOfLabel returns the role that the address label s denotes, or "" if s is not an address label.
 func roleOfLabel(s string) string {
 	form := value.Squash(s)
 	for _, l := range slices.Backward(roleLabels()) {
@@ -37,27 +37,29 @@ func roleOfLabel(s string) string {
 	return ""
 }
 
-// isRoleLabel says whether a text is such a label, in one language or in two: "Vendu à / Sold to".
+// isRoleLabel reports whether s is an address label, in one language or two: "Vendu à / Sold to".
 func isRoleLabel(s string) bool {
 	return !slices.ContainsFunc(strings.Split(s, "/"), func(half string) bool { return roleOfLabel(half) == "" })
 }
 
-// underRole says whose a name is by the label before it, and cuts that off.
-func underRole(s string) (role, name string) {
+// cutRoleLabel splits "label: name" into the label's role and the name. Without an address label it returns "" and
+// s.
+func cutRoleLabel(s string) (role, name string) {
 	if before, after, _ := strings.Cut(s, ":"); strings.TrimSpace(after) != "" && roleOfLabel(before) != "" {
 		return roleOfLabel(before), strings.TrimSpace(after)
 	}
 	return "", s
 }
 
-// Bounds of a label that no colon ends.
+// Limits for a label that does not end in a colon.
 const (
 	leadingWords = 3
-	leastLeading = 5 // letters: "to" and "from" lead to much else
+	leastLeading = 5 // letters; "to" and "from" are too ambiguous
 )
 
-// ledByRole is underRole for a label that only its print tells from the name behind it: "Bill to Ash Ltd".
-func ledByRole(s string) (role, name string) {
+// cutBareRoleLabel is like cutRoleLabel for a label without a colon, followed by a capitalised name: "Bill to Ash
+// Ltd".
+func cutBareRoleLabel(s string) (role, name string) {
 	words := strings.Fields(s)
 	for n := min(leadingWords, len(words)-1); n > 0; n-- {
 		label := strings.Join(words[:n], " ")
@@ -68,18 +70,20 @@ func ledByRole(s string) (role, name string) {
 	return "", s
 }
 
-// slipRows is how many rows lie between the head of a payment slip and the address on it at most.
+// slipRows is the maximum number of rows between the heading of a payment slip and the address on the slip.
 const slipRows = 4
 
-// roleMarks finds the labels of addresses that begin a cell. On the part of an invoice that goes back with the payment, what is
-// sent "to" somebody comes from the buyer.
-func (r *Reader) roleMarks() []page.LabelMatch {
+// findRoleLabels returns the address labels that begin a cell. On a payment slip, which the buyer sends back, "to"
+// denotes the seller.
+func (r *Reader) findRoleLabels() []page.LabelMatch {
 	var marks []page.LabelMatch
 	for _, m := range page.IndexLabels(roleLabels()).Matches(r.page.Layout.Rows) {
 		if m.Sim < 1 || !m.Edge || m.At.From != pieceAt(m.Row, m.At).cell().At.From {
 			continue
 		}
-		if m.Form == "to" && slices.ContainsFunc(r.cells(), func(c piece) bool { return isOver(c.Row, m.Row, slipRows) && begins(c.Text, "payment slips") }) {
+		if m.Form == "to" && slices.ContainsFunc(r.cells(), func(c piece) bool {
+			return isWithinRowsAbove(c.Row, m.Row, slipRows) && beginsWithKeyword(c.Text, "payment slips")
+		}) {
 			m.Field = slices.Index(roles, "seller")
 		}
 		marks = append(marks, m)
@@ -87,8 +91,8 @@ func (r *Reader) roleMarks() []page.LabelMatch {
 	return marks
 }
 
-// assignRoles says which address is the seller's and which the buyer's: by the
-// nearest label, by what the site knows of itself, else by where it stands.
+// assignRoles decides which address is the seller's and which is the buyer's: by the nearest label, then by the
+// organisation's own companies, then by position.
 func (r *Reader) assignRoles(ps *parties) {
 	far, marks, addresses := map[*party]int{}, map[int][]page.LabelMatch{}, map[int][]*party{} // the last two by page
 	for _, m := range ps.marks {
@@ -99,7 +103,7 @@ func (r *Reader) assignRoles(ps *parties) {
 	}
 	for _, p := range ps.list {
 		if p.role == "" {
-			p.role, far[p] = r.roleOf(p, marks[p.page], addresses[p.page])
+			p.role, far[p] = r.nearestLabelRole(p, marks[p.page], addresses[p.page])
 		} else if !p.hasPlace() {
 			far[p] = math.MaxInt
 		}
@@ -110,17 +114,18 @@ func (r *Reader) assignRoles(ps *parties) {
 			ps.buyer = p
 		}
 	}
-	r.setOurs(ps)
+	r.assignOwnCompanyRoles(ps)
 	r.guessRoles(ps)
-	ps.locateSeller()
+	ps.preferPhysicalSellerAddress()
 }
 
-// labelWithin is how many heights of letters over its address a label stands at most.
+// labelWithin is the maximum distance of a label above its address, in character heights.
 const labelWithin = 9
 
-// roleOf gives the role of the nearest label on its page that stands over an address, or left of it, and how far it is. One to the
-// left is not its own where its text follows in its cell, or another of the page's addresses stands right under it.
-func (r *Reader) roleOf(p *party, marks []page.LabelMatch, addresses []*party) (role string, best int) {
+// nearestLabelRole returns the role of the nearest label above or left of the address p, and the label's distance.
+// A label to the left is ignored if its value follows in the same cell or another address is directly under the
+// label.
+func (r *Reader) nearestLabelRole(p *party, marks []page.LabelMatch, addresses []*party) (role string, best int) {
 	best = math.MaxInt
 	h := r.page.Layout.Heights[p.page]
 	for _, m := range marks {
@@ -139,10 +144,11 @@ func (r *Reader) roleOf(p *party, marks []page.LabelMatch, addresses []*party) (
 	return role, best
 }
 
-// guessRoles fills in what labels did not say. A line in the window of the
-// envelope, the foot of the page, an address whose name is that of a web or mail
-// address, one with a telephone beside it, one over a label of the buyer's, one whose name the logo has and one under a large name
-// at the very top are the seller's; one that says who there shall get the letter, and what is left at the top, is the buyer's.
+// guessRoles chooses the seller and buyer that labels did not identify. The seller is, in order of preference: a
+// single-line address outside the footer, an address whose name matches a web or e-mail domain, an address with
+// contact details, an address above a buyer label, an address whose name matches the logo, a footer address, or an
+// address under a large name at the very top. The buyer is an address with an attention line, or else the first
+// remaining address outside the footer.
 func (r *Reader) guessRoles(ps *parties) {
 	first := func(want func(*party) bool) *party {
 		for _, p := range ps.list {
@@ -155,73 +161,77 @@ func (r *Reader) guessRoles(ps *parties) {
 	for _, want := range []func(*party) bool{
 		func(p *party) bool { return p.oneLine && !p.footer },
 		func(p *party) bool { return p.headed && !p.footer },
-		r.ownSite,
+		r.nameInDomain,
 		func(p *party) bool { return p.note && !p.footer },
-		func(p *party) bool { return ps.buyer == nil && ps.overBuyer(p) },
-		r.underLogo,
+		func(p *party) bool { return ps.buyer == nil && ps.isAboveBuyerLabel(p) },
+		r.matchesLogo,
 		func(p *party) bool { return p.footer },
-		func(p *party) bool { return p.page == 0 && p.box[1] < r.down(0, letterheadTo) && p.standsOut() },
+		func(p *party) bool {
+			return p.page == 0 && p.box[1] < r.yAtPercent(0, letterheadTo) && p.hasProminentName()
+		},
 	} {
 		if ps.seller == nil {
 			ps.seller = first(func(p *party) bool { return !p.addressed && want(p) })
 		}
 	}
-	ps.buyer = cmp.Or(ps.buyer, first(func(p *party) bool { return p.addressed && !p.same(ps.seller) }))
+	ps.buyer = cmp.Or(ps.buyer, first(func(p *party) bool { return p.addressed && !p.sameAddress(ps.seller) }))
 	head := first(func(p *party) bool { return !p.footer })
-	if ps.seller == nil && ps.buyer == nil && first(func(p *party) bool { return !p.footer && !p.same(head) }) != nil {
-		ps.seller = head // of two that nothing is said of, the letterhead comes first
+	if ps.seller == nil && ps.buyer == nil && first(func(p *party) bool { return !p.footer && !p.sameAddress(head) }) != nil {
+		ps.seller = head // of two unidentified addresses, the letterhead comes first
 	}
 	ps.buyer = cmp.Or(ps.buyer, first(func(p *party) bool {
-		return !p.footer && !p.oneLine && !p.same(ps.seller) && (ps.seller == nil || !alikeParts(p.name.Text, ps.seller.name.Text))
+		return !p.footer && !p.oneLine && !p.sameAddress(ps.seller) && (ps.seller == nil || !eitherContainsOther(p.name.Text, ps.seller.name.Text))
 	}))
-	ps.seller = cmp.Or(ps.seller, first(func(p *party) bool { return !p.same(ps.buyer) }))
+	ps.seller = cmp.Or(ps.seller, first(func(p *party) bool { return !p.sameAddress(ps.buyer) }))
 }
 
-// logoRows is among how many rows of the first page a logo stands.
+// logoRows is the number of rows at the top of the first page that may hold a logo.
 const logoRows = 3
 
-// underLogo says whether large letters at the top of the first page are a part of the name of an address farther down.
-func (r *Reader) underLogo(p *party) bool {
+// matchesLogo reports whether large text at the top of the first page is part of the name of the address p further
+// down.
+func (r *Reader) matchesLogo(p *party) bool {
 	rows := r.page.Layout.Rows
 	return p.name.Row != nil && !p.footer && slices.ContainsFunc(rows[:min(logoRows, p.name.Row.Index)], func(rw *layout.Row) bool {
-		return rw.Page == 0 && r.isLarge(rw.Box.H()) && value.HasLetters(rw.Text, leastPlace) && holds(p.name.Text, rw.Text)
+		return rw.Page == 0 && r.isLarge(rw.Box.H()) && value.HasLetters(rw.Text, minPlaceLen) && containsNormalised(p.name.Text, rw.Text)
 	})
 }
 
-// standsOut says whether the name of an address is in larger letters than its street, as that of who is written to is not.
-func (p *party) standsOut() bool { return p.name.Row != nil && p.street.smaller(p.name) }
+// hasProminentName reports whether the name is printed larger than the street, which is not the case for a
+// recipient.
+func (p *party) hasProminentName() bool { return p.name.Row != nil && p.street.hasSmallerType(p.name) }
 
-// overBuyer says whether a label of the buyer's stands lower on the page than p: what is
-// under it was not read as an address then.
-func (ps *parties) overBuyer(p *party) bool {
+// isAboveBuyerLabel reports whether a buyer label appears below p on the same page, which implies that the text
+// under the label was not parsed as an address.
+func (ps *parties) isAboveBuyerLabel(p *party) bool {
 	return slices.ContainsFunc(ps.marks, func(m page.LabelMatch) bool {
 		return roles[m.Field] == "buyer" && len(m.Form) > len("to") && m.Row.Page == p.page && m.Row.Index > p.row
 	})
 }
 
-// shortStreet is the word that is cut short on one of two prints of an address.
+// shortStreet matches the word for "street", which may be abbreviated in one of two copies of an address.
 var shortStreet = locale.NewPattern(`(?i){street}`)
 
-// same says whether two addresses are one, printed twice.
-func (p *party) same(o *party) bool {
-	return o != nil && alike(p.postcode, o.postcode) && alike(p.town, o.town) &&
-		(alikeParts(shortStreet.ReplaceAllString(p.street.Text, "str"), shortStreet.ReplaceAllString(o.street.Text, "str")) || alikeParts(p.name.Text, o.name.Text))
+// sameAddress reports whether p and o are the same address printed twice.
+func (p *party) sameAddress(o *party) bool {
+	return o != nil && equalNormalised(p.postcode, o.postcode) && equalNormalised(p.town, o.town) &&
+		(eitherContainsOther(shortStreet.ReplaceAllString(p.street.Text, "str"), shortStreet.ReplaceAllString(o.street.Text, "str")) || eitherContainsOther(p.name.Text, o.name.Text))
 }
 
-// locateSeller takes the address where the seller is, instead of that where its letters go or where
-// it is registered, and the country from wherever the address is printed with one.
-func (ps *parties) locateSeller() {
+// preferPhysicalSellerAddress replaces a seller address that is a PO box or registered office with the seller's
+// street address. It also fills in a missing country from any other copy of the address.
+func (ps *parties) preferPhysicalSellerAddress() {
 	if ps.seller == nil {
 		return
 	}
-	elsewhere := func(p *party) bool { return p.registered || begins(p.street.Text, "post boxes") }
+	elsewhere := func(p *party) bool { return p.registered || beginsWithKeyword(p.street.Text, "post boxes") }
 	for _, p := range ps.list {
-		if elsewhere(ps.seller) && !elsewhere(p) && p != ps.buyer && alikeParts(p.name.Text, ps.seller.name.Text) {
+		if elsewhere(ps.seller) && !elsewhere(p) && p != ps.buyer && eitherContainsOther(p.name.Text, ps.seller.name.Text) {
 			ps.seller = p
 		}
 	}
 	for _, p := range ps.list {
-		if ps.seller.country == "" && p.country != "" && p.same(ps.seller) {
+		if ps.seller.country == "" && p.country != "" && p.sameAddress(ps.seller) {
 			ps.seller.country, ps.seller.land = p.country, p.land
 		}
 	}

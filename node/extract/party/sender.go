@@ -11,18 +11,19 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Sender is the supplier of the site who sent a document.
+// Sender is the known supplier that sent a document.
 type Sender struct {
 	site.Sender
-	Name string       // of the supplier, whole, as the list or the page has it better
-	At   layout.Piece // where the page has this name, or else what proves the supplier
-	// Own is the company of the site that wrote the document itself: it buys nothing with it.
+	Name string       // the supplier's full name, from the supplier list or the page, whichever is better
+	At   layout.Piece // where the name is printed, or else the identifier that matched
+	// Own is the organisation's own company that issued the document, which is then not a purchase invoice.
 	Own *site.Company
-	// For is the company of the site that the document names as buyer.
+	// For is the organisation's own company that the document names as buyer.
 	For *site.Company
 }
 
-// Sender says who sent the document, as far as the site knows them.
+// Sender matches the document against the organisation's suppliers and own companies and returns the sender. The
+// result is cached.
 func (r *Reader) Sender() Sender {
 	if r.sender != nil {
 		return *r.sender
@@ -31,39 +32,40 @@ func (r *Reader) Sender() Sender {
 	if r.page.Site == nil {
 		return *r.sender
 	}
-	r.sender.For = r.page.Site.Named(r.parties().buyer.says("name").Text)
-	if by := r.writer(); by != nil {
-		if r.sender.For == nil { // else one of ours buys from another
+	r.sender.For = r.page.Site.Named(r.parties().buyer.component("name").Text)
+	if by := r.issuingOwnCompany(); by != nil {
+		if r.sender.For == nil { // otherwise it is an intercompany invoice
 			r.sender.Own = by
 		}
 		return *r.sender
 	}
-	ms, at := r.marks()
+	ms, at := r.collectIdentifiers()
 	r.sender.Sender = r.page.Site.Sender(ms)
 	if s := r.sender; s.Supplier != nil {
 		s.Name, s.At = s.Supplier.Name, layout.Piece(at[s.By])
-		s.Proven = s.Proven && !r.ofAnother(s.Sender, ms)
-		r.nameAsPrinted(s, ms, at)
+		s.Proven = s.Proven && !r.mayBeOtherSender(s.Sender, ms)
+		r.applyPrintedName(s, ms, at)
 	}
 	return *r.sender
 }
 
-// nameAsPrinted takes the place where the page names a supplier in full, and its spelling where the list lacks the legal form, or has
-// a letter otherwise than several places on the page. These were read beyond doubt. A last word that only the list has is no misspelling,
-// but a legal form, known or not.
-func (r *Reader) nameAsPrinted(s *Sender, ms []site.Mark, at []piece) {
+// applyPrintedName sets s.At to where the page names the supplier in full. It also adopts the printed spelling, if
+// read with high confidence, when the supplier list lacks the legal form or differs by a letter from several
+// occurrences on the page. A last word that only the list has is treated as a legal form, known or not, and not as
+// a misspelling.
+func (r *Reader) applyPrintedName(s *Sender, ms []site.Mark, at []piece) {
 	listed := s.Supplier.Name
 	short := listed[:strings.LastIndexByte(listed, ' ')+1]
 	for i, m := range ms {
-		if !callsSender(s.Supplier, m) {
+		if !namesSupplier(s.Supplier, m) {
 			continue
 		}
 		same := site.SameName(m.Value, listed)
-		misspelt := !same && !alike(m.Value, short) && hasForm(m.Value) == hasForm(listed) &&
-			!slices.ContainsFunc(s.Also, func(a string) bool { return site.SameName(a, m.Value) }) && len(r.rowsWith(coreOf(m.Value))) > 1
-		if at[i].Row.ConfOf(at[i].At) >= value.CertainWord && (misspelt || same && hasForm(m.Value) && !hasForm(listed)) {
+		misspelt := !same && !equalNormalised(m.Value, short) && hasLegalForm(m.Value) == hasLegalForm(listed) &&
+			!slices.ContainsFunc(s.Also, func(a string) bool { return site.SameName(a, m.Value) }) && len(r.rowsWith(coreName(m.Value))) > 1
+		if at[i].Row.ConfOf(at[i].At) >= value.CertainWord && (misspelt || same && hasLegalForm(m.Value) && !hasLegalForm(listed)) {
 			s.Name = withoutBoxes(m.Value)
-		} else if !alike(m.Value, listed) {
+		} else if !equalNormalised(m.Value, listed) {
 			continue
 		}
 		s.At = layout.Piece(at[i])
@@ -71,25 +73,26 @@ func (r *Reader) nameAsPrinted(s *Sender, ms []site.Mark, at []piece) {
 	}
 }
 
-// callsSender says whether a mark is a name of a supplier, outside the buyer's address.
-func callsSender(s *site.Supplier, m site.Mark) bool {
+// namesSupplier reports whether m is a name of supplier s outside the buyer's address.
+func namesSupplier(s *site.Supplier, m site.Mark) bool {
 	return m.Kind == site.ByName && !m.Buyer && s.Called(m.Value)
 }
 
-// markKinds are the types of values by which somebody may be known.
+// markKinds maps the field types that can identify a company to their kind of identifier.
 var markKinds = map[doc.FieldType]site.Kind{doc.VATID: site.ByVAT, doc.IBAN: site.ByAccount, doc.Phone: site.ByPhone, doc.Email: site.ByDomain}
 
-// ofAnother says whether the paper may be somebody else's than the supplier's. It names another company in full, and either does not
-// name the supplier, so that the list is wrong, or has no number of theirs: a dealer gives the telephone of who made the goods. Or it
-// has another's VAT number too, as where a marketplace sends the invoices of its sellers.
-func (r *Reader) ofAnother(s site.Sender, ms []site.Mark) bool {
+// mayBeOtherSender reports whether the document may come from a company other than the matched supplier. One case
+// is that the document names another company in full and lacks either the supplier's name (the supplier list is
+// wrong) or the supplier's number (a dealer prints the manufacturer's telephone number). The other case is that
+// the document also has another company's VAT number, as when a marketplace sends invoices for its sellers.
+func (r *Reader) mayBeOtherSender(s site.Sender, ms []site.Mark) bool {
 	by := ms[s.By]
 	numbered := by.Kind == site.ByVAT || by.Kind == site.ByNumber && by.Captioned
-	named := slices.ContainsFunc(ms, func(m site.Mark) bool { return callsSender(s.Supplier, m) })
-	if !(numbered && named) && r.otherCompany(s.Name) {
+	named := slices.ContainsFunc(ms, func(m site.Mark) bool { return namesSupplier(s.Supplier, m) })
+	if !(numbered && named) && r.namesOtherCompany(s.Name) {
 		return true
 	}
-	own := s.Called(r.parties().seller.says("name").Text)
+	own := s.Called(r.parties().seller.component("name").Text)
 	return numbered && slices.ContainsFunc(ms, func(m site.Mark) bool {
 		if m.Kind != site.ByVAT || m.Buyer || r.page.Site.Ours(m) != nil || slices.Contains(s.VAT, value.Compact(m.Value)) {
 			return false
@@ -98,11 +101,12 @@ func (r *Reader) ofAnother(s site.Sender, ms []site.Mark) bool {
 	})
 }
 
-// marks gives all by which somebody may be known on the first two pages and the last one, with where each stands.
-func (r *Reader) marks() (ms []site.Mark, at []piece) {
+// collectIdentifiers returns the values that may identify a company, with the position of each. It searches cell
+// text only on the first two pages and the last page.
+func (r *Reader) collectIdentifiers() (ms []site.Mark, at []piece) {
 	add := func(k site.Kind, p piece) {
 		if p.Row != nil {
-			captioned := k == site.ByNumber && has(p.Row.Text, "registers", "company numbers", "tax numbers")
+			captioned := k == site.ByNumber && hasKeyword(p.Row.Text, "registers", "company numbers", "tax numbers")
 			ms = append(ms, site.Mark{Kind: k, Value: p.Text, Buyer: r.IsBuyers(p.Row, p.At), Captioned: captioned})
 			at = append(at, pieceAt(p.Row, p.At))
 		}
@@ -113,31 +117,31 @@ func (r *Reader) marks() (ms []site.Mark, at []piece) {
 		}
 	}
 	for _, c := range r.cells() {
-		if !r.outer(c.Row.Page, 2) {
+		if !r.isOuterPage(c.Row.Page, 2) {
 			continue
 		}
 		for _, m := range linked.FindAllStringSubmatch(c.Text, -1) {
-			if m[0][0] != '@' { // mail is among the candidates
-				add(site.ByDomain, c.part(m[1]))
+			if m[0][0] != '@' { // e-mail addresses are already among the candidates
+				add(site.ByDomain, c.narrowTo(m[1]))
 			}
 		}
-		for _, n := range c.numbers() {
+		for _, n := range c.companyNumbers() {
 			add(site.ByNumber, n)
 		}
 		if len(c.Text) <= longestName && value.HasLetters(c.Text, 3) {
 			add(site.ByName, c.name())
-			add(site.ByName, c.company())
+			add(site.ByName, c.extractCompanyName())
 		}
 	}
 	for _, p := range r.parties().list {
-		add(site.ByPostcode, p.says("postcode"))
+		add(site.ByPostcode, p.component("postcode"))
 		add(site.ByName, p.name)
 	}
 	return ms, at
 }
 
-// numbers gives what may be numbers of companies in a cell, whose digits may stand in groups: 999 900 012.
-func (p piece) numbers() []piece {
+// companyNumbers returns the possible company numbers in a cell. Their digits may be grouped: 999 900 012.
+func (p piece) companyNumbers() []piece {
 	var out []piece
 	for from := p.At.From; from < p.At.To; from++ {
 		to := from
@@ -156,9 +160,9 @@ func (p piece) numbers() []piece {
 	return out
 }
 
-// writer gives the company of the site on whose paper a document is: its numbers are the only ones at the foot, and the page
-// says how to reach it. nil for others' papers.
-func (r *Reader) writer() *site.Company {
+// issuingOwnCompany returns the organisation's own company that issued the document, or nil. The footer must hold
+// only own VAT and account numbers, and the page must show an own telephone number or domain.
+func (r *Reader) issuingOwnCompany() *site.Company {
 	var by *site.Company
 	reached := false
 	for _, c := range r.page.Candidates {
@@ -168,7 +172,7 @@ func (r *Reader) writer() *site.Company {
 		case site.ByPhone, site.ByDomain:
 			reached = reached || own != nil
 		case site.ByVAT, site.ByAccount:
-			if c.Box[1] < r.down(c.Page, footerFrom) {
+			if c.Box[1] < r.yAtPercent(c.Page, footerFrom) {
 				continue
 			}
 			if own == nil {
@@ -183,14 +187,14 @@ func (r *Reader) writer() *site.Company {
 	return by
 }
 
-// setOurs makes the company of the site that wrote the paper its seller. Else the companies of the site are buyers, unless a caption
-// says who buys, or all addresses are ours.
-func (r *Reader) setOurs(ps *parties) {
+// assignOwnCompanyRoles makes an own company that issued the document the seller. Otherwise it makes own companies
+// buyers, unless a label names another buyer or all addresses are the organisation's own.
+func (r *Reader) assignOwnCompanyRoles(ps *parties) {
 	if len(r.page.Site.Companies()) == 0 {
 		return
 	}
-	ours := func(p *party) *site.Company { return r.page.Site.Named(p.says("name").Text) }
-	by, role, mine, other := r.writer(), "seller", &ps.seller, &ps.buyer
+	ours := func(p *party) *site.Company { return r.page.Site.Named(p.component("name").Text) }
+	by, role, mine, other := r.issuingOwnCompany(), "seller", &ps.seller, &ps.buyer
 	if by == nil {
 		if !slices.ContainsFunc(ps.list, func(p *party) bool { return ours(p) == nil }) || ps.buyer != nil && ours(ps.buyer) == nil {
 			return
@@ -211,15 +215,19 @@ func (r *Reader) setOurs(ps *parties) {
 	}
 }
 
-// namesOurs says whether a text has the name of a company of the site, also behind a caption: "Herrn/Frau/Firma Brise Kontor GmbH".
-func (r *Reader) namesOurs(text string) bool {
+// namesOwnCompany reports whether text contains the name of one of the organisation's own companies, possibly
+// after a label: "Herrn/Frau/Firma Brise Kontor GmbH".
+func (r *Reader) namesOwnCompany(text string) bool {
 	return r.page.Site.Named(text) != nil ||
-		slices.ContainsFunc(r.page.Site.Companies(), func(c site.Company) bool { return holds(text, c.Name) && len(coreOf(c.Name)) >= leastName })
+		slices.ContainsFunc(r.page.Site.Companies(), func(c site.Company) bool {
+			return containsNormalised(text, c.Name) && len(coreName(c.Name)) >= leastName
+		})
 }
 
-// dropOurs takes names and VAT numbers of the site from those that the seller may have, unless the site wrote the paper.
-func (r *Reader) dropOurs(ranked [][]page.Scored) {
-	if len(r.page.Site.Companies()) == 0 || r.writer() != nil {
+// dropOwnCompanies removes the organisation's own names and VAT numbers from the seller candidates, unless the
+// organisation issued the document.
+func (r *Reader) dropOwnCompanies(ranked [][]page.Scored) {
+	if len(r.page.Site.Companies()) == 0 || r.issuingOwnCompany() != nil {
 		return
 	}
 	for i, spec := range r.page.Fields {
@@ -227,7 +235,7 @@ func (r *Reader) dropOurs(ranked [][]page.Scored) {
 		case spec.Hint == "seller vat":
 			ranked[i] = slices.DeleteFunc(slices.Clone(ranked[i]), func(c page.Scored) bool { return r.page.Site.Ours(site.Mark{Kind: site.ByVAT, Value: c.Value}) != nil })
 		case spec.Type == doc.Name && !spec.Repeated && (spec.Hint == "seller name" || spec.Hint == "top"):
-			ranked[i] = slices.DeleteFunc(slices.Clone(ranked[i]), func(c page.Scored) bool { return r.namesOurs(c.Value) })
+			ranked[i] = slices.DeleteFunc(slices.Clone(ranked[i]), func(c page.Scored) bool { return r.namesOwnCompany(c.Value) })
 		}
 	}
 }

@@ -10,25 +10,25 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Names and addresses at the head of a page are runs of whole lines. Every run
-// that could be one is a candidate; what stands before, in and after the run
-// tells the right one from the others.
+// Names and addresses in the page header are runs of whole lines. Every plausible run is a candidate; the text
+// before, inside and after a run distinguishes the right run from the others.
 
-// Bounds of the search for runs of lines.
+// Limits of the search for runs of lines.
 const (
 	nameLines    = 3
 	AddressLines = 7
-	runGap       = 4  // heights of letters between two lines of a run
-	farApart     = 20 // the same, from which models see no difference
+	runGap       = 4  // maximum gap between two lines of a run, in character heights
+	farApart     = 20 // cap on gaps given to the models, in character heights
 )
 
-// SpanColumns are the columns of a view that only runs of lines have.
+// SpanColumns names the model features that only runs of lines have.
 var SpanColumns = slices.Concat([]string{"lines", "first line", "gap before", "gap after", "gap inside", "height first", "height last",
 	"address score", "address inside", "address after", "address before", "postcode last", "postcode inside", "postcode after", "state last", "state after",
 	"comma end", "comma before", "number first", "number after", "legal last", "legal inside", "trade last", "upper", "digits share", "least conf", "bracket",
 	"company above", "names above", "only tail"},
 	kindColumns("before "), kindColumns("first "), kindColumns("last "), kindColumns("after "), kindColumns("inside "))
 
+// kindColumns returns one feature name for each lineKind, prefixed with at.
 func kindColumns(at string) []string {
 	out := []string{}
 	for _, k := range []string{"plain", "company", "address", "contact", "heading", "noise", "stop"} {
@@ -37,8 +37,7 @@ func kindColumns(at string) []string {
 	return out
 }
 
-// HeadRuns gives the runs of lines of the head that may be a value of spec; the
-// rules have nothing to say about them.
+// HeadRuns returns the runs of header lines that may be a value of spec. The candidates have no rule-based score.
 func (r *Reader) HeadRuns(spec doc.FieldSpec) []page.Scored {
 	ls := r.HeadLines()
 	most := nameLines
@@ -52,7 +51,7 @@ func (r *Reader) HeadRuns(spec doc.FieldSpec) []page.Scored {
 			signs += ls[j].score
 			if j > i && r.gapLines(ls[j-1], ls[j]) > runGap ||
 				spec.Type == doc.Address && ls[j].kind == stopLine && ls[j].score < addressSign ||
-				spec.Type == doc.Name && !ls[j].legal && inPlace(ls, j) {
+				spec.Type == doc.Name && !ls[j].legal && isStreetOrPlaceLine(ls, j) {
 				break
 			}
 			if spec.Type == doc.Address && signs < addressSign {
@@ -66,17 +65,18 @@ func (r *Reader) HeadRuns(spec doc.FieldSpec) []page.Scored {
 	return out
 }
 
-// inPlace says whether a line is a street over its postal code, or the place with that.
-func inPlace(ls []Line, i int) bool {
-	return isAddress(ls[i]) && (beginsWithPlace(ls[i].Text) || overPlace(ls[i].Text, lineOf(ls, i+1).Text))
+// isStreetOrPlaceLine reports whether line i is the postcode line of an address or the street above such a line.
+func isStreetOrPlaceLine(ls []Line, i int) bool {
+	return isAddress(ls[i]) && (beginsWithPlace(ls[i].Text) || isStreetAbovePlace(ls[i].Text, lineAt(ls, i+1).Text))
 }
 
-// gapLines gives the blank between two lines, in usual heights of letters.
+// gapLines returns the vertical gap between two lines, in typical character heights.
 func (r *Reader) gapLines(a, b Line) float64 {
 	return float64(b.Row.Box[1]-a.Row.Box[3]) / float64(max(1, r.page.Layout.Heights[0]))
 }
 
-// HeadRun makes a candidate of whole lines.
+// HeadRun builds one unscored candidate from the whole lines ls. It returns false if ls is empty or a line has no
+// usable text.
 func (r *Reader) HeadRun(spec doc.FieldSpec, ls []Line) (page.Scored, bool) {
 	var parts, values []string
 	var out page.Scored
@@ -90,7 +90,7 @@ func (r *Reader) HeadRun(spec doc.FieldSpec, ls []Line) (page.Scored, bool) {
 		if text == "" || spec.Type != doc.Address && !value.HasLetters(text, 2) {
 			return page.Scored{}, false
 		}
-		v := r.candidate(spec.Type, l.saying(text), 0)
+		v := r.candidate(spec.Type, l.withText(text), 0)
 		if k == 0 {
 			out = v
 		}
@@ -108,7 +108,8 @@ func (r *Reader) HeadRun(spec doc.FieldSpec, ls []Line) (page.Scored, bool) {
 	return out, len(ls) > 0
 }
 
-// LinesOf finds the lines of the head that a candidate covers.
+// LinesOf returns the indexes of the first and last header lines that c covers. It returns false if c does not
+// start in ls.
 func LinesOf(ls []Line, c *page.Scored) (from, to int, ok bool) {
 	from = slices.IndexFunc(ls, func(l Line) bool { return l.Row.Index == c.Row })
 	for i, l := range ls {
@@ -119,14 +120,15 @@ func LinesOf(ls []Line, c *page.Scored) (from, to int, ok bool) {
 	return from, to, from >= 0
 }
 
-// SpanView gives the columns of SpanColumns.
+// SpanView returns the values of the SpanColumns features for c. All values are missing if c is not in the first
+// page's header.
 func (r *Reader) SpanView(c *page.Scored) []float32 {
 	ls := r.HeadLines()
 	from, to, ok := LinesOf(ls, c)
 	if !ok || c.Page > 0 {
 		return slices.Repeat([]float32{trees.Missing}, len(SpanColumns))
 	}
-	before, first, last, after := lineOf(ls, from-1), ls[from], ls[to], lineOf(ls, to+1)
+	before, first, last, after := lineAt(ls, from-1), ls[from], ls[to], lineAt(ls, to+1)
 	gap := func(a, b Line) float32 {
 		if a.Row == nil || b.Row == nil {
 			return trees.Missing
@@ -142,7 +144,7 @@ func (r *Reader) SpanView(c *page.Scored) []float32 {
 			inside[ls[i].kind]++
 		}
 	}
-	names := slices.DeleteFunc(slices.Clone(ls[:from]), func(l Line) bool { return !l.mayName() })
+	names := slices.DeleteFunc(slices.Clone(ls[:from]), func(l Line) bool { return !l.mayBeName() })
 	some := func(ls []Line, is func(Line) bool) float32 { return trees.Flag(slices.ContainsFunc(ls, is)) }
 	n, h := float32(to-from+1), float64(max(1, r.page.Layout.Heights[0]))
 	digits, letters := value.Counts(c.Value)
@@ -161,7 +163,7 @@ func (r *Reader) SpanView(c *page.Scored) []float32 {
 	return append(x, inside[:]...)
 }
 
-// upperShare gives the share of capitals among the letters A to Z of s.
+// upperShare returns the fraction of the ASCII letters in s that are upper case.
 func upperShare(s string) float32 {
 	upper, lower := 0, 0
 	for _, r := range s {

@@ -10,27 +10,27 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// partyVAT ranks the VAT numbers: one that stands under a party's address in its
-// column is that party's, else its label decides. Where the seller has one of its own, another
-// one farther down the buyer's column is the buyer's.
+// partyVAT ranks the VAT number candidates of field i for the given role. A number under a party's address, in the
+// same column, belongs to that party; otherwise its label decides. If the seller has its own number, a different
+// number further down the buyer's column is the buyer's.
 func (r *Reader) partyVAT(i int, role string) []page.Scored {
 	ranked := r.page.Rank(i)
-	mine, other := r.parties().of(role)
-	others := "" // the number that is the other party's
+	mine, other := r.parties().byRole(role)
+	others := "" // the other party's number
 	for _, c := range ranked {
-		if _, ok := r.stands(c, func(x page.Candidate) bool { return r.under(other, x.Row, x.Box) }); ok && others == "" {
+		if _, ok := r.findOccurrence(c, func(x page.Candidate) bool { return r.isInOrBelowAddress(other, x.Row, x.Box) }); ok && others == "" {
 			others = c.Value
 		}
 	}
 	for k := range ranked {
 		c := &ranked[k]
-		below, farDown := r.stands(*c, func(x page.Candidate) bool { return role == "buyer" && others != "" && r.farUnder(mine, x) })
+		below, farDown := r.findOccurrence(*c, func(x page.Candidate) bool { return role == "buyer" && others != "" && r.isFarBelowParty(mine, x) })
 		switch {
-		case has(r.page.Layout.Rows[c.Row].Text, "registers"): // a company's register stands on its own papers
+		case hasKeyword(r.page.Layout.Rows[c.Row].Text, "registers"): // register details appear only on a company's own documents
 			if role == "buyer" {
 				c.Score = 0
 			}
-		case r.under(mine, c.Row, c.Box):
+		case r.isInOrBelowAddress(mine, c.Row, c.Box):
 			c.Score += weight.TaxUnderParty
 		case c.Value == others:
 			c.Score -= weight.TaxOfOther
@@ -44,8 +44,8 @@ func (r *Reader) partyVAT(i int, role string) []page.Scored {
 	return r.page.BestOfEach(ranked)
 }
 
-// stands gives the first place of c's value that is as asked for.
-func (r *Reader) stands(c page.Scored, where func(page.Candidate) bool) (page.Candidate, bool) {
+// findOccurrence returns the first occurrence of c's value that satisfies where.
+func (r *Reader) findOccurrence(c page.Scored, where func(page.Candidate) bool) (page.Candidate, bool) {
 	for _, x := range r.page.Places(c.Type, c.Value) {
 		if where(x) {
 			return x, true
@@ -54,29 +54,31 @@ func (r *Reader) stands(c page.Scored, where func(page.Candidate) bool) (page.Ca
 	return page.Candidate{}, false
 }
 
-// farUnder says whether the cell of c begins where p does, anywhere under it but at the foot of the page, with no other address between.
-func (r *Reader) farUnder(p *party, c page.Candidate) bool {
+// isFarBelowParty reports whether c's cell is left-aligned with the address p and anywhere below it except in the
+// footer, with no other address between.
+func (r *Reader) isFarBelowParty(p *party, c page.Candidate) bool {
 	if p == nil || p.entry || c.Page != p.page {
 		return false
 	}
 	over := func(b doc.Box, bottom int) bool {
 		return value.Abs(b[0]-p.box[0]) < 3*r.page.Layout.Heights[p.page] && b[1] > p.box[3] && b[1] < bottom
 	}
-	return over(pieceAt(r.page.Layout.Rows[c.Row], c.At).cell().box(), r.down(p.page, footerFrom)) &&
+	return over(pieceAt(r.page.Layout.Rows[c.Row], c.At).cell().box(), r.yAtPercent(p.page, footerFrom)) &&
 		!slices.ContainsFunc(r.parties().list, func(q *party) bool { return q.page == p.page && over(q.box, c.Box[1]) })
 }
 
-// How far from an address stands what tells more of its party.
+// Maximum distances between an address and further details of the same party.
 const (
 	rowsUnder      = 10
-	rowsUnderBuyer = 4  // where it is taken from the marks of the sender for that
-	heightsUnder   = 16 // of letters
+	rowsUnderBuyer = 4  // within which values are excluded from the sender's identifiers
+	heightsUnder   = 16 // in character heights
 	heightsBeside  = 6
 )
 
-// under says whether a box on a row stands in the address of p, or within a few rows under it, in its column.
-// Where another address begins between the two, or beside p and over the box, it is that one's.
-func (r *Reader) under(p *party, row int, b doc.Box) bool {
+// isInOrBelowAddress reports whether box b on the given row is inside the address p, or a few rows below it in the
+// same column. The box belongs to another address instead if that address starts between the two, or beside p and
+// above the box.
+func (r *Reader) isInOrBelowAddress(p *party, row int, b doc.Box) bool {
 	if p == nil || p.entry || r.page.Layout.Rows[row].Page != p.page || row > p.row+rowsUnder {
 		return false
 	}
@@ -90,12 +92,12 @@ func (r *Reader) under(p *party, row int, b doc.Box) bool {
 	return b[1]-p.box[3] < heightsUnder*h && b[0] < p.box[2]+heightsBeside*h && b[2] > p.box[0] && !slices.ContainsFunc(r.parties().list, nearer)
 }
 
-// IsBuyers says whether a part of a row stands in the buyer's address, or under it in its column.
+// IsBuyers reports whether a span of a row is inside the buyer's address or just below it in the same column.
 func (r *Reader) IsBuyers(rw *layout.Row, at layout.Span) bool {
 	b := r.parties().buyer
 	if b == nil || rw.Page != b.page || b.role != "buyer" && !b.addressed { // a receipt may name a shop and its head office
 		return false
 	}
 	box := rw.BoxOf(at)
-	return box.Overlaps(b.box) || rw.Index <= b.row+rowsUnderBuyer && r.under(b, rw.Index, box)
+	return box.Overlaps(b.box) || rw.Index <= b.row+rowsUnderBuyer && r.isInOrBelowAddress(b, rw.Index, box)
 }

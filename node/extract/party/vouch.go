@@ -10,34 +10,35 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// A page names its sender several times: at the head, at the foot, as the holder of the account, in web and mail
-// addresses. Each kind of place is a witness for a name, and a logo, a slogan or a guest has none.
+// A document names its sender several times: in the header, in the footer, as account holder, and in web and
+// e-mail addresses. Each kind of location counts as one confirmation of a name. A logo, a slogan or a guest's name
+// has none.
 
-// vouchedAmong is how many names are heard.
-const vouchedAmong = 6
+// crossCheckedNames is the number of top-ranked names that are cross-checked.
+const crossCheckedNames = 6
 
-// kinds of places that name somebody.
-type witness int
+// nameLocation is a kind of location in which a document names a company.
+type nameLocation int
 
 const (
-	atHead     witness = iota
-	atFoot             // or anywhere else below the head
-	ofAccount          // as its holder
-	overWindow         // in an address on one line, as it stands over the window of an envelope
-	inRegister         // beside words of a register, in the lower part of a page
-	inSite             // in a web or mail address, of which the name is a part or the other way round
-	isSite             // that is the name, which nobody else has
+	atHead     nameLocation = iota
+	atFoot                  // or anywhere else below the header
+	ofAccount               // as account holder
+	overWindow              // in a single-line return address, as above an envelope window
+	inRegister              // next to register details in the lower part of a page
+	inSite                  // a web or e-mail domain contains the name, or the reverse
+	isSite                  // a domain equals the name exactly
 )
 
-// witnesses gives how many kinds of places on the page name somebody.
-func (r *Reader) witnesses(name string) int {
-	own := coreOf(name)
+// countNameLocations returns the number of different kinds of location in which the document has name.
+func (r *Reader) countNameLocations(name string) int {
+	own := coreName(name)
 	if len(own) < leastName {
 		return 0
 	}
-	said := map[witness]bool{}
-	for _, domain := range r.sites() {
-		if alikeParts(own, domain) {
+	said := map[nameLocation]bool{}
+	for _, domain := range r.domainNames() {
+		if eitherContainsOther(own, domain) {
 			said[inSite] = true
 		}
 		if domain == own {
@@ -45,30 +46,32 @@ func (r *Reader) witnesses(name string) int {
 		}
 	}
 	for _, rw := range r.rowsWith(own) {
-		if r.inBuyer(rw, own) {
+		if r.onlyInBuyerAddress(rw, own) {
 			continue
 		}
-		if said[r.placeOf(rw, own)] = true; r.inImprint(rw) {
+		if said[r.nameLocationOf(rw, own)] = true; r.inImprint(rw) {
 			said[inRegister] = true
 		}
 	}
 	return len(said)
 }
 
-// placeOf says in what kind of place a row names somebody.
-func (r *Reader) placeOf(rw *layout.Row, own string) witness {
+// nameLocationOf returns the kind of location of a row that contains the normalised name own.
+func (r *Reader) nameLocationOf(rw *layout.Row, own string) nameLocation {
 	switch {
 	case accountHolder.MatchString(rw.Text):
 		return ofAccount
-	case slices.ContainsFunc(r.parties().list, func(p *party) bool { return p.oneLine && !p.footer && p.name.Row == rw && holds(p.name.Text, own) }):
+	case slices.ContainsFunc(r.parties().list, func(p *party) bool {
+		return p.oneLine && !p.footer && p.name.Row == rw && containsNormalised(p.name.Text, own)
+	}):
 		return overWindow
-	case rw.Page == 0 && rw.Box[3] < r.down(0, headTo):
+	case rw.Page == 0 && rw.Box[3] < r.yAtPercent(0, headTo):
 		return atHead
 	}
 	return atFoot
 }
 
-// rowsWith gives the rows that hold a name, as it is compared.
+// rowsWith returns the rows whose normalised text contains the normalised name own.
 func (r *Reader) rowsWith(own string) []*layout.Row {
 	var out []*layout.Row
 	for i, rw := range r.page.Layout.Rows {
@@ -82,21 +85,23 @@ func (r *Reader) rowsWith(own string) []*layout.Row {
 	return out
 }
 
-// inBuyer says whether a row names somebody only in the address of the buyer.
-func (r *Reader) inBuyer(rw *layout.Row, name string) bool {
+// onlyInBuyerAddress reports whether rw crosses the buyer's address and has name in no cell outside that address.
+func (r *Reader) onlyInBuyerAddress(rw *layout.Row, name string) bool {
 	b := r.parties().buyer
 	return b != nil && rw.Page == b.page && inRow(rw.Box, b.box) &&
-		!slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return !inColumn(rw.BoxOf(c), b.box) && holds(rw.TextOf(c), name) })
+		!slices.ContainsFunc(rw.Cells, func(c layout.Span) bool {
+			return !inColumn(rw.BoxOf(c), b.box) && containsNormalised(rw.TextOf(c), name)
+		})
 }
 
-// Vouched puts the name first that most kinds of places on the page vouch for, where another one of the likeliest has
-// fewer, and gives it in full.
+// Vouched moves to the front of ranked the name that occurs in the most kinds of location, among the top
+// candidates, and refines that name to its full form.
 func (r *Reader) Vouched(ranked []page.Scored) []page.Scored {
 	if len(ranked) == 0 {
 		return ranked
 	}
-	best, most := r.mostVouched(ranked)
-	first := r.mended(ranked[best], most, ranked)
+	best, most := r.mostConfirmedName(ranked)
+	first := r.refineName(ranked[best], most, ranked)
 	if first.Value == ranked[0].Value {
 		return ranked
 	}
@@ -104,18 +109,20 @@ func (r *Reader) Vouched(ranked []page.Scored) []page.Scored {
 	return append([]page.Scored{first}, slices.DeleteFunc(slices.Clone(ranked), func(c page.Scored) bool { return c.Value == first.Value })...)
 }
 
-// mostVouched gives which of the likeliest names has clearly more witnesses than the first, and how many; the first where none has.
-func (r *Reader) mostVouched(ranked []page.Scored) (best, most int) {
+// mostConfirmedName returns the index of the top-ranked name that occurs in clearly more kinds of location than
+// the first name, and that count. It returns index 0 if no name does.
+func (r *Reader) mostConfirmedName(ranked []page.Scored) (best, most int) {
 	top := ranked[0]
-	most, topLegal := r.witnesses(top.Value), hasForm(top.Value)
-	for k := 1; k < min(len(ranked), vouchedAmong) && ranked[k].Score >= weight.OutvotedFrom*top.Score; k++ {
-		c, legal := ranked[k], hasForm(ranked[k].Value)
-		// A bank's name stands beside its account, and in full; a brand has more places than the company behind it.
-		if has(c.Value, "banks") && !has(top.Value, "banks") || topLegal && !legal {
+	most, topLegal := r.countNameLocations(top.Value), hasLegalForm(top.Value)
+	for k := 1; k < min(len(ranked), crossCheckedNames) && ranked[k].Score >= weight.OutvotedFrom*top.Score; k++ {
+		c, legal := ranked[k], hasLegalForm(ranked[k].Value)
+		// A bank's full name appears next to the account, and a brand occurs more often than the company behind
+		// it.
+		if hasKeyword(c.Value, "banks") && !hasKeyword(top.Value, "banks") || topLegal && !legal {
 			continue
 		}
 		fuller := best == 0 && c.Score >= weight.VouchedFrom*top.Score && legal && !topLegal
-		if n := r.witnesses(c.Value); n > most+1 || fuller && n > max(most, 1) {
+		if n := r.countNameLocations(c.Value); n > most+1 || fuller && n > max(most, 1) {
 			best, most = k, n
 		}
 	}

@@ -8,23 +8,24 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Web and mail addresses have the name of the sender, and say where it begins and ends.
+// Web and e-mail addresses contain the sender's name and show where the name begins and ends.
 
 var (
-	// linked is what follows the beginning of a web address, or the @ of a mail address.
+	// linked captures the domain after the prefix of a web address or the @ of an e-mail address.
 	linked = pattern.New(`(?i)(?:@|\bwww\.|https?://(?:www\.)?)([\p{L}\d\-]+(?:\.[\p{L}\d\-]+)*)`)
-	// bareSite is a web address that nothing announces.
+	// bareSite captures a web address that has no "www." or scheme.
 	bareSite = pattern.New(`(?:^|\s)([a-z\d\-]{5,}\.[a-z]{2,3}(?:\.[a-z]{2})?)(?:[\s.,;)]|$)`)
 )
 
-// How many letters a name may have behind those of its web address.
+// The maximum number of letters by which a name may extend its domain.
 const (
-	longestForm = 5  // a legal form that is not known
-	longestRest = 12 // where the page has the name twice so
+	longestForm = 5  // for an unknown legal form
+	longestRest = 12 // if the page has the longer name twice
 )
 
-// sites gives the names in web and mail addresses, as they are compared.
-func (r *Reader) sites() []string {
+// domainNames returns the normalised first label of each web and e-mail domain in the document. The result is
+// cached.
+func (r *Reader) domainNames() []string {
 	if r.domains == nil {
 		r.domains = []string{}
 		for _, rw := range r.page.Layout.Rows {
@@ -39,25 +40,27 @@ func (r *Reader) sites() []string {
 	return r.domains
 }
 
-// withoutSites cuts web and mail addresses out of a text.
-func withoutSites(s string) string {
+// withoutDomains returns s with its web and e-mail domains removed.
+func withoutDomains(s string) string {
 	return bareSite.ReplaceAllString(linked.ReplaceAllString(s, " "), " ")
 }
 
-// ownSite says whether the name of p stands in a web or mail address: what a letter's foot or head gives is the sender's.
-func (r *Reader) ownSite(p *party) bool {
-	name := value.Squash(withoutForm(p.name.Text))
-	return len(name) > leastName && slices.ContainsFunc(r.sites(), func(domain string) bool { return strings.Contains(domain, name) })
+// nameInDomain reports whether a web or e-mail domain contains the name of p. Domains in a header or footer are
+// the sender's.
+func (r *Reader) nameInDomain(p *party) bool {
+	name := value.Squash(withoutLegalForm(p.name.Text))
+	return len(name) > leastName && slices.ContainsFunc(r.domainNames(), func(domain string) bool { return strings.Contains(domain, name) })
 }
 
-// hasSite says whether a web or mail address is a name, but for a legal form that may follow.
-func (r *Reader) hasSite(name string) bool {
+// matchesDomain reports whether a web or e-mail domain equals name, apart from a short suffix such as a legal
+// form.
+func (r *Reader) matchesDomain(name string) bool {
 	own := value.Squash(name)
-	return slices.ContainsFunc(r.sites(), func(domain string) bool {
+	return slices.ContainsFunc(r.domainNames(), func(domain string) bool {
 		if !strings.HasPrefix(own, domain) {
 			return false
 		}
-		rest := len(coreOf(name)) - len(domain)
+		rest := len(coreName(name)) - len(domain)
 		return rest <= longestForm || rest <= longestRest && len(r.rowsWith(own)) > 1
 	})
 }

@@ -1,6 +1,7 @@
-// Package pattern holds the regular expressions of the reading rules. Each is asked about every line of a page and is in
-// few of them, so a sieve answers first, in one step a letter, and package regexp is asked only where there is something
-// to find. It guarantees the answers of package regexp, and that a sieve takes a bounded amount of memory.
+// Package pattern wraps the regular expressions of the extraction rules. Each expression is run on every line of a
+// page and matches few lines, so a lazily built DFA checks a line first, in one step per character, and package
+// regexp runs only if there is a match to locate. Results are identical to those of package regexp, and each DFA
+// uses a bounded amount of memory.
 package pattern
 
 import (
@@ -8,96 +9,102 @@ import (
 	"sync"
 )
 
-// Pattern is a regular expression.
+// Pattern is a regular expression with a DFA prefilter.
 type Pattern struct {
-	regexp func() *regexp.Regexp
-	sieve  func() *sieve
+	regexp    func() *regexp.Regexp
+	prefilter func() *lazyDFA
 }
 
-// Compile is that of package regexp.
+// Compile parses a regular expression, like regexp.Compile.
 func Compile(expr string) (*Pattern, error) {
 	re, err := regexp.Compile(expr)
 	if err != nil {
 		return nil, err
 	}
-	return &Pattern{func() *regexp.Regexp { return re }, sync.OnceValue(func() *sieve { return newSieve(expr) })}, nil
+	return &Pattern{func() *regexp.Regexp { return re }, sync.OnceValue(func() *lazyDFA { return newLazyDFA(expr) })}, nil
 }
 
-// New compiles an expression, and panics if it is wrong.
+// New compiles expr and panics if it is invalid.
 func New(expr string) *Pattern {
 	p := Lazy(func() string { return expr })
 	p.regexp()
 	return p
 }
 
-// Lazy writes and compiles an expression when it is first used: a start of the program does not pay for long lists of words.
+// Lazy returns a Pattern whose expression is built by write and compiled on first use, so that long word lists do
+// not slow down start-up.
 func Lazy(write func() string) *Pattern {
 	expr := sync.OnceValue(write)
 	return &Pattern{
-		regexp: sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr()) }),
-		sieve:  sync.OnceValue(func() *sieve { return newSieve(expr()) }),
+		regexp:    sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expr()) }),
+		prefilter: sync.OnceValue(func() *lazyDFA { return newLazyDFA(expr()) }),
 	}
 }
 
-// MatchString says whether the expression is found in s.
+// MatchString reports whether s contains a match of p.
 func (p *Pattern) MatchString(s string) bool {
-	if found, sure := p.sieve().finds(s); sure {
+	if found, sure := p.prefilter().tryMatch(s); sure {
 		return found
 	}
 	return p.regexp().MatchString(s)
 }
 
-// nothing is found in no text, at once.
-var nothing = regexp.MustCompile(`^\b\B`)
+// neverMatches is an expression that fails immediately on any input.
+var neverMatches = regexp.MustCompile(`^\b\B`)
 
-// in gives the expression to ask about s.
-func (p *Pattern) in(s string) *regexp.Regexp {
-	if found, sure := p.sieve().finds(s); sure && !found {
-		return nothing
+// regexpFor returns the expression to run on s: neverMatches if the prefilter rules out a match, and otherwise p's
+// own.
+func (p *Pattern) regexpFor(s string) *regexp.Regexp {
+	if found, sure := p.prefilter().tryMatch(s); sure && !found {
+		return neverMatches
 	}
 	return p.regexp()
 }
 
-// FindString is that of package regexp.
-func (p *Pattern) FindString(s string) string { return p.in(s).FindString(s) }
+// FindString is like regexp.Regexp.FindString.
+func (p *Pattern) FindString(s string) string { return p.regexpFor(s).FindString(s) }
 
-// FindStringIndex is that of package regexp.
-func (p *Pattern) FindStringIndex(s string) []int { return p.in(s).FindStringIndex(s) }
+// FindStringIndex is like regexp.Regexp.FindStringIndex.
+func (p *Pattern) FindStringIndex(s string) []int { return p.regexpFor(s).FindStringIndex(s) }
 
-// FindStringSubmatch is that of package regexp.
-func (p *Pattern) FindStringSubmatch(s string) []string { return p.in(s).FindStringSubmatch(s) }
+// FindStringSubmatch is like regexp.Regexp.FindStringSubmatch.
+func (p *Pattern) FindStringSubmatch(s string) []string { return p.regexpFor(s).FindStringSubmatch(s) }
 
-// FindStringSubmatchIndex is that of package regexp.
-func (p *Pattern) FindStringSubmatchIndex(s string) []int { return p.in(s).FindStringSubmatchIndex(s) }
+// FindStringSubmatchIndex is like regexp.Regexp.FindStringSubmatchIndex.
+func (p *Pattern) FindStringSubmatchIndex(s string) []int {
+	return p.regexpFor(s).FindStringSubmatchIndex(s)
+}
 
-// FindAllString is that of package regexp.
-func (p *Pattern) FindAllString(s string, n int) []string { return p.in(s).FindAllString(s, n) }
+// FindAllString is like regexp.Regexp.FindAllString.
+func (p *Pattern) FindAllString(s string, n int) []string { return p.regexpFor(s).FindAllString(s, n) }
 
-// ReplaceAllString is that of package regexp.
-func (p *Pattern) ReplaceAllString(s, with string) string { return p.in(s).ReplaceAllString(s, with) }
+// ReplaceAllString is like regexp.Regexp.ReplaceAllString.
+func (p *Pattern) ReplaceAllString(s, with string) string {
+	return p.regexpFor(s).ReplaceAllString(s, with)
+}
 
-// Split is that of package regexp.
-func (p *Pattern) Split(s string, n int) []string { return p.in(s).Split(s, n) }
+// Split is like regexp.Regexp.Split.
+func (p *Pattern) Split(s string, n int) []string { return p.regexpFor(s).Split(s, n) }
 
-// SubexpIndex is that of package regexp.
+// SubexpIndex is like regexp.Regexp.SubexpIndex.
 func (p *Pattern) SubexpIndex(name string) int { return p.regexp().SubexpIndex(name) }
 
-// FindAllStringIndex is that of package regexp.
+// FindAllStringIndex is like regexp.Regexp.FindAllStringIndex.
 func (p *Pattern) FindAllStringIndex(s string, n int) [][]int {
-	return p.in(s).FindAllStringIndex(s, n)
+	return p.regexpFor(s).FindAllStringIndex(s, n)
 }
 
-// FindAllStringSubmatch is that of package regexp.
+// FindAllStringSubmatch is like regexp.Regexp.FindAllStringSubmatch.
 func (p *Pattern) FindAllStringSubmatch(s string, n int) [][]string {
-	return p.in(s).FindAllStringSubmatch(s, n)
+	return p.regexpFor(s).FindAllStringSubmatch(s, n)
 }
 
-// FindAllStringSubmatchIndex is that of package regexp.
+// FindAllStringSubmatchIndex is like regexp.Regexp.FindAllStringSubmatchIndex.
 func (p *Pattern) FindAllStringSubmatchIndex(s string, n int) [][]int {
-	return p.in(s).FindAllStringSubmatchIndex(s, n)
+	return p.regexpFor(s).FindAllStringSubmatchIndex(s, n)
 }
 
-// ReplaceAllStringFunc is that of package regexp.
+// ReplaceAllStringFunc is like regexp.Regexp.ReplaceAllStringFunc.
 func (p *Pattern) ReplaceAllStringFunc(s string, with func(string) string) string {
-	return p.in(s).ReplaceAllStringFunc(s, with)
+	return p.regexpFor(s).ReplaceAllStringFunc(s, with)
 }

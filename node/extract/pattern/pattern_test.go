@@ -59,7 +59,7 @@ func TestSieveStaysSmallAndIsShared(t *testing.T) {
 		})
 	}
 	wg.Wait()
-	if n := len(p.sieve().states); n*stateSize > 2*mostBytes {
+	if n := len(p.prefilter().states); n*stateSize > 2*maxCacheBytes {
 		t.Errorf("%d states are kept", n)
 	}
 }

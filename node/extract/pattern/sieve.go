@@ -8,48 +8,51 @@ import (
 	"unicode/utf8"
 )
 
-// sieve says whether an expression is in a text, but not where. Package regexp follows all ways through the expression
-// anew for each letter; the sieve remembers which ways are open after it (a lazily built deterministic automaton).
-type sieve struct {
-	mu     sync.Mutex
-	prog   *syntax.Prog
-	begins bool // the expression can only begin where the text does
-	states []state
-	ids    map[state]id
-	ascii  [][edge + 1]id // by state: where each letter leads
-	others map[move]id
-	size   int // of all that is remembered, in bytes
+// lazyDFA is a lazily built deterministic automaton that decides whether an expression matches a text, but not
+// where. Package regexp recomputes the set of active instructions for every character; lazyDFA caches these sets
+// as states.
+type lazyDFA struct {
+	mu       sync.Mutex
+	prog     *syntax.Prog
+	anchored bool // the expression matches only at the start of the text
+	states   []dfaState
+	ids      map[dfaState]stateID
+	ascii    [][endOfText + 1]stateID // transitions on ASCII characters, by state
+	others   map[transition]stateID
+	size     int // bytes used by the cache
 }
 
-// state is where a text has led.
-type state struct {
-	open   string // the instructions that wait for the next letter, four bytes each
-	before rune   // a letter like the last one, as far as edges of words and lines go
+// dfaState is a state of a lazyDFA.
+type dfaState struct {
+	open   string // instructions waiting for the next character, four bytes each
+	before rune   // stands for the previous character's class, for word and line boundaries
 }
 
-type move struct {
-	from id
+// transition is the cache key of a transition on a non-ASCII character.
+type transition struct {
+	from stateID
 	by   rune
 }
 
-// id is the number of a state.
-type id uint16
+// stateID identifies a DFA state.
+type stateID uint16
 
 const (
-	unknown id = iota
+	unknown stateID = iota
 	present
 	absent
 	start
 )
 
 const (
-	edge      = utf8.RuneSelf // in place of a letter, at the end of a text
-	mostBytes = 512 << 10     // of a sieve; then it forgets all
-	stateSize = 2*(edge+1) + 80
-	moveSize  = 24
+	endOfText      = utf8.RuneSelf // pseudo-character for the end of the text
+	maxCacheBytes  = 512 << 10     // cache size above which a DFA is reset
+	stateSize      = 2*(endOfText+1) + 80
+	transitionSize = 24
 )
 
-func newSieve(expr string) *sieve {
+// newLazyDFA returns a DFA for expr with an empty cache. It panics if expr is invalid.
+func newLazyDFA(expr string) *lazyDFA {
 	re, err := syntax.Parse(expr, syntax.Perl)
 	if err != nil {
 		panic("pattern: " + err.Error())
@@ -58,53 +61,55 @@ func newSieve(expr string) *sieve {
 	if err != nil {
 		panic("pattern: " + err.Error())
 	}
-	s := &sieve{prog: prog, begins: prog.StartCond()&syntax.EmptyBeginText != 0}
-	s.forget()
+	s := &lazyDFA{prog: prog, anchored: prog.StartCond()&syntax.EmptyBeginText != 0}
+	s.resetCache()
 	return s
 }
 
-func (s *sieve) forget() {
-	s.states, s.ascii, s.ids, s.others, s.size = make([]state, start), make([][edge + 1]id, start), map[state]id{}, map[move]id{}, 0
-	s.number(state{before: -1})
+// resetCache discards all cached states and transitions and recreates the start state.
+func (s *lazyDFA) resetCache() {
+	s.states, s.ascii, s.ids, s.others, s.size = make([]dfaState, start), make([][endOfText + 1]stateID, start), map[dfaState]stateID{}, map[transition]stateID{}, 0
+	s.internState(dfaState{before: -1})
 }
 
-// finds is not sure while another goroutine uses the sieve, so that nobody waits, and where a text has made it forget.
-func (s *sieve) finds(text string) (found, sure bool) {
+// tryMatch reports whether the expression matches text. It never blocks: sure is false if another goroutine is
+// using the DFA or if the text overflowed the cache.
+func (s *lazyDFA) tryMatch(text string) (found, sure bool) {
 	if !s.mu.TryLock() {
 		return false, false
 	}
 	defer s.mu.Unlock()
 	at := start
 	for _, r := range text {
-		var next id
-		if r < edge {
+		var next stateID
+		if r < endOfText {
 			next = s.ascii[at][r]
 		} else {
-			next = s.others[move{at, r}]
+			next = s.others[transition{at, r}]
 		}
 		if next == unknown {
-			if s.size > mostBytes {
-				s.forget()
+			if s.size > maxCacheBytes {
+				s.resetCache()
 				return false, false
 			}
-			if next = s.step(at, r); r < edge {
+			if next = s.nextState(at, r); r < endOfText {
 				s.ascii[at][r] = next
 			} else {
-				s.others[move{at, r}], s.size = next, s.size+moveSize
+				s.others[transition{at, r}], s.size = next, s.size+transitionSize
 			}
 		}
 		if at = next; at < start {
 			return at == present, true
 		}
 	}
-	if s.ascii[at][edge] == unknown {
-		s.ascii[at][edge] = s.step(at, -1)
+	if s.ascii[at][endOfText] == unknown {
+		s.ascii[at][endOfText] = s.nextState(at, -1)
 	}
-	return s.ascii[at][edge] == present, true
+	return s.ascii[at][endOfText] == present, true
 }
 
-// step works out where a letter leads; -1 is the end of the text.
-func (s *sieve) step(from id, r rune) id {
+// nextState computes the state reached from state from on character r. An r of -1 means the end of the text.
+func (s *lazyDFA) nextState(from stateID, r rune) stateID {
 	was := s.states[from]
 	here := syntax.EmptyOpContext(was.before, r)
 	todo := []uint32{uint32(s.prog.Start)}
@@ -135,7 +140,7 @@ func (s *sieve) step(from id, r rune) id {
 			}
 		}
 	}
-	if r < 0 || s.begins && len(open) == 0 {
+	if r < 0 || s.anchored && len(open) == 0 {
 		return absent
 	}
 	slices.Sort(open)
@@ -149,14 +154,15 @@ func (s *sieve) step(from id, r rune) id {
 	case r != '\n':
 		r = ' '
 	}
-	return s.number(state{string(key), r})
+	return s.internState(dfaState{string(key), r})
 }
 
-func (s *sieve) number(x state) id {
+// internState returns the ID of x, adding x to the cache if it is new.
+func (s *lazyDFA) internState(x dfaState) stateID {
 	n, ok := s.ids[x]
 	if !ok {
-		n = id(len(s.states))
-		s.ids[x], s.states, s.ascii = n, append(s.states, x), append(s.ascii, [edge + 1]id{})
+		n = stateID(len(s.states))
+		s.ids[x], s.states, s.ascii = n, append(s.states, x), append(s.ascii, [endOfText + 1]stateID{})
 		s.size += stateSize + len(x.open)
 	}
 	return n

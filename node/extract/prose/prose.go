@@ -1,5 +1,8 @@
-// Package prose finds values in sentences, as contracts and letters have them: behind the words that
-// announce them, or before the term that they define.
+// Package prose extracts values from running text.
+//
+// Contracts, judgments and letters state in sentences what forms state in cells. A value follows its label, across
+// line breaks ("is made as of the 16th day of | July, 2002 by and between"), or precedes the term that it defines
+// ("Palm, Inc. (the “Company”)"). Fields with the hint "prose" are extracted this way.
 package prose
 
 import (
@@ -17,37 +20,34 @@ import (
 	"github.com/recto-edge/recto/node/extract/weight"
 )
 
-// Reader reads sentences off one page. What it has worked out it keeps; it is not safe for concurrent use.
+// Reader extracts values from the running text of one document. It caches its results and is not safe for
+// concurrent use.
 type Reader struct {
 	page *page.Page
 
-	running *runningText // nil until a field is looked for in it
+	running *runningText // built on first use
 }
 
-// New makes the reader of a page.
+// New returns a Reader for p.
 func New(p *page.Page) *Reader { return &Reader{page: p} }
 
-// Contracts, judgments and letters say in sentences what forms say in cells: a value follows the
-// words that announce it, over the ends of lines ("is made as of the 16th day of | July, 2002 by
-// and between"), or stands before the term that it defines ("Palm, Inc. (the “Company”)"). Fields
-// with the hint "prose" are looked for there.
-
-// runningText is the running text of a document, its words in the order of reading.
+// runningText is the text of a document as one string, with its words in reading order.
 type runningText struct {
 	text  string
-	lower string // in small letters, to see soon that a label is not there
+	lower string // text in lower case, to rule out labels quickly
 	words []proseWord
 }
 
-// proseWord is where a word of prose stands: byte offset in the text, and the token.
+// proseWord maps a word's byte offset in the running text to its row and token.
 type proseWord struct {
 	start int
 	row   *layout.Row
 	token int
 }
 
-// A line that stands so many line heights further down than is usual on its page begins another paragraph.
-// In the text columns and paragraphs have marks for blanks, that of a paragraph also for patterns.
+// A line starts a new paragraph if it is paragraphGap line pitches further down than is usual on its page. In the
+// running text, columnMark and paragraphMark replace the space at a column or paragraph break; patterns treat
+// paragraphMark as white space.
 const (
 	paragraphGap  = 0.6
 	columnMark    = "\v"
@@ -55,8 +55,8 @@ const (
 	blanks        = " \v\f"
 )
 
-// prose gives the running text; it is made once.
-func (r *Reader) prose() *runningText {
+// documentText returns the running text of the document, without page numbers. The result is cached.
+func (r *Reader) documentText() *runningText {
 	if r.running != nil {
 		return r.running
 	}
@@ -65,7 +65,7 @@ func (r *Reader) prose() *runningText {
 	var above *layout.Row
 	pitch := 0
 	for i, rw := range r.page.Layout.Rows {
-		if r.numbersPage(i) {
+		if r.isPageNumberRow(i) {
 			continue
 		}
 		if above == nil || above.Page != rw.Page {
@@ -92,7 +92,8 @@ func (r *Reader) prose() *runningText {
 	return p
 }
 
-// linePitch is the usual distance of the lines of a page, pixels: where many stand apart, a small one.
+// linePitch returns the typical line spacing of a page in pixels. It uses the 30th percentile, so that many wide
+// gaps do not inflate the result.
 func (r *Reader) linePitch(page int) int {
 	var ds []int
 	first, last := r.page.RowsOfPage(page)
@@ -110,16 +111,16 @@ func (r *Reader) linePitch(page int) int {
 
 var pageNumber = locale.NewPattern(`(?i)^\W*(?:{pages-}|p\.)?\W*\d{1,3}\W*(?:(?:{-page of-}|/)\W*\d{1,3}\W*)?$`)
 
-// numbersPage says whether row i is the number of its page, which stands in the middle of a sentence
-// that goes on.
-func (r *Reader) numbersPage(i int) bool {
+// isPageNumberRow reports whether row i is a page number, which would interrupt a sentence that continues on the
+// next page.
+func (r *Reader) isPageNumberRow(i int) bool {
 	rows, page := r.page.Layout.Rows, r.page.Layout.Rows[i].Page
 	edge := i == 0 || rows[i-1].Page != page || i+1 == len(rows) || rows[i+1].Page != page
 	return edge && pageNumber.MatchString(rows[i].Text)
 }
 
-// candidate makes the candidate of a part of the text. It stands where its first line does, and its
-// box covers what of it is on that page.
+// candidate returns a candidate for the text between the byte offsets start and end. Its position is that of its
+// first line, and its box covers the part on that page.
 func (p *runningText) candidate(ft doc.FieldType, start, end int, value string) page.Candidate {
 	from := max(p.wordsBefore(start+1)-1, 0)
 	first := p.words[from]
@@ -141,28 +142,28 @@ func (p *runningText) candidate(ft doc.FieldType, start, end int, value string) 
 	return c
 }
 
-// wordsBefore counts the words that begin before a place in the text.
+// wordsBefore returns the number of words that begin before the byte offset at.
 func (p *runningText) wordsBefore(at int) int {
 	return sort.Search(len(p.words), func(i int) bool { return p.words[i].start >= at })
 }
 
 var plainBlanks = strings.NewReplacer(columnMark, " ", paragraphMark, " ")
 
-// announced is a place where the label of a field announces a value in prose.
-type announced struct {
+// labelOccurrence is an occurrence of a field's label in the running text.
+type labelOccurrence struct {
 	page.Label
 	start, end int
-	defined    bool // the label is a defined term, and the value stands before it
+	defined    bool // the label is a defined term, and the value precedes it
 }
 
-// Announcements finds the labels of field i, in the order of the text. Of labels that overlap the
+// FindLabels returns the occurrences of the labels of field i, in text order. Of overlapping labels only the
 // longest counts: "laws of the State of" and not "laws of".
-func (r *Reader) Announcements(i int, spec doc.FieldSpec) []announced {
-	p := r.prose()
-	var out []announced
+func (r *Reader) FindLabels(i int, spec doc.FieldSpec) []labelOccurrence {
+	p := r.documentText()
+	var out []labelOccurrence
 	rank := 0
 	for _, l := range spec.Labels {
-		a := announced{Label: page.Label{Field: -1, Form: value.Squash(l), Rank: rank, Of: len(spec.Labels)}, defined: page.IsTerm(l)}
+		a := labelOccurrence{Label: page.Label{Field: -1, Form: value.Squash(l), Rank: rank, Of: len(spec.Labels)}, defined: page.IsTerm(l)}
 		words := strings.Fields(strings.Trim(l, "!()"))
 		if len(words) > 0 && l[0] != '!' {
 			a.Field, rank = i, rank+1
@@ -172,7 +173,7 @@ func (r *Reader) Announcements(i int, spec doc.FieldSpec) []announced {
 		}
 		term := strings.ReplaceAll(regexp.QuoteMeta(strings.Join(words, " ")), " ", `\s+`)
 		form := `(?i)(?:^|[^\p{L}\d])(` + term + `)(?:[^\p{L}\d]|$)`
-		if a.defined { // the whole bracket is the announcement
+		if a.defined { // the occurrence is the whole bracket
 			article := locale.Any("articles") + " "
 			form = `(?i)(\([^()]{0,120}[“"'‘„«]\s?(?:` + article + `|l[’'])?` + term + `\s?,?["”'’“»](?:\)|[,\s])|\((?:` + article + `)?` + term + `\))`
 		}
@@ -181,64 +182,64 @@ func (r *Reader) Announcements(i int, spec doc.FieldSpec) []announced {
 			out = append(out, a)
 		}
 	}
-	slices.SortStableFunc(out, func(a, b announced) int { return (b.end - b.start) - (a.end - a.start) })
-	var kept []announced
+	slices.SortStableFunc(out, func(a, b labelOccurrence) int { return (b.end - b.start) - (a.end - a.start) })
+	var kept []labelOccurrence
 	for _, a := range out {
-		if !slices.ContainsFunc(kept, func(o announced) bool { return a.start < o.end && o.start < a.end }) {
+		if !slices.ContainsFunc(kept, func(o labelOccurrence) bool { return a.start < o.end && o.start < a.end }) {
 			kept = append(kept, a)
 		}
 	}
-	kept = slices.DeleteFunc(kept, func(a announced) bool { return a.Field < 0 })
-	slices.SortStableFunc(kept, func(a, b announced) int { return a.start - b.start })
+	kept = slices.DeleteFunc(kept, func(a labelOccurrence) bool { return a.Field < 0 })
+	slices.SortStableFunc(kept, func(a, b labelOccurrence) int { return a.start - b.start })
 	return kept
 }
 
-// proseReach is how many bytes behind an announcement its value may begin, and termReach how
-// many before the bracket of a defined term it may end.
+// proseReach is the maximum number of bytes between a label and the value after it. termReach is the maximum
+// between a value and the bracket of its defined term.
 const (
 	proseReach = 60
 	termReach  = 4
 )
 
-// Find gives the candidates of a field that sentences announce, and for all but names and texts
-// those that stand beside a label as in forms.
+// Find returns the candidates for field i that follow or precede its labels in running text. For types other than
+// name and text it adds candidates next to form-style labels.
 func (r *Reader) Find(i int, spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
 	worded := spec.Type == doc.Name || spec.Type == doc.Text
-	preamble := false // a list has named more than one: who else is named is no party to this
-	for _, a := range r.Announcements(i, spec) {
+	preamble := false // a list of several parties was found, so later names are not parties
+	for _, a := range r.FindLabels(i, spec) {
 		find, list := r.valueAt, spec.Type == doc.Name && spec.Repeated && !a.defined
 		if list {
-			find = r.listed
+			find = r.listedNames
 		} else if worded {
 			find = r.NameAt
 		}
 		found := find(spec, a)
 		for k := 0; preamble && k < len(found); k++ {
-			found[k].Score = page.Clamp(found[k].Score - elsewhere)
+			found[k].Score = page.Clamp(found[k].Score - afterPreamblePenalty)
 		}
 		out, preamble = append(out, found...), preamble || list && len(found) > 1
 	}
 	if !worded {
-		out = append(append(out, r.inForm(i)...), r.letterDate(spec)...)
-	} else if spec.Repeated && len(page.EachValue(spec, r.page.BestOfEach(out))) < 2 { // who signs is a party, or signs for one
+		out = append(append(out, r.formCandidates(i)...), r.letterDate(spec)...)
+	} else if spec.Repeated && len(page.EachValue(spec, r.page.BestOfEach(out))) < 2 { // a signatory is a party or signs for one
 		out = append(out, r.signers(spec)...)
 	}
 	return r.page.BestOfEach(out)
 }
 
-// formWords is of how many words at most a row of a form is: one of a sentence set in full lines has
-// more, and its wide blanks part no cells.
+// formWords is the maximum number of words in a row of a form. A row of justified text has more words, and its
+// wide spaces do not separate cells.
 const formWords = 8
 
-// inForm gives the candidates of field i beside labels that end their cell, as in a form.
-func (r *Reader) inForm(i int) []page.Scored {
+// formCandidates returns the candidates of field i next to labels that end their cell, as in a form.
+func (r *Reader) formCandidates(i int) []page.Scored {
 	return slices.DeleteFunc(r.page.Rank(i), func(c page.Scored) bool {
 		return !c.Edge || len(r.page.Layout.Rows[c.Row].Tokens) > formWords
 	})
 }
 
-// letterDate gives the date that stands alone on its line on the first page, as that of a letter does.
+// letterDate returns the first date that is alone on its line on the first page, as the date of a letter is.
 func (r *Reader) letterDate(spec doc.FieldSpec) []page.Scored {
 	for _, c := range r.page.Candidates {
 		if rw := r.page.Layout.Rows[c.Row]; spec.Type == doc.Date && c.Type == doc.Date && c.Page == 0 && len(rw.Cells) == 1 && c.At == (layout.Span{From: 0, To: len(rw.Tokens)}) {
@@ -250,18 +251,18 @@ func (r *Reader) letterDate(spec doc.FieldSpec) []page.Scored {
 	return nil
 }
 
-// What speaks for a value in a sentence, beside what a caption is worth anywhere, as a score between 0 and 1.
+// Score components for values in running text, between 0 and 1, in addition to the usual label weight.
 const (
-	termStrength = 0.8   // of a defined term among the labels of its field: one says as much as another
-	perByteAway  = 0.004 // less for each byte from the announcement
-	atEndLess    = 0.1   // at the end of the text: what it is about stands in its first sentences
-	elsewhere    = 0.3   // less for names that are listed or given a term after the parties: they are of other documents
-	letterScore  = 0.4   // of a letter's date, where no sentence says another one
-	signingScore = 0.52  // of who only signs
+	termStrength         = 0.8   // label strength of a defined term; all terms count equally
+	perByteAway          = 0.004 // penalty per byte of distance from the label
+	endOfTextPenalty     = 0.1   // penalty at the end of the text; key facts come first
+	afterPreamblePenalty = 0.3   // penalty for names after the list of parties, which belong to other documents
+	letterScore          = 0.4   // score of a letter's date, used if no sentence states another
+	signingScore         = 0.52  // score of a name found only in a signature block
 )
 
-// spoken scores a candidate that stands gap bytes from its announcement.
-func (r *Reader) spoken(spec doc.FieldSpec, a announced, c page.Candidate, gap int) page.Scored {
+// scoreCandidate scores a candidate that is gap bytes from its label a.
+func (r *Reader) scoreCandidate(spec doc.FieldSpec, a labelOccurrence, c page.Candidate, gap int) page.Scored {
 	f := r.page.FeaturesOf(c)
 	f.Relation, f.Label, f.LabelLen, f.Edge, f.Gap = page.RightOf, 1, len(a.Form), gap == 0, float64(gap)/2
 	f.Strength = 1 - float64(a.Rank)/float64(max(a.Of, 1))
@@ -272,14 +273,14 @@ func (r *Reader) spoken(spec doc.FieldSpec, a announced, c page.Candidate, gap i
 	if s.Unfit {
 		return s
 	}
-	far := float64(a.start) / float64(max(len(r.prose().text), 1))
-	s.Score = page.AsRead(weight.Caption+weight.CaptionOrder*f.Strength-perByteAway*float64(gap)-atEndLess*far, c.Conf)
+	far := float64(a.start) / float64(max(len(r.documentText().text), 1))
+	s.Score = page.AsRead(weight.Caption+weight.CaptionOrder*f.Strength-perByteAway*float64(gap)-endOfTextPenalty*far, c.Conf)
 	return s
 }
 
-// valueAt gives the values of other types than names at an announcement.
-func (r *Reader) valueAt(spec doc.FieldSpec, a announced) []page.Scored {
-	p := r.prose()
+// valueAt returns the candidates near the label a for field types other than name and text.
+func (r *Reader) valueAt(spec doc.FieldSpec, a labelOccurrence) []page.Scored {
+	p := r.documentText()
 	from, to := a.end, min(len(p.text), a.end+2*proseReach)
 	if a.defined {
 		from, to = max(0, a.start-proseReach), a.start
@@ -292,7 +293,7 @@ func (r *Reader) valueAt(spec doc.FieldSpec, a announced) []page.Scored {
 			near = gap <= termReach
 		}
 		if near {
-			out = append(out, r.spoken(spec, a, p.candidate(spec.Type, from+v.Start, from+v.End, v.Value), gap))
+			out = append(out, r.scoreCandidate(spec, a, p.candidate(spec.Type, from+v.Start, from+v.End, v.Value), gap))
 		}
 	}
 	return out

@@ -11,8 +11,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Who signs a document is named at its end: a company over "By:", whose name under it is that of
-// who signed for it, and a person beside "Name:" or a conformed "/s/" where no company stands over it.
+// Signatories are named at the end of a document. A company appears above "By:", and the name under that is its
+// representative's. A person appears next to "Name:" or a conformed signature "/s/" with no company above.
 
 var (
 	signsFor    = locale.NewPattern(`^{signed for-}\s*:?(?:\s|_|$)`)
@@ -20,35 +20,38 @@ var (
 	signedBy    = locale.NewPattern(`(?i)^(?:/s/|{signers}\s*:)\s*`)
 )
 
-// signingRows is how many rows over "By:" the company's name may stand, and how many under a name its
-// office.
+// signingRows is the maximum number of rows between a company name and "By:" below it, and between a person's name
+// and the job title below it.
 const signingRows = 4
 
-// signers gives the names of who signs, for a repeated name of which no list tells more.
+// signers returns the names in signature blocks. It is the fallback for a repeated name field if no list of
+// parties was found.
 func (r *Reader) signers(spec doc.FieldSpec) []page.Scored {
 	var out []page.Scored
 	for _, rw := range r.page.Layout.Rows {
 		for _, at := range rw.Cells {
 			switch c := (layout.Piece{Row: rw, At: at, Text: rw.TextOf(at)}); {
-			case signs(c):
-				over := r.column(c, -1)
+			case isSignedForLabel(c):
+				over := r.cellsInColumn(c, -1)
 				if i := slices.IndexFunc(over, func(o layout.Piece) bool { return !overSigning.MatchString(o.Text) }); i >= 0 {
-					out = append(out, r.signer(spec, over[i])...)
+					out = append(out, r.signerCandidate(spec, over[i])...)
 				}
-			case signedBy.MatchString(c.Text) && !slices.ContainsFunc(r.column(c, -1), signs) && !slices.ContainsFunc(r.column(c, 1), isOffice):
-				c.Text = signedBy.ReplaceAllString(c.Text, "") // and not for somebody else
-				out = append(out, r.signer(spec, c)...)
+			case signedBy.MatchString(c.Text) && !slices.ContainsFunc(r.cellsInColumn(c, -1), isSignedForLabel) && !slices.ContainsFunc(r.cellsInColumn(c, 1), hasOfficerTitle):
+				c.Text = signedBy.ReplaceAllString(c.Text, "") // the person signs on their own behalf
+				out = append(out, r.signerCandidate(spec, c)...)
 			}
 		}
 	}
 	return out
 }
 
-func signs(c layout.Piece) bool    { return signsFor.MatchString(c.Text) }
-func isOffice(c layout.Piece) bool { return locale.Has("officers", c.Text) }
+// isSignedForLabel reports whether c starts with a label such as "By:".
+func isSignedForLabel(c layout.Piece) bool { return signsFor.MatchString(c.Text) }
+func hasOfficerTitle(c layout.Piece) bool  { return locale.Has("officers", c.Text) }
 
-// signer gives the name that is all of a text at the end of a cell.
-func (r *Reader) signer(spec doc.FieldSpec, c layout.Piece) []page.Scored {
+// signerCandidate returns a candidate if c.Text, the end of a cell, is exactly one name of several words.
+// Otherwise it returns nil.
+func (r *Reader) signerCandidate(spec doc.FieldSpec, c layout.Piece) []page.Scored {
 	end, ok := nameEnd(c.Text, 0)
 	name := strings.TrimRight(c.Text[:end], ",;:"+blanks)
 	if !ok || !strings.Contains(name, " ") || noName.MatchString(name) || strings.TrimSpace(c.Text[end:]) != "" {
@@ -58,8 +61,9 @@ func (r *Reader) signer(spec doc.FieldSpec, c layout.Piece) []page.Scored {
 	return []page.Scored{r.page.LineValue(spec.Type, c.Row, c.At, name, signingScore)}
 }
 
-// column gives the cells of the rows above (step -1) or below (step 1) a cell that stand in its column, nearest first.
-func (r *Reader) column(c layout.Piece, step int) []layout.Piece {
+// cellsInColumn returns the cells in c's column within signingRows rows above (step -1) or below (step 1), nearest
+// first.
+func (r *Reader) cellsInColumn(c layout.Piece, step int) []layout.Piece {
 	var out []layout.Piece
 	rows, b := r.page.Layout.Rows, c.Row.BoxOf(c.At)
 	for i := c.Row.Index + step; i >= 0 && i < len(rows) && rows[i].Page == c.Row.Page && value.Abs(i-c.Row.Index) <= signingRows; i += step {

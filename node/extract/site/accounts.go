@@ -7,7 +7,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// AccountChanged is the check that fails on an account that is not among those of its supplier.
+// AccountChanged is the name of the check that fails if a bank account is not one of the supplier's accounts.
 const AccountChanged = "account-changed"
 
 // BlockedWarning follows the supplier's name in the warning on an invoice of a blocked supplier.
@@ -19,7 +19,7 @@ type Standing int
 // The results of Supplier.Check.
 const (
 	NoAccounts Standing = iota // the supplier has no account to compare with
-	Trusted                    // the list or a person vouches for the account
+	Trusted                    // the supplier list or a user confirms the account
 	Seen                       // the account was on a finished invoice, and no list contradicts it
 	Expired                    // the account is on file but no longer valid
 	Unknown                    // the supplier has other accounts
@@ -61,21 +61,22 @@ func (s *Supplier) Check(account, date string) Standing {
 	return Unknown
 }
 
-// Pays reports whether the list or a person vouches for an account, and whether the account is expired or differs
-// from the supplier's accounts. Both results are false if the supplier has no accounts.
+// Pays checks a bank account against the supplier's accounts today. It reports whether the supplier list or a user
+// confirms the account, and whether the account is expired or unknown. Both results are false if the supplier has
+// no accounts.
 func (s *Supplier) Pays(account string) (trusted, changed bool) {
 	standing := s.Check(account, Today())
 	return standing == Trusted, standing == Expired || standing == Unknown
 }
 
-// OwnsAccount reports whether an account, in any notation, belongs to one of the site's companies.
+// OwnsAccount reports whether an account, in any notation, belongs to one of the organisation's own companies.
 func (s *Site) OwnsAccount(account string) bool {
 	return slices.ContainsFunc(s.Companies(), func(c Company) bool {
 		return slices.ContainsFunc(c.Accounts, func(own string) bool { return SameAccount(own, account) })
 	})
 }
 
-// LikeIBAN says whether an account begins as an IBAN does, whether or not its check digits hold.
+// LikeIBAN reports whether account starts like an IBAN, regardless of whether its check digits are valid.
 func LikeIBAN(account string) bool { return startsAsIBAN(value.Compact(account)) }
 
 func startsAsIBAN(v string) bool {

@@ -31,13 +31,14 @@ func checkLengths(id Identity, number string, accounts []string) error {
 	return nil
 }
 
-// Clean gives a company in canonical form, as a person typed it. Errors are of code Invalid and name the value.
+// Clean validates a company entered by a user and returns it in canonical form. Errors have the code Invalid and
+// name the offending value.
 func (c Company) Clean() (Company, error) {
 	err := checkLengths(c.Identity, "", c.Accounts)
 	if err != nil {
 		return c, err
 	}
-	if c.Identity, err = c.Identity.clean(); err != nil {
+	if c.Identity, err = c.Identity.normalise(); err != nil {
 		return c, err
 	}
 	c.Accounts = slices.DeleteFunc(slices.Clone(c.Accounts), func(a string) bool { return value.Compact(a) == "" })
@@ -49,7 +50,8 @@ func (c Company) Clean() (Company, error) {
 	return c, nil
 }
 
-// Clean gives a supplier in canonical form, as a person typed it. Errors are of code Invalid and name the value.
+// Clean validates a supplier entered by a user and returns it in canonical form. Errors have the code Invalid and
+// name the offending value.
 func (s Supplier) Clean() (Supplier, error) {
 	var accounts []string
 	for _, a := range s.Accounts {
@@ -65,7 +67,7 @@ func (s Supplier) Clean() (Supplier, error) {
 	if err != nil {
 		return s, err
 	}
-	if s.Identity, err = s.Identity.clean(); err != nil {
+	if s.Identity, err = s.Identity.normalise(); err != nil {
 		return s, err
 	}
 	s.Number = value.Tidy(s.Number)
@@ -81,7 +83,8 @@ func (s Supplier) Clean() (Supplier, error) {
 	return s, nil
 }
 
-func (id Identity) clean() (Identity, error) {
+// normalise validates the identity and returns it in canonical form, without empty or duplicate list entries.
+func (id Identity) normalise() (Identity, error) {
 	for _, text := range []*string{&id.Name, &id.Street, &id.Postcode, &id.Town} {
 		*text = value.Tidy(*text)
 	}
@@ -122,6 +125,8 @@ func (id Identity) clean() (Identity, error) {
 	return id, err
 }
 
+// cleanAccount returns a bank account number in compact form. It fails if the number is an IBAN with wrong check
+// digits.
 func cleanAccount(s string) (string, error) {
 	v := value.Compact(s)
 	if !value.IBANHolds(v) && LikeIBAN(v) {
@@ -130,7 +135,7 @@ func cleanAccount(s string) (string, error) {
 	return v, nil
 }
 
-// cleanDomains cuts web and mail addresses down to what they are known by.
+// cleanDomains reduces web and e-mail addresses with DomainOf and drops empty and duplicate results.
 func cleanDomains(list []string) []string {
 	var out []string
 	for _, s := range list {

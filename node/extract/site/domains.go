@@ -10,11 +10,12 @@ import (
 //go:embed free-mail.txt
 var freeMailFile string
 
-// freeMail are the providers at which anybody gets an address.
+// freeMail returns the domains of public e-mail providers.
 var freeMail = sync.OnceValue(func() []string { return strings.Fields(freeMailFile) })
 
-// DomainOf gives what a web or mail address is known by: its domain, brise.example of https://www.brise.example/contact, or
-// the whole mail address at a provider where anybody gets one. "" for none.
+// DomainOf returns the part of a web or e-mail address that identifies a company: the domain (brise.example for
+// https://www.brise.example/contact), or the whole e-mail address at a public provider. It returns "" if there is
+// no such part.
 func DomainOf(address string) string {
 	whole := strings.ToLower(strings.TrimSpace(address))
 	d := whole

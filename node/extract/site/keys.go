@@ -9,13 +9,13 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Kind is what somebody may be known by.
+// Kind is a type of identifier by which a company can be recognised.
 type Kind string
 
-// The kinds.
+// The types of identifier.
 const (
 	ByVAT      Kind = "vat"
-	ByNumber   Kind = "number" // in a register or at a tax office
+	ByNumber   Kind = "number" // company register or tax number
 	ByAccount  Kind = "account"
 	ByPhone    Kind = "phone"
 	ByDomain   Kind = "domain"
@@ -23,23 +23,24 @@ const (
 	ByPostcode Kind = "postcode"
 )
 
-// Mark is something on a paper by which somebody may be known.
+// Mark is an identifier found in a document, such as a VAT number or a domain, by which a company may be
+// recognised.
 type Mark struct {
 	Kind  Kind
 	Value string
-	// Buyer says that it stands where the paper names its buyer.
+	// Buyer is set if the identifier is in the buyer's address block.
 	Buyer bool
-	// Captioned says that a caption beside it makes it what Kind says. Digits alone may be anything.
+	// Captioned is set if an adjacent label confirms the Kind. Unlabelled digits could be anything.
 	Captioned bool
 }
 
 const (
-	// LeastDigits is how many digits a number has by which a company is known. A telephone number has more.
+	// LeastDigits is the minimum number of digits in a company number. A telephone number needs more.
 	LeastDigits = 6
-	phoneEnd    = 8 // digits of a telephone number that are compared
+	phoneEnd    = 8 // trailing digits of a telephone number that are compared
 )
 
-// key gives the form in which a mark is compared; "" for one that tells nobody.
+// key returns the normalised index key of m, or "" if m cannot identify a company.
 func (m Mark) key() string {
 	v := ""
 	switch m.Kind {
@@ -48,17 +49,17 @@ func (m Mark) key() string {
 	case ByAccount:
 		v = value.Compact(m.Value)
 	case ByNumber:
-		if len(digits(m.Value)) >= LeastDigits {
+		if len(digitsOnly(m.Value)) >= LeastDigits {
 			v = value.Squash(m.Value)
 		}
-	case ByPhone: // with or without the prefix of the country
-		if d := digits(m.Value); len(d) > LeastDigits {
+	case ByPhone: // with or without the country code
+		if d := digitsOnly(m.Value); len(d) > LeastDigits {
 			v = d[max(0, len(d)-phoneEnd):]
 		}
 	case ByDomain:
 		v = DomainOf(m.Value)
 	case ByName:
-		if v = core(m.Value); len(v) < leastName {
+		if v = coreName(m.Value); len(v) < leastName {
 			return ""
 		}
 	case ByPostcode:
@@ -70,7 +71,7 @@ func (m Mark) key() string {
 	return string(m.Kind) + " " + v
 }
 
-// taxNames stand behind the numbers of Switzerland, in one of its languages, or not: "CHE-105.838.219 MWST".
+// taxNames are the optional suffixes of Swiss VAT numbers, one per language: "CHE-105.838.219 MWST".
 var taxNames = []string{"MWST", "TVA", "IVA"}
 
 // VATKey returns a VAT ID in the form in which it is compared.
@@ -82,7 +83,8 @@ func VATKey(s string) string {
 	return v
 }
 
-func digits(s string) string {
+// digitsOnly returns s with everything but its digits removed.
+func digitsOnly(s string) string {
 	return strings.Map(func(r rune) rune {
 		if value.IsDigit(r) {
 			return r
@@ -91,8 +93,8 @@ func digits(s string) string {
 	}, s)
 }
 
-// marks gives what a company with some accounts is known by.
-func (id Identity) marks(accounts []string) []Mark {
+// identifiers returns all identifiers of the company, including the given bank accounts.
+func (id Identity) identifiers(accounts []string) []Mark {
 	var out []Mark
 	add := func(k Kind, all ...string) {
 		for _, v := range all {
@@ -109,21 +111,23 @@ func (id Identity) marks(accounts []string) []Mark {
 	return out
 }
 
-func (s Supplier) marks() []Mark {
+// identifiers returns all identifiers of the supplier, except bank accounts that are shared.
+func (s Supplier) identifiers() []Mark {
 	var own []string
 	for _, a := range s.Accounts {
 		if !a.Shared {
 			own = append(own, a.Number)
 		}
 	}
-	return s.Identity.marks(own)
+	return s.Identity.identifiers(own)
 }
 
-// index leads from keys to those who have them. Fifty thousand suppliers have half a million keys: their hashes take
-// a tenth of the memory of a map of texts.
-type index []entry
+// keyIndex maps identifier keys to the positions of the companies that have them. It is a sorted slice of hashes:
+// 50,000 suppliers have half a million keys, and hashes take a tenth of the memory of a map of strings.
+type keyIndex []indexEntry
 
-type entry struct {
+// indexEntry pairs the hash of a key with the position of a company in its list.
+type indexEntry struct {
 	hash uint64
 	at   int32
 }
@@ -134,27 +138,29 @@ func hashOf(key string) uint64 {
 	return h.Sum64()
 }
 
-func (x *index) add(ms []Mark, at int) {
+// add indexes the identifiers ms of the company at position at. Call sort before searching.
+func (x *keyIndex) add(ms []Mark, at int) {
 	for _, m := range ms {
 		if k := m.key(); k != "" {
-			*x = append(*x, entry{hashOf(k), int32(at)})
+			*x = append(*x, indexEntry{hashOf(k), int32(at)})
 		}
 	}
 }
 
-func (x index) sort() index {
-	slices.SortFunc(x, func(a, b entry) int { return cmp.Or(cmp.Compare(a.hash, b.hash), cmp.Compare(a.at, b.at)) })
+// sort sorts x in place and returns it without duplicate entries.
+func (x keyIndex) sort() keyIndex {
+	slices.SortFunc(x, func(a, b indexEntry) int { return cmp.Or(cmp.Compare(a.hash, b.hash), cmp.Compare(a.at, b.at)) })
 	return slices.Compact(x)
 }
 
-// find gives who has the key of a mark.
-func (x index) find(m Mark) []entry {
+// find returns the entries of the companies that have the identifier m.
+func (x keyIndex) find(m Mark) []indexEntry {
 	k := m.key()
 	if k == "" {
 		return nil
 	}
 	h := hashOf(k)
-	from, _ := slices.BinarySearchFunc(x, h, func(e entry, h uint64) int { return cmp.Compare(e.hash, h) })
+	from, _ := slices.BinarySearchFunc(x, h, func(e indexEntry, h uint64) int { return cmp.Compare(e.hash, h) })
 	to := from
 	for to < len(x) && x[to].hash == h {
 		to++

@@ -10,14 +10,14 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// leastName is how many letters and digits a name has beside its legal form before it can be told from others.
+// leastName is the minimum number of letters and digits, without the legal form, that identifies a name.
 const leastName = 4
 
-// umlauts are written with two letters where there is no other way.
+// umlauts folds the two-letter spellings of umlauts to their base vowels.
 var umlauts = strings.NewReplacer("ae", "a", "oe", "o", "ue", "u")
 
-// ends are the legal forms that names end in, by their letters alone.
-var ends = sync.OnceValue(func() map[string]bool {
+// legalFormSet returns the set of legal forms that end a name, reduced to their letters.
+var legalFormSet = sync.OnceValue(func() map[string]bool {
 	out := map[string]bool{"co": true} // "& Co. KG"
 	for _, w := range locale.Words("legal forms") {
 		if !strings.HasPrefix(w, "/") && !strings.HasPrefix(w, "-") {
@@ -27,36 +27,37 @@ var ends = sync.OnceValue(func() map[string]bool {
 	return out
 })
 
-// longestEnd is how many letters a legal form has at most.
-const longestEnd = 24
+// maxLegalFormLen is the maximum number of letters in a legal form.
+const maxLegalFormLen = 24
 
-// core gives a name as it is compared: without its legal form, marks and blanks. It may cut off the end of a word that looks like
-// a legal form, of all names alike: a pattern for words would take a second for fifty thousand suppliers.
-func core(name string) string {
+// coreName returns a name normalised for comparison: without legal form, punctuation and spaces. It may also cut
+// off the end of a word that looks like a legal form, consistently for all names; matching whole words with a
+// pattern would take a second for 50,000 suppliers.
+func coreName(name string) string {
 	c := value.Squash(name)
-	for n := longestEnd; n > 1; n-- {
-		if len(c)-n >= leastName && ends()[c[len(c)-n:]] {
-			c, n = c[:len(c)-n], longestEnd+1 // there may be another before it
+	for n := maxLegalFormLen; n > 1; n-- {
+		if len(c)-n >= leastName && legalFormSet()[c[len(c)-n:]] {
+			c, n = c[:len(c)-n], maxLegalFormLen+1 // another legal form may precede it
 		}
 	}
 	return umlauts.Replace(c)
 }
 
-// SameName says whether two names are those of one company, though one may lack the legal form.
-func SameName(a, b string) bool { return core(a) == core(b) && core(a) != "" }
+// SameName reports whether a and b are the same company name, ignoring legal forms.
+func SameName(a, b string) bool { return coreName(a) == coreName(b) && coreName(a) != "" }
 
-// Called says whether a name is one of those that a company has, but for a letter or two that were misread or mistyped.
+// Called reports whether name matches one of the company's names, allowing for a few misread or mistyped letters.
 func (id Identity) Called(name string) bool {
-	c := core(name)
+	c := coreName(name)
 	return len(c) >= leastName && slices.ContainsFunc(append([]string{id.Name}, id.Also...), func(own string) bool {
-		o := core(own)
-		slips := len(o) / lettersPerSlip
+		o := coreName(own)
+		slips := len(o) / lettersPerTypo
 		return c == o || slips > 0 && value.Distance(c, o, slips) <= slips
 	})
 }
 
-// lettersPerSlip is of how many letters of a name one may be wrong.
-const lettersPerSlip = 8
+// lettersPerTypo is the number of letters of a name for each wrong letter that is tolerated.
+const lettersPerTypo = 8
 
 // longestForm is the largest number of words in a legal form: "spol. s r. o.".
 const longestForm = 5
@@ -68,7 +69,7 @@ var initials = regexp.MustCompile(`^\pL(?:[./] ?\pL)+\.?$`)
 // forms at either end.
 func NameKey(name string) string {
 	words, _ := withoutLegalForm(name)
-	if len(words) > 1 && ends()[words[0]] {
+	if len(words) > 1 && legalFormSet()[words[0]] {
 		words = words[1:]
 	}
 	return umlauts.Replace(strings.Join(words, ""))
@@ -90,7 +91,7 @@ func withoutLegalForm(name string) (rest []string, found bool) {
 	end := len(words)
 	for n := min(longestForm, end-1); n > 0; n-- {
 		form := strings.Join(squashed[end-n:end], "")
-		if form == "" || ends()[form] || len(form) < longestForm && initials.MatchString(strings.Join(words[end-n:end], " ")) {
+		if form == "" || legalFormSet()[form] || len(form) < longestForm && initials.MatchString(strings.Join(words[end-n:end], " ")) {
 			end, found = end-n, found || form != ""
 			n = min(longestForm, end-1) + 1 // another legal form may precede it
 		}

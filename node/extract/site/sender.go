@@ -8,54 +8,55 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Sender is the supplier whom the marks of a paper name.
+// Sender is the supplier that matches the identifiers in a document.
 type Sender struct {
-	*Supplier      // nil: nobody whom the site knows
-	By        int  // the mark that says it, index
-	Proven    bool // no look is needed; else it is proposed
+	*Supplier      // nil if no known supplier matches
+	By        int  // index of the strongest matching Mark
+	Proven    bool // the match needs no review; otherwise it is a suggestion
 }
 
-// evidence is what speaks for a supplier.
+// evidence records which identifiers in a document match one supplier.
 type evidence struct {
-	at    int32
-	by    int           // the strongest mark
-	kinds map[Kind]bool // of marks
-	sure  bool          // a number that nobody else has is among them
+	at              int32
+	by              int           // index of the strongest matching Mark
+	kinds           map[Kind]bool // the kinds of identifier that match
+	hasUniqueNumber bool          // a VAT number or labelled company number matches
 }
 
-// proves says whether marks are enough: a number, two other keys, or one and the name.
-func (e *evidence) proves() bool {
+// isConclusive reports whether the matches suffice to accept the supplier: a unique number, two other identifiers,
+// or the name together with one identifier or the postcode.
+func (e *evidence) isConclusive() bool {
 	keys := 0
 	for _, k := range []Kind{ByAccount, ByPhone, ByDomain, ByNumber} {
 		if e.kinds[k] {
 			keys++
 		}
 	}
-	return e.sure || keys > 1 || e.kinds[ByName] && (keys > 0 || e.kinds[ByPostcode])
+	return e.hasUniqueNumber || keys > 1 || e.kinds[ByName] && (keys > 0 || e.kinds[ByPostcode])
 }
 
-// weight orders those for whom something speaks.
+// weight returns the strength of the evidence, for ranking suppliers.
 func (e *evidence) weight() int {
 	n := len(e.kinds)
-	if e.sure {
-		n += sureWeight
+	if e.hasUniqueNumber {
+		n += uniqueNumberWeight
 	}
 	return n
 }
 
-const sureWeight = 3
+const uniqueNumberWeight = 3
 
-// order of marks as proofs, the best to show first.
-var order = []Kind{ByVAT, ByNumber, ByAccount, ByDomain, ByPhone, ByName, ByPostcode}
+// kindsByStrength lists the kinds of identifier, strongest evidence first.
+var kindsByStrength = []Kind{ByVAT, ByNumber, ByAccount, ByDomain, ByPhone, ByName, ByPostcode}
 
-// Sender says who sent a paper by what stands on it. What is ours, or stands where the buyer is named, tells nothing.
-// Two who are as likely are none.
+// Sender returns the supplier that best matches the identifiers found in a document. It ignores the organisation's
+// own identifiers and those in the buyer's address. If two suppliers match equally well, it returns no supplier.
 func (s *Site) Sender(marks []Mark) Sender {
 	if s == nil || len(s.suppliers) == 0 && s.base == nil {
 		return Sender{}
 	}
 	found := map[int32]*evidence{}
-	var vats, postcodes []string // that the paper names beside the buyer's, as they are compared
+	var vats, postcodes []string // normalised values in the document, other than the buyer's
 	for i, m := range marks {
 		if m.Buyer || s.Ours(m) != nil {
 			continue
@@ -65,38 +66,38 @@ func (s *Site) Sender(marks []Mark) Sender {
 		} else if m.Kind == ByPostcode && m.key() != "" {
 			postcodes = append(postcodes, m.key())
 		}
-		for _, at := range s.find(m) {
+		for _, at := range s.findSuppliers(m) {
 			e := found[at]
 			if e == nil {
 				e = &evidence{at: at, by: i, kinds: map[Kind]bool{}}
 				found[at] = e
 			}
 			e.kinds[m.Kind] = true
-			e.sure = e.sure || m.Kind == ByVAT || m.Kind == ByNumber && m.Captioned
-			if slices.Index(order, m.Kind) < slices.Index(order, marks[e.by].Kind) {
+			e.hasUniqueNumber = e.hasUniqueNumber || m.Kind == ByVAT || m.Kind == ByNumber && m.Captioned
+			if slices.Index(kindsByStrength, m.Kind) < slices.Index(kindsByStrength, marks[e.by].Kind) {
 				e.by = i
 			}
 		}
 	}
 	for _, e := range found {
-		if slices.Contains(postcodes, Mark{Kind: ByPostcode, Value: s.at(e.at).Postcode}.key()) {
+		if slices.Contains(postcodes, Mark{Kind: ByPostcode, Value: s.supplierAt(e.at).Postcode}.key()) {
 			e.kinds[ByPostcode] = true
 		}
 	}
-	return s.likeliest(slices.Collect(maps.Values(found)), vats)
+	return s.bestMatch(slices.Collect(maps.Values(found)), vats)
 }
 
-// likeliest takes the supplier for whom most speaks, by more than for any other.
-func (s *Site) likeliest(all []*evidence, vats []string) Sender {
+// bestMatch returns the supplier whose evidence is stronger than any other's, or a zero Sender if there is none.
+func (s *Site) bestMatch(all []*evidence, vats []string) Sender {
 	if len(all) == 0 {
 		return Sender{}
 	}
 	slices.SortFunc(all, func(a, b *evidence) int { return cmp.Or(b.weight()-a.weight(), int(a.at-b.at)) })
-	best, supplier := all[0], s.at(all[0].at)
+	best, supplier := all[0], s.supplierAt(all[0].at)
 	var next *evidence
 	for _, e := range all[1:] {
-		if o := s.at(e.at); isSame(supplier, o) { // in the list twice
-			supplier.absorb(o)
+		if o := s.supplierAt(e.at); isSameSupplier(supplier, o) { // a duplicate entry in the supplier list
+			supplier.mergeEntry(o)
 		} else if next == nil {
 			next = e
 		}
@@ -104,21 +105,21 @@ func (s *Site) likeliest(all []*evidence, vats []string) Sender {
 	out := Sender{Supplier: &supplier, By: best.by}
 	if next != nil {
 		switch lead := best.weight() - next.weight(); {
-		case lead == 0: // one number for several companies, or a name
+		case lead == 0: // several companies share the number or name
 			return Sender{}
-		case next.sure && lead < 2 && !shareVAT(supplier, s.at(next.at)):
-			return out // the paper has numbers of both
+		case next.hasUniqueNumber && lead < 2 && !shareVAT(supplier, s.supplierAt(next.at)):
+			return out // the document has numbers of both suppliers
 		}
 	}
-	if !best.kinds[ByVAT] && supplier.isSister(vats) {
+	if !best.kinds[ByVAT] && supplier.hasConflictingVAT(vats) {
 		return Sender{}
 	}
-	out.Proven = best.proves()
+	out.Proven = best.isConclusive()
 	return out
 }
 
-// isSame says whether two suppliers of a list are one company.
-func isSame(a, b Supplier) bool {
+// isSameSupplier reports whether two entries of the supplier list are the same company.
+func isSameSupplier(a, b Supplier) bool {
 	return SameName(a.Name, b.Name) && (shareVAT(a, b) || len(a.VAT)+len(b.VAT) == 0 && a.Postcode == b.Postcode)
 }
 
@@ -126,15 +127,15 @@ func shareVAT(a, b Supplier) bool {
 	return slices.ContainsFunc(a.VAT, func(v string) bool { return slices.Contains(b.VAT, v) })
 }
 
-// isSister says whether a paper has a number for the tax of the country in which a supplier has another one: then it is of
-// another company, though they may share a name, a telephone and a domain.
-func (s Supplier) isSister(vats []string) bool {
+// hasConflictingVAT reports whether vats has a VAT number from a country in which the supplier has a different
+// one. The document is then from a sister company, which may share the name, telephone number and domain.
+func (s Supplier) hasConflictingVAT(vats []string) bool {
 	return slices.ContainsFunc(s.VAT, func(own string) bool {
 		return slices.ContainsFunc(vats, func(v string) bool { return v != VATKey(own) && value.VATCountry(v) == value.VATCountry(own) })
 	})
 }
 
-// Ours gives the company of the site that has a mark; nil for none.
+// Ours returns the organisation's own company that has the identifier m, or nil.
 func (s *Site) Ours(m Mark) *Company {
 	if s == nil {
 		return nil
@@ -145,15 +146,16 @@ func (s *Site) Ours(m Mark) *Company {
 	return nil
 }
 
-// IsOurs says whether a supplier of a list is one of the companies of the site: by a number, an account, or name and postcode.
+// IsOurs reports whether the supplier x is one of the organisation's own companies, matched by number, bank
+// account, or name and postcode.
 func (s *Site) IsOurs(x Supplier) bool {
-	return len(s.Companies()) > 0 && slices.ContainsFunc(x.marks(), func(m Mark) bool {
+	return len(s.Companies()) > 0 && slices.ContainsFunc(x.identifiers(), func(m Mark) bool {
 		c := s.Ours(m)
 		return c != nil && (m.Kind == ByVAT || m.Kind == ByNumber || m.Kind == ByAccount || m.Kind == ByName && (x.Postcode == "" || c.Postcode == "" || x.Postcode == c.Postcode))
 	})
 }
 
-// Named gives the company of the site that has a name; nil for none.
+// Named returns the organisation's own company whose name matches name, or nil.
 func (s *Site) Named(name string) *Company {
 	for i := range s.Companies() {
 		if s.companies[i].Called(name) {

@@ -1,7 +1,9 @@
-// Package site holds what a site knows of itself and of its suppliers, and tells by it who sent a paper.
+// Package site holds the master data of an organisation, its own companies and its suppliers, and uses the data to
+// identify the sender of a document.
 //
-// It is data and pure functions: who keeps it, and who asks people about it, is another's. A number, an account or a
-// domain says who a supplier is; only a person or the site's own list says which account is right.
+// The package has only data types and pure functions; storage and user interaction are elsewhere. A number, a bank
+// account or a domain can identify a supplier, but only a user or the organisation's supplier list can confirm
+// that a bank account is correct.
 package site
 
 import (
@@ -11,45 +13,46 @@ import (
 	"slices"
 )
 
-// Identity is what a company is known by.
+// Identity holds the names, numbers and contact details that identify a company.
 type Identity struct {
 	Name string   `json:"name"`                  // the legal name
 	Also []string `json:"also_called,omitempty"` // brands, branches, old names, short forms
-	// VAT holds its VAT numbers with the letters of their countries, in canonical form.
+	// VAT holds the VAT numbers with their country prefixes, in canonical form.
 	VAT []string `json:"vat_ids,omitempty"`
-	// Numbers holds its numbers in registers and at tax offices, as they are printed.
+	// Numbers holds the company register and tax numbers, as printed.
 	Numbers []string `json:"numbers,omitempty"`
-	// Domains are those of its web and mail addresses: brise.example. An address at a provider of
-	// free mail stands here whole.
+	// Domains holds the web and e-mail domains, such as brise.example. An address at a public e-mail provider is
+	// stored in full.
 	Domains  []string `json:"domains,omitempty"`
 	Phones   []string `json:"phones,omitempty"` // the first is the one to call
 	Street   string   `json:"street,omitempty"`
 	Postcode string   `json:"postcode,omitempty"`
 	Town     string   `json:"town,omitempty"`
 	Country  string   `json:"country,omitempty"`  // ISO 3166 alpha-2
-	Currency string   `json:"currency,omitempty"` // ISO 4217, in which it writes its invoices
-	// Dates says how it writes 02/03 where a paper doesn't show it; empty: as its country does.
+	Currency string   `json:"currency,omitempty"` // ISO 4217 code of the currency it invoices in
+	// Dates is the company's date order, used for ambiguous dates such as 02/03. If empty, the order of its
+	// country applies.
 	Dates DateOrder `json:"dates,omitempty"`
 }
 
-// DateOrder is how the parts of a date are ordered.
+// DateOrder is the order of day and month in a numeric date.
 type DateOrder string
 
-// The orders.
+// The date orders.
 const (
 	DayFirst   DateOrder = "day-first"
 	MonthFirst DateOrder = "month-first"
 )
 
-// Company is one of the companies that a site is: its papers name it as buyer.
+// Company is one of the organisation's own companies, which incoming invoices name as buyer.
 type Company struct {
 	Identity
-	Accounts []string `json:"accounts,omitempty"` // IBANs; never the ones to pay
+	Accounts []string `json:"accounts,omitempty"` // own IBANs, never the account to pay
 }
 
-// Supplier is somebody who sends a site invoices.
+// Supplier is a company that sends invoices to the organisation.
 type Supplier struct {
-	Number string `json:"number,omitempty"` // in the site's ERP; empty for one that was learned from papers
+	Number string `json:"number,omitempty"` // ERP supplier number; empty if learned from documents
 	Identity
 	Accounts  []Account `json:"accounts,omitempty"`
 	DaysToPay int       `json:"days_to_pay,omitempty"`
@@ -60,14 +63,15 @@ type Supplier struct {
 // IsBlocked reports whether the supplier is blocked.
 func (s Supplier) IsBlocked() bool { return s.Blocked != nil && *s.Blocked }
 
-// Account is an account to which a supplier is paid.
+// Account is a bank account to which a supplier is paid.
 type Account struct {
-	Number string `json:"number"` // IBAN, or as the list has it in countries without
+	Number string `json:"number"` // IBAN, or as listed in countries without IBANs
 	From   Origin `json:"from"`
-	// Trusted says that the site's list or a person vouches for it. What was read off a paper is not, however
-	// often it was approved.
+	// Trusted is set if the supplier list or a user confirms the account. An account read from an invoice is not
+	// trusted, however often such invoices were approved.
 	Trusted bool `json:"trusted,omitempty"`
-	// Shared says that others are paid there too: a factor, a marketplace, a bank. It tells nobody apart.
+	// Shared is set if other suppliers are paid to the same account, such as that of a factor, marketplace or
+	// bank. A shared account does not identify a supplier.
 	Shared bool `json:"shared,omitempty"`
 	// Former marks an account that is no longer valid, where no date is known.
 	Former bool `json:"former,omitempty"`
@@ -78,21 +82,22 @@ type Account struct {
 	Confirmed bool `json:"confirmed_in_review,omitempty"`
 }
 
-// Origin is where an account comes from.
+// Origin is the source of a supplier's bank account.
 type Origin string
 
-// The origins.
+// The sources of a bank account.
 const (
-	FromList   Origin = "list"   // of the site's ERP
-	FromPerson Origin = "person" // who asked the supplier
+	FromList   Origin = "list"   // the supplier list from the ERP
+	FromPerson Origin = "person" // a user who checked with the supplier
 	FromPaper  Origin = "paper"  // a finished invoice
 )
 
-// Site is what is known of a site. It never changes, and is safe for concurrent use. A nil Site knows nothing.
+// Site is an immutable, indexed snapshot of an organisation's own companies and suppliers. It is safe for
+// concurrent use. A nil Site is empty.
 type Site struct {
 	companies []Company
 	suppliers []Supplier
-	own, keys index // of these
+	own, keys keyIndex // identifiers of companies and of suppliers
 	digest    string
 
 	// A Site made by With shares the suppliers and the index of base.
@@ -100,24 +105,25 @@ type Site struct {
 	hidden map[int]bool // positions in base that are left out
 }
 
-// New makes a Site of the companies it is, the first of which speaks for the others where a paper names none, and of
-// its suppliers. It keeps both slices: change nothing in them afterwards.
+// New returns a Site with the given own companies and suppliers. The first company is the default for documents
+// that name none. New retains both slices, so the caller must not modify them afterwards.
 func New(companies []Company, suppliers []Supplier) *Site {
 	s := &Site{companies: companies, suppliers: suppliers, digest: digestOf(companies, suppliers)}
 	for i, c := range companies {
-		s.own.add(c.marks(c.Accounts), i)
+		s.own.add(c.identifiers(c.Accounts), i)
 	}
 	for i, x := range suppliers {
-		s.keys.add(x.marks(), i)
+		s.keys.add(x.identifiers(), i)
 	}
 	s.own, s.keys = s.own.sort(), s.keys.sort()
 	return s
 }
 
+// digestOf returns a short hexadecimal SHA-256 hash of the JSON encoding of parts.
 func digestOf(parts ...any) string {
 	b, err := json.Marshal(parts)
 	if err != nil {
-		panic("site: does not marshal: " + err.Error()) // strings and numbers always do
+		panic("site: does not marshal: " + err.Error()) // strings and numbers always marshal
 	}
 	sum := sha256.Sum256(b)
 	return hex.EncodeToString(sum[:8])
@@ -137,16 +143,16 @@ func (s *Site) With(added []Supplier, hidden map[int]bool) *Site {
 	return out
 }
 
-// at returns the supplier at a position that find returned.
-func (s *Site) at(i int32) Supplier {
+// supplierAt returns the supplier at a position that findSuppliers returned.
+func (s *Site) supplierAt(i int32) Supplier {
 	if n := int32(len(s.suppliers)); i >= n {
 		return s.base.suppliers[i-n]
 	}
 	return s.suppliers[i]
 }
 
-// find returns the positions of the suppliers that have a mark.
-func (s *Site) find(m Mark) []int32 {
+// findSuppliers returns the positions of the suppliers that have the identifier m.
+func (s *Site) findSuppliers(m Mark) []int32 {
 	var out []int32
 	for _, e := range s.keys.find(m) {
 		out = append(out, e.at)
@@ -161,8 +167,8 @@ func (s *Site) find(m Mark) []int32 {
 	return out
 }
 
-// all iterates over the suppliers without copying them.
-func (s *Site) all(yield func(*Supplier) bool) {
+// allSuppliers iterates over the suppliers without copying them.
+func (s *Site) allSuppliers(yield func(*Supplier) bool) {
 	if s == nil {
 		return
 	}
@@ -181,7 +187,8 @@ func (s *Site) all(yield func(*Supplier) bool) {
 	}
 }
 
-// Digest names what is known: part of the key of every answer that was made with it. It is "" for nothing.
+// Digest returns a hash of the companies and suppliers, or "" if there are none. It is part of the cache key of
+// every result extracted with s.
 func (s *Site) Digest() string {
 	if s == nil || len(s.companies)+len(s.suppliers) == 0 && s.base.Digest() == "" {
 		return ""
@@ -189,7 +196,7 @@ func (s *Site) Digest() string {
 	return s.digest
 }
 
-// Companies gives the companies that the site is. Change nothing in them.
+// Companies returns the organisation's own companies. The caller must not modify them.
 func (s *Site) Companies() []Company {
 	if s == nil {
 		return nil
@@ -197,7 +204,7 @@ func (s *Site) Companies() []Company {
 	return s.companies
 }
 
-// Suppliers gives the suppliers. Change nothing in them.
+// Suppliers returns all suppliers. The caller must not modify them.
 func (s *Site) Suppliers() []Supplier {
 	if s == nil {
 		return nil
@@ -206,37 +213,38 @@ func (s *Site) Suppliers() []Supplier {
 		return s.suppliers
 	}
 	var out []Supplier
-	for x := range s.all {
+	for x := range s.allSuppliers {
 		out = append(out, *x)
 	}
 	return out
 }
 
-// Supplier gives a supplier as the result of a document names them: by the ERP's number, or by name where there is none. nil for
-// nobody who is known.
+// Supplier looks up a supplier as a document's result refers to it: by ERP number, or by name if number is empty.
+// Duplicate entries are merged. It returns nil if there is no such supplier.
 func (s *Site) Supplier(number, name string) *Supplier {
-	for x := range s.all {
+	for x := range s.allSuppliers {
 		if number != "" && x.Number == number || number == "" && x.Number == "" && x.Called(name) {
-			return s.whole(*x)
+			return s.mergeDuplicates(*x)
 		}
 	}
 	return nil
 }
 
-// Whole gives a supplier by its place, with the accounts under which a list has the same company once more.
-func (s *Site) Whole(i int) *Supplier { return s.whole(s.Suppliers()[i]) }
+// Whole returns the supplier at index i of Suppliers, merged with any duplicate entries for the same company.
+func (s *Site) Whole(i int) *Supplier { return s.mergeDuplicates(s.Suppliers()[i]) }
 
-func (s *Site) whole(x Supplier) *Supplier {
-	for _, at := range s.find(Mark{Kind: ByName, Value: x.Name}) {
-		if o := s.at(at); isSame(x, o) {
-			x.absorb(o)
+// mergeDuplicates returns a copy of x with the accounts and block of all other entries for the same company.
+func (s *Site) mergeDuplicates(x Supplier) *Supplier {
+	for _, at := range s.findSuppliers(Mark{Kind: ByName, Value: x.Name}) {
+		if o := s.supplierAt(at); isSameSupplier(x, o) {
+			x.mergeEntry(o)
 		}
 	}
 	return &x
 }
 
-// absorb adds the accounts and the block of another entry for the same company.
-func (s *Supplier) absorb(o Supplier) {
+// mergeEntry adds to s the accounts and the block of another entry for the same company.
+func (s *Supplier) mergeEntry(o Supplier) {
 	for _, a := range o.Accounts {
 		if !slices.Contains(s.Accounts, a) {
 			s.Accounts = append(slices.Clip(s.Accounts), a)

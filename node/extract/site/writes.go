@@ -6,14 +6,14 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
-// Writer is how somebody writes what a paper may leave out.
+// Writer holds a company's default currency and date order, which apply if a document leaves them ambiguous.
 type Writer struct {
-	Currency string    // ISO 4217; empty: that is not known
-	Dates    DateOrder // empty: the same
+	Currency string    // ISO 4217; empty if unknown
+	Dates    DateOrder // empty if unknown
 }
 
-// writes gives how a company writes: as it says, else as its country does.
-func (id Identity) writes() Writer {
+// conventions returns the company's currency and date order, defaulting to those of its country.
+func (id Identity) conventions() Writer {
 	w := Writer{Currency: id.Currency, Dates: id.Dates}
 	i := slices.IndexFunc(locale.All(), func(e *locale.Entry) bool { return e.Code == id.Country })
 	if i < 0 || id.Country == "" {
@@ -32,21 +32,22 @@ func (id Identity) writes() Writer {
 	return w
 }
 
-// Writers gives how the sender of a paper writes, and then the site itself. Who sends invoices abroad may write them in
-// either currency: that of the sender's country says nothing there.
+// Writers returns the currency and date conventions to try for a document: the sender's first, then the
+// organisation's own. A foreign supplier may invoice in either country's currency, so the currency of its country
+// is not assumed.
 func (s *Site) Writers(sender *Supplier) []Writer {
 	var out []Writer
 	home := Writer{}
 	if len(s.Companies()) > 0 {
-		home = s.companies[0].writes()
+		home = s.companies[0].conventions()
 	}
 	if sender != nil {
-		w := sender.writes()
+		w := sender.conventions()
 		if sender.Currency == "" && w.Currency != home.Currency {
 			w.Currency = ""
 		}
 		if out = append(out, w); sender.Country != "" && len(s.Companies()) > 0 && sender.Country != s.companies[0].Country {
-			return out // and what is usual here says nothing of somebody abroad
+			return out // local conventions do not apply to a foreign supplier
 		}
 	}
 	if home != (Writer{}) {

@@ -10,71 +10,73 @@ import (
 )
 
 const (
-	doubtfulScore   = 0.85 // score below which what learned chose is in doubt
-	asGoodShare     = 0.7  // of the best score: what a candidate must have that is nearly as good
-	minTriedScore   = 0.15 // a little under what is an answer by itself: a sum may bear such a candidate out
-	minRulesShare   = 0.6  // of the best score: what a candidate of the rules must have
-	minLearnedShare = 0.02 // of that score: what another candidate than learned chose must have
+	doubtfulScore   = 0.85 // below this score the model's choice is uncertain
+	asGoodShare     = 0.7  // fraction of the best score that counts as nearly as good
+	minTriedScore   = 0.15 // just below the minimum score, since a sum may confirm the candidate
+	minRulesShare   = 0.6  // minimum fraction of the best score, for rule-ranked candidates
+	minLearnedShare = 0.02 // the same, for model-ranked candidates
 )
 
-// choice is the candidate that a sum takes for one of its terms.
-type choice struct {
-	field  *field
-	rank   int
-	turned bool // it counts with the other sign
+// termChoice is the candidate chosen for one term of a sum check.
+type termChoice struct {
+	field   *amountField
+	rank    int
+	negated bool // counts with the opposite sign
 }
 
-func (c choice) amount() *page.Scored { return &c.field.list[c.rank] }
+// amount returns the chosen candidate.
+func (c termChoice) amount() *page.Scored { return &c.field.list[c.rank] }
 
-// settleSums reorders candidates where a sum of the type holds among them, which proves their fields.
-func (r *Reader) settleSums() {
-	r.includedTax()
-	r.settleColumn()
+// applySumChecks moves to the front the candidates that satisfy a sum check of the document type, and marks their
+// fields as confirmed.
+func (r *Reader) applySumChecks() {
+	r.findIncludedTax()
+	r.applyTotalsColumn()
 	for _, terms := range r.checks.All {
 		for _, x := range terms {
 			switch f := &r.fields[x.Field]; {
 			case !x.Optional:
 			case f == r.paid:
-				dropTaken(f, r.net, r.tax)
+				dropClaimedAmounts(f, r.net, r.tax)
 			case f == r.taken, f == r.added:
-				dropTaken(f, r.net, r.tax, r.gross)
+				dropClaimedAmounts(f, r.net, r.tax, r.gross)
 			}
 		}
 		for _, c := range r.bestSum(terms) {
 			f := c.field
 			f.proven = true
-			if r.roundedFrom(f.best(), c.amount().Minor()) {
-				continue // the sum is exact, and what is paid was rounded
+			if r.isRoundedFrom(f.best(), c.amount().Minor()) {
+				continue // keep the rounded amount that was paid; the sum uses the exact one
 			}
-			f.lift(c.rank, f.best().Score) // as likely at least as what it takes the place of
-			if c.turned {
+			f.moveToFront(c.rank, f.best().Score) // score at least as high as the candidate it replaces
+			if c.negated {
 				f.negate()
 			}
 		}
 	}
 }
 
-// bestSum finds the choice of one candidate a term whose sum is zero and whose scores are highest. Optional
-// terms may be absent.
-func (r *Reader) bestSum(terms []check.Term) (best []choice) {
+// bestSum returns the highest-scoring choice of one candidate per term whose signed sum is zero, or nil. Optional
+// terms may be omitted.
+func (r *Reader) bestSum(terms []check.Term) (best []termChoice) {
 	top := -1.0
-	var try func(i int, chosen []choice, sum int64, score float64)
-	try = func(i int, chosen []choice, sum int64, score float64) {
+	var try func(i int, chosen []termChoice, sum int64, score float64)
+	try = func(i int, chosen []termChoice, sum int64, score float64) {
 		if i == len(terms) {
-			if sum == 0 && score > top && plausible(terms, chosen) {
+			if sum == 0 && score > top && isPlausibleSum(terms, chosen) {
 				top, best = score, slices.Clone(chosen)
 			}
 			return
 		}
 		x, f := terms[i], &r.fields[terms[i].Field]
-		for k, c := range f.tried() {
+		for k, c := range f.topCandidates() {
 			n, ok := value.Minor(c.Value)
-			if !ok || k > 0 && f.proven || max(c.Score, c.Unaided) < f.leastTried() {
+			if !ok || k > 0 && f.proven || max(c.Score, c.Unaided) < f.minSumScore() {
 				continue
 			}
-			try(i+1, append(chosen, choice{f, k, false}), sum+x.Sign*n, score+c.Score)
-			if x.Sign < 0 && i < len(terms)-1 && n != 0 { // what is taken off is often printed with its minus
-				try(i+1, append(chosen, choice{f, k, true}), sum-x.Sign*n, score+c.Score)
+			try(i+1, append(chosen, termChoice{f, k, false}), sum+x.Sign*n, score+c.Score)
+			if x.Sign < 0 && i < len(terms)-1 && n != 0 { // deductions are often printed with a minus sign
+				try(i+1, append(chosen, termChoice{f, k, true}), sum-x.Sign*n, score+c.Score)
 			}
 		}
 		if x.Optional {
@@ -85,63 +87,64 @@ func (r *Reader) bestSum(terms []check.Term) (best []choice) {
 	return best
 }
 
-// leastTried gives the score from which on a sum may choose a candidate of a field.
-func (f *field) leastTried() float64 {
+// minSumScore returns the minimum score that a candidate of f needs to be used in a sum check.
+func (f *amountField) minSumScore() float64 {
 	if f.list[0].Method == page.ByScorer {
 		return minLearnedShare * f.list[0].Score
 	}
 	return max(minTriedScore, minRulesShare*f.list[0].Score)
 }
 
-// plausible wants three amounts that are not zero and not all the same, that no piece of
-// the page counts twice, that a tax is a part of its basis as rates are, and that what
-// learned is not contradicted without need.
-func plausible(terms []check.Term, chosen []choice) bool {
+// isPlausibleSum reports whether chosen is unlikely to add up by chance. It needs three non-zero amounts that are
+// not all equal, no text counted twice, a tax that is a possible share of its basis, and no needless override of
+// the model's choices.
+func isPlausibleSum(terms []check.Term, chosen []termChoice) bool {
 	var values []string
 	for i, c := range chosen {
 		a := c.amount()
-		if slices.ContainsFunc(chosen[:i], func(o choice) bool { return o.amount().Row == a.Row && o.amount().At.From == a.At.From }) {
+		if slices.ContainsFunc(chosen[:i], func(o termChoice) bool { return o.amount().Row == a.Row && o.amount().At.From == a.At.From }) {
 			return false
 		}
 		if a.Value != "0.00" {
 			values = append(values, a.Value)
 		}
 	}
-	if len(values) < 3 || len(slices.Compact(values)) < 2 || check.Taxed(terms) && !taxes.Possible(chosen[1].amount().Minor(), chosen[0].amount().Minor()) {
+	if len(values) < 3 || len(slices.Compact(values)) < 2 || check.IsNetTaxGross(terms) && !taxes.Possible(chosen[1].amount().Minor(), chosen[0].amount().Minor()) {
 		return false
 	}
-	return (!check.PaidBefore(terms) || !chosen[1].turned || balanceSaid(chosen[0].amount(), chosen[1].amount(), chosen[2].amount())) && outvoted(chosen)
+	return (!check.IsTotalPaidDue(terms) || !chosen[1].negated || isCredibleBalance(chosen[0].amount(), chosen[1].amount(), chosen[2].amount())) && respectsModel(chosen)
 }
 
-// balanceSaid wants of an earlier balance, which adds to what is due, that a caption names it or that it stands between the
-// total and what is due. Prices in the table above add up to some number as well.
-func balanceSaid(total, balance, due *page.Scored) bool {
+// isCredibleBalance reports whether balance is credible as a previous balance that adds to the amount due: it is
+// negative, labelled, or printed between the total and the amount due. Prices in the table above could otherwise
+// add up by chance.
+func isCredibleBalance(total, balance, due *page.Scored) bool {
 	return balance.Minor() < 0 || balance.Relation != page.NoLabel || total.Row < balance.Row && balance.Row < due.Row
 }
 
-// outvoted says whether a choice contradicts what learned chose nowhere, or in one field
-// only, and there with reason: what learned chose is in doubt, or the other is nearly as
-// good. Of many choices some fit by chance: what is sure stays, beside sure parts too, since
-// a service charge or a discount may stand between. So does what was rounded for cash.
-func outvoted(chosen []choice) bool {
-	moved := slices.DeleteFunc(slices.Clone(chosen), func(c choice) bool { return c.rank == 0 || c.field.best().Method != page.ByScorer })
+// respectsModel reports whether chosen overrides the model's choice in no field, or in just one field where the
+// model is uncertain or the alternative is nearly as good. Some of many combinations fit by chance, so a confident
+// value is kept even next to other confident parts, since a service charge or discount may lie between. An amount
+// rounded for cash is also kept.
+func respectsModel(chosen []termChoice) bool {
+	moved := slices.DeleteFunc(slices.Clone(chosen), func(c termChoice) bool { return c.rank == 0 || c.field.best().Method != page.ByScorer })
 	if len(moved) != 1 {
 		return len(moved) == 0
 	}
 	from, to := moved[0].field.best(), moved[0].amount()
 	sure := from.Score
-	if from.Unaided > 0 { // what stands on the page overrules memory
+	if from.Unaided > 0 { // the page takes precedence over supplier memory
 		sure = min(sure, from.Unaided)
 	}
 	return value.Abs(from.Minor()-to.Minor()) > page.MaxTwin && (sure < doubtfulScore || max(to.Score, to.Unaided) >= asGoodShare*sure)
 }
 
-// equate settles the checks that say two fields are the same but for optional terms. Where the two are the same, these
-// terms are nothing: if all is due, nothing was paid in advance. Where these are nothing, each of the two answers the other,
-// unless that is the field open.
-func (r *Reader) equate(open *field) {
+// applyEqualityChecks applies the checks that two fields are equal apart from optional terms. If the two are
+// equal, the optional terms must be zero: if everything is due, nothing was prepaid. If the optional terms are
+// zero, either field fills in the other, except for the field open.
+func (r *Reader) applyEqualityChecks(open *amountField) {
 	for _, terms := range r.checks.All {
-		var two, optional []*field
+		var two, optional []*amountField
 		var without, between int64
 		for _, x := range terms {
 			if f := &r.fields[x.Field]; x.Optional {
@@ -153,20 +156,20 @@ func (r *Reader) equate(open *field) {
 		if len(two) != 2 || len(optional) == 0 {
 			continue
 		}
-		if two[0].sure() && two[1].sure() && without == 0 && between != 0 && !together(two[0].best().Candidate, two[1].best().Candidate) &&
-			!slices.ContainsFunc(optional, func(f *field) bool { return f.proven && len(f.list) > 0 }) {
+		if two[0].isConfident() && two[1].isConfident() && without == 0 && between != 0 && !samePosition(two[0].best().Candidate, two[1].best().Candidate) &&
+			!slices.ContainsFunc(optional, func(f *amountField) bool { return f.proven && len(f.list) > 0 }) {
 			for _, f := range optional {
-				for len(f.list) > 0 && f.minor() != 0 { // a zero that is printed is its answer
+				for len(f.list) > 0 && f.minor() != 0 { // keep a printed zero
 					f.list = f.list[1:]
 				}
 			}
 		}
-		if slices.ContainsFunc(optional, func(f *field) bool { return f.answered() && f.minor() != 0 }) {
+		if slices.ContainsFunc(optional, func(f *amountField) bool { return f.hasValue() && f.minor() != 0 }) {
 			continue
 		}
 		for k, f := range two {
-			if other := two[1-k]; f != open && !f.answered() && other.sure() {
-				f.push(inferred(other.best()))
+			if other := two[1-k]; f != open && !f.hasValue() && other.isConfident() {
+				f.pushFront(asDerived(other.best()))
 			}
 		}
 	}

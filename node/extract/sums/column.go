@@ -13,42 +13,44 @@ import (
 )
 
 const (
-	mostTaxes     = 4  // by rate, under a net sum
-	mostBetween   = 3  // other rows between that sum and the total: what was rounded, the total in words
-	columnEdge    = 3  // heights of letters by which the ends of the amounts of a column differ at most
-	maxColumnRows = 40 // of a table that is added up
+	mostTaxes     = 4  // maximum tax rows, one per rate, under a net total
+	mostBetween   = 3  // maximum other rows before the gross total, such as rounding
+	columnEdge    = 3  // tolerance for right alignment, in character heights
+	maxColumnRows = 40 // maximum rows of a table that is summed
 )
 
-// settleColumn takes for the total of an invoice what a net sum and the taxes right under it come to, whatever their captions: the sum
-// of the items before a discount is called a total, too. It changes nothing where the page sums up several times, or has a larger total.
-func (r *Reader) settleColumn() {
+// applyTotalsColumn sets net, tax and gross from a column in which a net amount and the taxes directly below it
+// add up to a total. It ignores labels, because the item total before a discount is also called a total. It
+// changes nothing if the document has several such columns or a larger total.
+func (r *Reader) applyTotalsColumn() {
 	if r.checks.Tax < 0 || r.page.FieldHinted("payable") < 0 {
 		return
 	}
 	var found [][]page.Candidate
 	for _, rw := range r.page.Layout.Rows {
-		if column := r.taxedFrom(rw); column != nil {
+		if column := r.totalsColumnAt(rw); column != nil {
 			found = append(found, column)
 		}
 	}
 	if len(found) != 1 || r.gross.minor() > found[0][0].Minor() {
 		return
 	}
-	r.put(r.gross, found[0][0])
-	r.put(r.net, found[0][1])
-	r.put(r.tax, found[0][2:]...)
+	r.setToSum(r.gross, found[0][0])
+	r.setToSum(r.net, found[0][1])
+	r.setToSum(r.tax, found[0][2:]...)
 	r.net.proven, r.tax.proven, r.gross.proven = true, true, true
 }
 
-// taxedFrom gives the total that stands under a net sum on a row and its taxes, then that sum and these taxes.
-func (r *Reader) taxedFrom(first *layout.Row) []page.Candidate {
-	net, ok := r.lastOn(first.Index)
+// totalsColumnAt returns the gross total, the net amount and the taxes, in that order, of a totals column whose
+// net amount is on the row first. It returns nil if no such column starts there.
+func (r *Reader) totalsColumnAt(first *layout.Row) []page.Candidate {
+	net, ok := r.lastAmountOnRow(first.Index)
 	if !ok || net.Minor() <= 0 {
 		return nil
 	}
 	column := []page.Candidate{net}
 	for _, rw := range r.page.Layout.Below(first, mostTaxes+mostBetween+1) {
-		c, ok := r.lastOn(rw.Index)
+		c, ok := r.lastAmountOnRow(rw.Index)
 		switch {
 		case !ok, locale.Has("rounding", rw.Text) && slices.Contains(r.page.RoundedBy, c.Minor()):
 			continue
@@ -64,8 +66,8 @@ func (r *Reader) taxedFrom(first *layout.Row) []page.Candidate {
 	return nil
 }
 
-// lastOn gives the last amount on a row.
-func (r *Reader) lastOn(row int) (last page.Candidate, ok bool) {
+// lastAmountOnRow returns the rightmost amount on a row.
+func (r *Reader) lastAmountOnRow(row int) (last page.Candidate, ok bool) {
 	for _, c := range r.page.OnRow(row, doc.Money) {
 		if c.At.To > last.At.To {
 			last, ok = c, true
@@ -74,41 +76,42 @@ func (r *Reader) lastOn(row int) (last page.Candidate, ok bool) {
 	return last, ok
 }
 
+// inColumn reports whether two amounts are right-aligned with each other.
 func (r *Reader) inColumn(a, b page.Candidate) bool {
 	return value.Abs(a.Box[2]-b.Box[2]) <= columnEdge*r.page.Layout.Heights[a.Page]
 }
 
-// under gives the amounts with cents below c in its column, nearest first.
-func (r *Reader) under(c page.Candidate) (out []page.Candidate) {
+// amountsBelow returns the amounts with cents below c in the same column, nearest first.
+func (r *Reader) amountsBelow(c page.Candidate) (out []page.Candidate) {
 	for _, rw := range r.page.Layout.Below(r.page.Layout.Rows[c.Row], len(r.page.Layout.Rows)) {
 		out = append(out, taxes.WithCents(r.page.ByRow[rw.Index])...)
 	}
 	return slices.DeleteFunc(out, func(o page.Candidate) bool { return !r.inColumn(c, o) })
 }
 
-// totalsInColumns answers net, tax and gross where they are the last row of a table that has a column
-// for each: the rows above come to them. The first of these rows adds up just as well, and is no total.
-func (r *Reader) totalsInColumns() {
+// applyTotalsRow sets net, tax and gross from the last row of a table that has a column for each, if the rows
+// above add up to that row. The first row of such a table is also consistent but is not the total.
+func (r *Reader) applyTotalsRow() {
 	chosen := r.gross.best().Row
 	for row := len(r.page.ByRow) - 1; row >= chosen && len(r.gross.list) > 0; row-- {
-		last := r.sumsOn(row)
+		last := r.totalsOnRow(row)
 		if last == nil {
 			continue
 		}
-		if first := r.addedUp(last, row); first < 0 || chosen < first { // that total is of something else
+		if first := r.firstSummedRow(last, row); first < 0 || chosen < first { // the current total belongs to something else
 			continue
 		}
-		for i, f := range []*field{r.tax, r.net, r.gross} {
-			r.putParts(f, last[i])
+		for i, f := range []*amountField{r.tax, r.net, r.gross} {
+			r.setFromParts(f, last[i])
 			f.proven = true
 		}
 		return
 	}
 }
 
-// sumsOn gives the tax, net and gross amounts of a row: it has no others, but for the parts of the tax between the net
-// amount and their sum.
-func (r *Reader) sumsOn(row int) []page.Candidate {
+// totalsOnRow returns the tax, net and gross amounts of a row, or nil unless they add up. The row may have no
+// other amounts, except parts of the tax between the net amount and the tax total.
+func (r *Reader) totalsOnRow(row int) []page.Candidate {
 	on := taxes.WithCents(r.page.ByRow[row])
 	if n := len(on); n > 4 && taxes.Sum(on[1:n-2]) == on[n-2].Minor() && r.taxes.Near(row, maxColumnRows) {
 		on = []page.Candidate{on[0], on[n-2], on[n-1]}
@@ -120,9 +123,9 @@ func (r *Reader) sumsOn(row int) []page.Candidate {
 	return on
 }
 
-// addedUp gives the first of the rows above one that come to its tax, net and gross amounts; -1 when none do. Over the tax
-// rates may stand alone.
-func (r *Reader) addedUp(last []page.Candidate, row int) int {
+// firstSummedRow returns the first of the rows above row that add up to its tax, net and gross amounts in last, or
+// -1. The tax column may hold only rates.
+func (r *Reader) firstSummedRow(last []page.Candidate, row int) int {
 	var sums [3]int64
 	for i := row - 1; i >= max(0, row-maxColumnRows) && r.page.Layout.Rows[i].Page == last[0].Page; i-- {
 		above := r.page.OnRow(i, doc.Money)

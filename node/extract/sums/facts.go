@@ -10,47 +10,45 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Facts is what the amounts of a document say about each other, in
-// hundredths.
+// Facts holds the arithmetic relations between the amounts of a document. Amounts are in hundredths.
 type Facts struct {
 	Size   map[int64]int   // rank by size among distinct amounts, 0 for the largest
-	Sum    map[int64]int   // in how many ways an amount is the sum of two others
-	Part   map[int64]int   // in how many sums of two an amount has a part
-	Twin   map[int64]int   // 1: a rounded form of another amount; -1: that other
-	Role   map[int64]int   // 1 net, 2 tax, 3 gross in a table of taxes that adds up
-	Column map[[2]int]bool // row and first token of amounts that sum up the column above
+	Sum    map[int64]int   // number of ways an amount is the sum of two others
+	Part   map[int64]int   // number of such sums in which an amount is a term
+	Twin   map[int64]int   // 1 for the rounded form of another amount; -1 for that exact amount
+	Role   map[int64]int   // 1 net, 2 tax, 3 gross in a consistent tax table
+	Column map[[2]int]bool // row and first token of amounts that total the column above
 }
 
 // maxAmounts bounds the search for sums on a page full of numbers.
 const maxAmounts = 60
 
-// roundedShare is how likely, against the exact sum, the rounded form of it must
-// be to be taken.
+// roundedShare is the fraction of the exact total's score that its rounded form needs in order to be preferred.
 const roundedShare = 0.2
 
-// PreferRounded puts the rounded form of a total before its exact sum where both
-// stand on the document and both are likely: what was rounded is what was paid.
+// PreferRounded moves the rounded form of a total ahead of the exact amount in list, if both are likely
+// candidates. The rounded amount is what was paid.
 func (r *Reader) PreferRounded(list []page.Scored) {
 	if len(list) < 2 || list[0].Type != doc.Money {
 		return
 	}
 	for k := 1; k < len(list); k++ {
-		if r.roundedFrom(list[k], list[0].Minor()) && list[k].Score >= roundedShare*list[0].Score {
-			f := field{list: list}
-			f.lift(k, list[0].Score)
+		if r.isRoundedFrom(list[k], list[0].Minor()) && list[k].Score >= roundedShare*list[0].Score {
+			f := amountField{list: list}
+			f.moveToFront(k, list[0].Score)
 			copy(list, f.list)
 			return
 		}
 	}
 }
 
-// roundedFrom says whether c is the rounded form of an exact amount.
-func (r *Reader) roundedFrom(c page.Scored, exact int64) bool {
+// isRoundedFrom reports whether c is the rounded form of the amount exact.
+func (r *Reader) isRoundedFrom(c page.Scored, exact int64) bool {
 	twin := r.Facts().Twin
 	return twin[c.Minor()] == 1 && twin[exact] == -1 && value.Abs(c.Minor()-exact) <= page.MaxTwin
 }
 
-// Facts gives what the amounts of the page say about each other.
+// Facts returns the arithmetic relations between the document's amounts. The result is cached.
 func (r *Reader) Facts() *Facts {
 	if r.facts != nil {
 		return r.facts
@@ -86,13 +84,12 @@ func (r *Reader) Facts() *Facts {
 	if net, tax := taxes.Totals(r.taxes.Find()); tax != 0 {
 		f.Role[net+tax], f.Role[net], f.Role[tax] = 3, 1, 2
 	}
-	r.columnSums(f, amounts)
+	r.markColumnSums(f, amounts)
 	return f
 }
 
-// columnSums marks amounts that are the sum of the amounts right above them in
-// their column.
-func (r *Reader) columnSums(f *Facts, amounts []page.Candidate) {
+// markColumnSums records in f.Column the amounts that equal the sum of the amounts directly above them.
+func (r *Reader) markColumnSums(f *Facts, amounts []page.Candidate) {
 	for i, c := range amounts {
 		want, sum, seen := c.Minor(), int64(0), 0
 		for k := i - 1; k >= 0 && want > 0 && sum <= want && seen < maxColumnRows && i-k < 3*maxColumnRows; k-- {

@@ -10,61 +10,65 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Payment is how plainly an invoice says that it was paid, where no sum does.
+// Payment is the strength of the textual evidence that an invoice has been paid, apart from any sum.
 type Payment int
 
 const (
-	// Unpaid is an invoice on which nothing speaks of a payment.
+	// Unpaid means that nothing indicates a payment.
 	Unpaid Payment = iota
-	// Hinted is one on which something may: it is not proven that all of the total is due.
+	// Hinted means that something may indicate a payment, so the full total is not confirmed as due.
 	Hinted
-	// Inferred is one whose amount due follows from a sentence, or from amounts without known captions: a person confirms it.
+	// Inferred means that the amount due follows from a sentence or from amounts without known labels, and needs
+	// review.
 	Inferred
-	// Stamped is one that says "paid" and nothing else: nothing is due.
+	// Stamped means that the invoice has a plain "paid" stamp, so nothing is due.
 	Stamped
 )
 
 var (
-	// payingWay is a way to pay, such as a kind of card.
-	payingWay = locale.NewPattern(`(?i)(?:^|[^\pL])(?:{payment methods})(?:$|[^\pL])`)
-	// paidStamp is all that a stamp says, or a short line: "PAID", "Fattura pagata". Its first group is the words before.
+	// paymentMethod matches a payment method, such as a type of card.
+	paymentMethod = locale.NewPattern(`(?i)(?:^|[^\pL])(?:{payment methods})(?:$|[^\pL])`)
+	// paidStamp matches the whole text of a stamp or short line such as "PAID" or "Fattura pagata". Its first
+	// group captures the preceding words.
 	paidStamp = locale.NewPattern(`(?i)^\W*((?:\pL+\W+){0,2}?){paid stamps}\W*$`)
-	// wayAlone is a cell that names a way to pay and nothing else, but for its caption and the number of a card.
-	wayAlone = locale.NewPattern(`(?i)^(?:[^:]*:)?\W*(?:{payment methods})[\W\dx]*$`)
+	// paymentMethodOnly matches a cell that holds only a payment method, with an optional label and card number.
+	paymentMethodOnly = locale.NewPattern(`(?i)^(?:[^:]*:)?\W*(?:{payment methods})[\W\dx]*$`)
 )
 
-// paidLater says whether a text names a way by which money moves after the invoice was written.
-func paidLater(text string) bool {
+// namesDeferredPayment reports whether text mentions a bank transfer or direct debit, which happen after the
+// invoice is issued.
+func namesDeferredPayment(text string) bool {
 	return locale.Has("transfers", text) || locale.Has("accounts debited", text)
 }
 
-// derivePaid notes what an invoice says of its payment. Where it was paid, as those of web shops are, and no amount but the total
-// says how much is due, it answers that nothing is.
+// derivePaid sets r.Payment from the invoice's text. If the invoice is already paid, as those of web shops are,
+// and prints no amount due apart from the total, it sets the paid amount to the total and the amount due to zero.
 func (r *Reader) derivePaid() {
 	if len(r.total.list) == 0 || r.Payment != Unpaid {
 		return
 	}
-	all, issued, payable := r.total.best(), r.hinted("first"), r.hinted("payable")
-	asks := issued.answered() && payable.answered() && payable.best().Value > issued.best().Value
+	all, issued, payable := r.total.best(), r.fieldWithHint("first"), r.fieldWithHint("payable")
+	asks := issued.hasValue() && payable.hasValue() && payable.best().Value > issued.best().Value
 	var says *layout.Row
 	for _, rw := range r.page.Layout.Rows {
-		if p := r.paymentOn(rw, all.Candidate, asks); p > r.Payment {
+		if p := r.paymentEvidence(rw, all.Candidate, asks); p > r.Payment {
 			r.Payment, says = p, rw
 		}
 	}
-	if !r.total.sure() || r.due.answered() && !together(r.due.best().Candidate, all.Candidate) || r.paid.answered() && r.paid.best().Value != all.Value && r.Payment == Stamped {
+	if !r.total.isConfident() || r.due.hasValue() && !samePosition(r.due.best().Candidate, all.Candidate) || r.paid.hasValue() && r.paid.best().Value != all.Value && r.Payment == Stamped {
 		r.Payment = min(r.Payment, Hinted)
 	}
 	if r.Payment >= Inferred {
 		all.Method = page.Derived
 		r.paid.list = []page.Scored{all}
-		r.due.push(r.nothing(says, 0, len(says.Text)))
+		r.due.pushFront(r.derivedZero(says, 0, len(says.Text)))
 	}
 }
 
-// paymentOn gives what a row says of the payment of a total. Whatever its words are, a single card or the like that is named under the
-// total, or by itself, may have paid it, unless the invoice asks for its money by a later day.
-func (r *Reader) paymentOn(rw *layout.Row, total page.Candidate, asks bool) Payment {
+// paymentEvidence returns the evidence on a row that total was paid. Whatever the wording, a single card or
+// similar method named below the total, or on its own, hints at payment, unless asks is set because the invoice
+// has a later due date.
+func (r *Reader) paymentEvidence(rw *layout.Row, total page.Candidate, asks bool) Payment {
 	text, again, part := rw.Text, false, false
 	for _, c := range r.page.OnRow(rw.Index, doc.Money) {
 		switch {
@@ -78,11 +82,11 @@ func (r *Reader) paymentOn(rw *layout.Row, total page.Candidate, asks bool) Paym
 	}
 	stamp := slices.IndexFunc(rw.Cells, func(c layout.Span) bool { return paidStamp.MatchString(rw.TextOf(c)) })
 	iffy, settled, paidWord := locale.Has("conditions", text), locale.Has("settled", text), locale.Has("paid stamps", text)
-	if stamp >= 0 && !iffy && r.standsFree(rw, rw.Cells[stamp]) {
-		return stamped(rw.TextOf(rw.Cells[stamp]))
+	if stamp >= 0 && !iffy && r.isPlacedLikeStamp(rw, rw.Cells[stamp]) {
+		return classifyStamp(rw.TextOf(rw.Cells[stamp]))
 	}
-	ways := len(payingWay.FindAllStringIndex(text, -1))
-	byCard := ways > 0 && !paidLater(text)
+	ways := len(paymentMethod.FindAllStringIndex(text, -1))
+	byCard := ways > 0 && !namesDeferredPayment(text)
 	said := settled || byCard && (again || paidWord || locale.Has("money taken", text))
 	switch {
 	case said && !iffy && !part && (!asks || again):
@@ -92,26 +96,27 @@ func (r *Reader) paymentOn(rw *layout.Row, total page.Candidate, asks bool) Paym
 	case asks || iffy || rw.Index <= total.Row && r.page.AmountsOn(rw) > 0:
 		return Unpaid
 	case rw.Index > total.Row && (byCard && ways == 1 || paidWord),
-		byCard && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return wayAlone.MatchString(rw.TextOf(c)) }):
+		byCard && slices.ContainsFunc(rw.Cells, func(c layout.Span) bool { return paymentMethodOnly.MatchString(rw.TextOf(c)) }):
 		return Hinted
 	}
 	return Unpaid
 }
 
-// stamped gives what a stamp says by its first words: "Freight paid" is not said of the invoice, and of unknown words a person decides.
-func stamped(text string) Payment {
+// classifyStamp classifies a "paid" stamp by its leading words. "Freight paid" does not refer to the invoice, and
+// unknown words need review.
+func classifyStamp(text string) Payment {
 	switch before := paidStamp.FindStringSubmatch(text)[1]; {
 	case locale.Has("not all paid", before), locale.Has("carriage", before):
 		return Hinted
-	case before == "", locale.Has("before stamps", before), locale.Has("invoices", before), payingWay.MatchString(before):
+	case before == "", locale.Has("before stamps", before), locale.Has("invoices", before), paymentMethod.MatchString(before):
 		return Stamped
 	}
 	return Inferred
 }
 
-// standsFree says whether a cell stands as a stamp does: on the first page, and beside no number or caption, nor the sign of an amount
-// that is yet to be filled in.
-func (r *Reader) standsFree(rw *layout.Row, cell layout.Span) bool {
+// isPlacedLikeStamp reports whether a cell is on the first page and its row has no number, no other label and no
+// currency symbol of an amount still to be filled in.
+func (r *Reader) isPlacedLikeStamp(rw *layout.Row, cell layout.Span) bool {
 	return rw.Page == 0 && !value.HasDigit(rw.Text) && len(value.FindCurrencies(rw.Text+" 0", r.page.Hints)) == 0 &&
 		!slices.ContainsFunc(r.page.OnLabels(rw), func(m page.LabelMatch) bool { return m.At.To <= cell.From || m.At.From >= cell.To })
 }

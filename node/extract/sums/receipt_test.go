@@ -54,8 +54,8 @@ func TestTaxTableLeavesRoundedTotal(t *testing.T) {
 	for _, first := range []page.Candidate{rounded, exact} {
 		ranked := make([][]page.Scored, 3)
 		ranked[0] = []page.Scored{{Candidate: first, Score: 0.3, Method: page.ByScorer}, {Candidate: exact, Score: 0.2, Method: page.ByScorer}}
-		r.begin(r.page.Type, ranked)
-		r.settleTaxes()
+		r.initFields(r.page.Type, ranked)
+		r.applyTaxTable()
 		if got := r.gross.best().Value; got != first.Value {
 			t.Errorf("total %s, want %s as it was chosen", got, first.Value)
 		}
@@ -82,8 +82,8 @@ func TestTwoItemsAreNoTax(t *testing.T) {
 		return out
 	}
 	ranked := [][]page.Scored{of(0.9, "64.50"), of(0.05, "52.00"), of(0.6, "5.86", "12.50")}
-	r.begin(r.page.Type, ranked)
-	r.settleSums()
+	r.initFields(r.page.Type, ranked)
+	r.applySumChecks()
 	if r.tax.best().Value != "5.86" || !r.tax.proven {
 		t.Errorf("tax %s, proven %t", r.tax.best().Value, r.tax.proven)
 	}
@@ -110,8 +110,8 @@ func TestMemoryDoesNotOverruleSums(t *testing.T) {
 			{{Candidate: at["496.00"], Score: 0.98, Method: page.ByScorer}},
 			{{Candidate: at["75.04"], Score: 0.98, Method: page.ByScorer}},
 		}
-		r.begin(r.page.Type, ranked)
-		r.settleSums()
+		r.initFields(r.page.Type, ranked)
+		r.applySumChecks()
 		if got := r.gross.best().Value; got != tt.want {
 			t.Errorf("without memory %v and %v: total %s, want %s", tt.first, tt.second, got, tt.want)
 		}

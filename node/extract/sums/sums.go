@@ -1,9 +1,9 @@
-// Package sums chooses amounts that prove each other: of the candidates of a type's money fields it
-// takes those with which the checks of the type hold, such as net plus tax is gross.
+// Package sums reconciles the amounts of a document. From the candidates of the money fields it picks those that
+// satisfy the document type's checks, such as net plus tax equals gross.
 //
-// What is printed nowhere but follows from the others is derived: net amounts, taxes, discounts
-// and charges, what was paid before. Settle takes these steps one after the other: each may change
-// the order of a field's candidates, and note that the field is proven.
+// It also derives amounts that are not printed but follow from the others: net amounts, taxes, discounts, charges
+// and prepayments. Reconcile runs these steps in sequence; each step may reorder a field's candidates and mark the
+// field as confirmed.
 package sums
 
 import (
@@ -19,7 +19,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Reader reads sums off one page. What it has worked out it keeps; it is not safe for concurrent use.
+// Reader reconciles the amounts of one document. It caches its results and is not safe for concurrent use.
 type Reader struct {
 	page *page.Page
 
@@ -27,50 +27,50 @@ type Reader struct {
 	items *items.Reader
 	facts *Facts // see Facts
 
-	// What Settle works on: see check.Sums. A field that the type does not have is one without candidates.
+	// Working state of Reconcile; see check.Sums. A field that the document type lacks has no candidates.
 	checks                       check.Sums
-	fields                       []field
-	net, tax, gross              *field
-	total, paid, due             *field
-	base, taken, added, adjusted *field
+	fields                       []amountField
+	net, tax, gross              *amountField
+	total, paid, due             *amountField
+	base, taken, added, adjusted *amountField
 
-	Payment Payment // as Settle found it
+	Payment Payment // set by Reconcile
 }
 
-// New makes the reader of a page.
+// New returns a Reader for p that uses the given tax and line item readers.
 func New(p *page.Page, t *taxes.Reader, i *items.Reader) *Reader {
 	return &Reader{page: p, taxes: t, items: i}
 }
 
-// Proof is what the sums of a document say.
+// Proof is the result of Reconcile.
 type Proof struct {
-	Proven  map[int]bool // fields, by index
-	Changes map[int]bool // rows of discounts and charges, which are no line items
+	Proven  map[int]bool // fields confirmed by a sum, by index
+	Changes map[int]bool // rows of discounts and charges, which are not line items
 }
 
-// Settle puts those amounts first among the candidates of each field that prove each other, and adds
-// what follows from them.
+// Settle reorders the candidates in ranked, in place, so that amounts that confirm each other come first, and adds
+// the amounts that follow from them.
 func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Proof {
-	r.begin(t, ranked)
-	r.dropOffers()
-	r.raiseTotal()
-	r.settleDeduction()
-	r.settleSums()
-	r.totalsInColumns()
-	r.dropItems()
-	r.settleTaxes()
+	r.initFields(t, ranked)
+	r.dropCashDiscounts()
+	r.preferDueAsTotal()
+	r.resolveDeduction()
+	r.applySumChecks()
+	r.applyTotalsRow()
+	r.dropLineItemAmounts()
+	r.applyTaxTable()
 	r.deriveTaxes()
 	r.deriveUntaxed()
-	r.deriveRest()
+	r.deriveAmountDue()
 	r.derivePrepaid()
 	r.deriveCredit()
 	r.derivePaid()
-	dropTaken(r.paid, r.net, r.tax) // they may have been proven since
+	dropClaimedAmounts(r.paid, r.net, r.tax) // net and tax may have been confirmed in the meantime
 	if r.tax.minor() != 0 {
-		dropTaken(r.due, r.tax)
+		dropClaimedAmounts(r.due, r.tax)
 	}
 	open, changes := r.deriveAdjustments()
-	r.equate(open)
+	r.applyEqualityChecks(open)
 	proven := map[int]bool{}
 	for i, f := range r.fields {
 		ranked[i], proven[i] = f.list, f.proven
@@ -78,91 +78,104 @@ func (r *Reader) Settle(t doc.Type, ranked [][]page.Scored) Proof {
 	return Proof{proven, changes}
 }
 
-func (r *Reader) begin(t doc.Type, ranked [][]page.Scored) {
+// initFields resets the working state for the document type t and its ranked candidates.
+func (r *Reader) initFields(t doc.Type, ranked [][]page.Scored) {
 	s := check.SumsOf(t)
-	r.checks, r.fields, r.Payment = s, make([]field, len(ranked)), Unpaid
+	r.checks, r.fields, r.Payment = s, make([]amountField, len(ranked)), Unpaid
 	for i := range ranked {
 		r.fields[i].list = ranked[i]
 	}
-	r.net, r.tax, r.gross = r.field(s.Net), r.field(s.Tax), r.field(s.Gross)
-	r.total, r.paid, r.due = r.field(s.Total), r.field(s.Paid), r.field(s.Due)
-	r.base, r.taken, r.added, r.adjusted = r.field(s.Base), r.field(s.Taken), r.field(s.Added), r.field(s.Adjusted)
+	r.net, r.tax, r.gross = r.fieldAt(s.Net), r.fieldAt(s.Tax), r.fieldAt(s.Gross)
+	r.total, r.paid, r.due = r.fieldAt(s.Total), r.fieldAt(s.Paid), r.fieldAt(s.Due)
+	r.base, r.taken, r.added, r.adjusted = r.fieldAt(s.Base), r.fieldAt(s.Taken), r.fieldAt(s.Added), r.fieldAt(s.Adjusted)
 }
 
-// field gives field i; one without candidates for -1.
-func (r *Reader) field(i int) *field {
+// fieldAt returns field i, or an empty field if i is negative.
+func (r *Reader) fieldAt(i int) *amountField {
 	if i < 0 {
-		return &field{}
+		return &amountField{}
 	}
 	return &r.fields[i]
 }
 
-func (r *Reader) hinted(hint string) *field { return r.field(r.page.FieldHinted(hint)) }
+// fieldWithHint returns the field that has the given hint, or an empty field.
+func (r *Reader) fieldWithHint(hint string) *amountField { return r.fieldAt(r.page.FieldHinted(hint)) }
 
 const (
-	// ProvenScore is the score from which on an amount may prove others.
+	// ProvenScore is the minimum score at which an amount may confirm others.
 	ProvenScore = 0.5
 
-	summedScore  = 0.7 // of an amount that a sum puts first: enough to prove others, and less than a clear caption gives
-	refutedScore = 0.3 // of one that a sum speaks against: still an answer, and too little to prove others
-	sumDepth     = 5   // candidates of each field that are tried
+	summedScore  = 0.7 // for an amount promoted by a sum: confirms others, but scores below a clear label
+	refutedScore = 0.3 // for an amount that a sum contradicts: still a result, but confirms nothing
+	sumDepth     = 5   // candidates tried per field
 )
 
-// field is a field while its amounts are settled.
-type field struct {
-	list   []page.Scored // its candidates, best first
+// amountField is the working state of one field during reconciliation.
+type amountField struct {
+	list   []page.Scored // candidates, best first
 	proven bool
 }
 
-// best gives the first candidate; one without a value or a score where there is none.
-func (f *field) best() page.Scored {
+// best returns the first candidate, or the zero value if there is none.
+func (f *amountField) best() page.Scored {
 	if len(f.list) == 0 {
 		return page.Scored{}
 	}
 	return f.list[0]
 }
 
-func (f *field) minor() int64         { return f.best().Minor() }
-func (f *field) answered() bool       { return f.best().Score >= page.MinScore }
-func (f *field) sure() bool           { return f.best().Score >= ProvenScore }
-func (f *field) tried() []page.Scored { return f.list[:min(len(f.list), sumDepth)] }
-func (f *field) push(c page.Scored)   { f.list = append([]page.Scored{c}, f.list...) }
+// minor returns the amount of the best candidate in hundredths.
+func (f *amountField) minor() int64 { return f.best().Minor() }
 
-func (f *field) drop(wrong func(page.Scored) bool) {
+// hasValue reports whether the best candidate scores high enough to be a result.
+func (f *amountField) hasValue() bool { return f.best().Score >= page.MinScore }
+
+// isConfident reports whether the best candidate scores high enough to confirm other amounts.
+func (f *amountField) isConfident() bool { return f.best().Score >= ProvenScore }
+
+// topCandidates returns the first sumDepth candidates.
+func (f *amountField) topCandidates() []page.Scored { return f.list[:min(len(f.list), sumDepth)] }
+
+// pushFront makes c the first candidate.
+func (f *amountField) pushFront(c page.Scored) { f.list = append([]page.Scored{c}, f.list...) }
+
+// removeCandidates removes the candidates for which wrong returns true, without modifying the original slice.
+func (f *amountField) removeCandidates(wrong func(page.Scored) bool) {
 	f.list = slices.DeleteFunc(slices.Clone(f.list), wrong)
 }
 
-// lift puts candidate k first, with a score of at least so much.
-func (f *field) lift(k int, score float64) {
+// moveToFront makes candidate k the first and raises its score to at least score.
+func (f *amountField) moveToFront(k int, score float64) {
 	f.list = slices.Concat(f.list[k:k+1], f.list[:k], f.list[k+1:])
 	f.list[0].Score = max(f.list[0].Score, score)
 }
 
-// negate turns the sign of the first candidate.
-func (f *field) negate() { f.list[0].Value = value.Negate(f.list[0].Value) }
+// negate flips the sign of the first candidate.
+func (f *amountField) negate() { f.list[0].Value = value.Negate(f.list[0].Value) }
 
-// promote puts the amount n first among the candidates of a field, if it stands on the document.
-func (r *Reader) promote(f *field, n int64) bool {
+// promoteAmount makes the amount n the first candidate of f if n is printed in the document, and reports whether
+// it is.
+func (r *Reader) promoteAmount(f *amountField, n int64) bool {
 	if k := slices.IndexFunc(f.list, func(c page.Scored) bool { return c.Value == value.FromMinor(n) }); k >= 0 {
-		f.lift(k, summedScore)
+		f.moveToFront(k, summedScore)
 		return true
 	}
 	c := r.page.LastAmount(n)
 	if c != nil {
-		r.putParts(f, *c)
+		r.setFromParts(f, *c)
 	}
 	return c != nil
 }
 
-// put puts the sum of some parts first among the candidates of a field: as it is printed, if it is.
-func (r *Reader) put(f *field, parts ...page.Candidate) {
-	if !r.promote(f, taxes.Sum(parts)) {
-		r.putParts(f, parts...)
+// setToSum makes the sum of parts the first candidate of f. It uses the printed sum if the document has one.
+func (r *Reader) setToSum(f *amountField, parts ...page.Candidate) {
+	if !r.promoteAmount(f, taxes.Sum(parts)) {
+		r.setFromParts(f, parts...)
 	}
 }
 
-// putParts puts the sum of some parts first among the candidates of a field, in their place.
-func (r *Reader) putParts(f *field, parts ...page.Candidate) {
+// setFromParts makes the sum of parts the first candidate of f, located where the parts are printed.
+func (r *Reader) setFromParts(f *amountField, parts ...page.Candidate) {
 	c, method := parts[0], "sum"
 	for _, p := range parts[1:] {
 		c.Raw, c.Conf, method = c.Raw+" + "+p.Raw, min(c.Conf, p.Conf), page.Derived
@@ -171,35 +184,35 @@ func (r *Reader) putParts(f *field, parts ...page.Candidate) {
 		}
 	}
 	c.Value = value.FromMinor(taxes.Sum(parts))
-	f.push(page.Scored{Candidate: c, Features: r.page.FeaturesOf(c), Score: summedScore, Method: method})
+	f.pushFront(page.Scored{Candidate: c, Features: r.page.FeaturesOf(c), Score: summedScore, Method: method})
 }
 
-// nothing gives the amount of nothing that follows from some words.
-func (r *Reader) nothing(rw *layout.Row, from, to int) page.Scored {
+// derivedZero returns a derived amount of zero, located at the bytes from to to of the row's text.
+func (r *Reader) derivedZero(rw *layout.Row, from, to int) page.Scored {
 	c := r.page.LineValue(doc.Money, rw, rw.SpanAt(from, to), rw.Text[from:to], ProvenScore)
 	c.Value, c.Method, c.Decimals = "0.00", page.Derived, 2
 	return c
 }
 
-// inferred gives an amount as the answer of another field, which follows from it.
-func inferred(c page.Scored) page.Scored {
+// asDerived returns c marked as a derived value, for use in another field.
+func asDerived(c page.Scored) page.Scored {
 	c.Score, c.Method = ProvenScore, page.Derived
 	return c
 }
 
-// unsigned gives an amount without the minus that is printed for what is taken off, or not.
-func unsigned(c page.Candidate) page.Candidate {
+// withoutSign returns c without its minus sign, which is optional on deductions.
+func withoutSign(c page.Candidate) page.Candidate {
 	c.Value = strings.TrimPrefix(c.Value, "-")
 	return c
 }
 
-// together says whether two amounts are one piece of the page.
-func together(a, b page.Candidate) bool { return a.Row == b.Row && a.At == b.At }
+// samePosition reports whether two candidates are the same text on the page.
+func samePosition(a, b page.Candidate) bool { return a.Row == b.Row && a.At == b.At }
 
-// text gives the row of an amount.
-func (r *Reader) text(c page.Candidate) string { return r.page.Layout.Rows[c.Row].Text }
+// rowText returns the text of the row that c is on.
+func (r *Reader) rowText(c page.Candidate) string { return r.page.Layout.Rows[c.Row].Text }
 
-// label gives what stands before an amount on its row.
-func (r *Reader) label(c page.Candidate) string {
+// textBefore returns the text that precedes c on its row.
+func (r *Reader) textBefore(c page.Candidate) string {
 	return r.page.Layout.Rows[c.Row].TextOf(layout.Span{To: c.At.From})
 }

@@ -54,8 +54,8 @@ func TestSettleSumsOfLearned(t *testing.T) {
 		},
 	} {
 		r := readerOf(doc.Reading{}, typ)
-		r.begin(typ, [][]page.Scored{c.net, c.tax, c.gross})
-		r.settleSums()
+		r.initFields(typ, [][]page.Scored{c.net, c.tax, c.gross})
+		r.applySumChecks()
 		if got := r.gross.best().Value; got != c.want || r.gross.proven != c.proven {
 			t.Errorf("%s: got %s, proven %v; want %s, %v", c.name, got, r.gross.proven, c.want, c.proven)
 		}

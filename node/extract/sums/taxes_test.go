@@ -17,9 +17,9 @@ func TestNetSumSmallerThanItsTax(t *testing.T) {
 	p := page.New(papertest.Lines("Surcharge|1.00", "Goods|100.00", "VAT|4.90", "Total|104.90"), invoice, nil, false)
 	ts := taxes.New(p)
 	r := New(p, ts, items.New(p, ts))
-	r.begin(invoice, make([][]page.Scored, len(invoice.Fields)))
-	for f, n := range map[*field]int64{r.net: 100, r.tax: 490, r.gross: 10490} {
-		f.proven = r.promote(f, n)
+	r.initFields(invoice, make([][]page.Scored, len(invoice.Fields)))
+	for f, n := range map[*amountField]int64{r.net: 100, r.tax: 490, r.gross: 10490} {
+		f.proven = r.promoteAmount(f, n)
 	}
 	if r.deriveTaxes(); r.net.minor() != 10000 || r.tax.minor() != 490 {
 		t.Errorf("net %d, tax %d; want 10000 and 490", r.net.minor(), r.tax.minor())

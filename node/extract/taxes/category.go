@@ -10,23 +10,22 @@ import (
 	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// categoryCode is the category of a tax, as e-invoices write it (UNTDID 5305).
+// categoryCode matches a tax category code in brackets, as used by e-invoices (UNTDID 5305).
 var categoryCode = pattern.New(`\((S|Z|E|AE|K|G|O|L|M)\)`)
 
-// reasonCode is how e-invoices say why no tax is due.
+// reasonCode matches the VAT exemption reason codes of e-invoices.
 var reasonCode = pattern.New(`(?i)vatex-eu-(?:ic|\d)`)
 
-// reasonsWithin is how many rows from a tax of nothing its reason stands at most.
+// reasonsWithin is the maximum number of rows between a zero tax and its exemption reason.
 const reasonsWithin = 3
 
-// category says which category of tax a line of the tax table has: the code
-// printed on it, else what the words around it say. A rate above nothing is the
-// standard category, and no tax without a reason is the category of zero rates.
-func (r *Reader) category(t Row) page.Candidate {
+// taxCategory returns the category code of a tax table row: the code printed on the row, or else one inferred from
+// nearby text. A positive rate is standard (S), and a zero rate without a reason is zero-rated (Z).
+func (r *Reader) taxCategory(t Row) page.Candidate {
 	rw := r.page.Layout.Rows[t.Rate.Row]
 	for i, tok := range rw.Tokens {
 		text := tok.Text
-		if cell := rw.Cells[tok.Cell]; cell.To-cell.From == 1 { // by itself it needs no brackets
+		if cell := rw.Cells[tok.Cell]; cell.To-cell.From == 1 { // a code alone in its cell needs no brackets
 			text = "(" + strings.Trim(text, "()") + ")"
 		}
 		if m := categoryCode.FindStringSubmatch(text); m != nil {
@@ -43,15 +42,16 @@ func (r *Reader) category(t Row) page.Candidate {
 			return page.CandidateAt(n, doc.Identifier, m[0], m[1], n.Text[m[2]:m[3]])
 		}
 		if m := append(Exempt.FindStringIndex(n.Text), reasonCode.FindStringIndex(n.Text)...); m != nil && !Denied(n.Text) {
-			return page.CandidateAt(n, doc.Identifier, m[0], m[1], exemption(n.Text))
+			return page.CandidateAt(n, doc.Identifier, m[0], m[1], exemptionCategory(n.Text))
 		}
 	}
 	derived.Value = "Z"
 	return derived
 }
 
-// exemption gives the category of a text that says why no tax is due. The narrow reasons come first.
-func exemption(text string) string {
+// exemptionCategory returns the tax category code for a text that explains why no tax is due. Specific reasons
+// take precedence.
+func exemptionCategory(text string) string {
 	switch {
 	case locale.Has("reverse charge", text):
 		return "AE"
@@ -65,8 +65,8 @@ func exemption(text string) string {
 	return "E"
 }
 
-// linesAround gives rw and the rows near it on its page, nearest first,
-// as far as they are no lines of another tax.
+// linesAround returns rw and the nearby rows on its page, nearest first, except rows with several amounts, which
+// belong to another tax.
 func (r *Reader) linesAround(rw *layout.Row) []*layout.Row {
 	out := []*layout.Row{rw}
 	for d := 1; d <= reasonsWithin; d++ {

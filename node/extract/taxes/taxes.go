@@ -1,5 +1,5 @@
-// Package taxes finds the rates, bases and amounts of taxes on a page. What it reports adds up:
-// rate times basis is the amount, within what rounding does.
+// Package taxes finds the rates, bases and amounts of taxes in a document. Its results are consistent: rate times
+// basis equals the amount, within rounding.
 package taxes
 
 import (
@@ -14,46 +14,46 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Reader reads taxes off one page. What it has worked out it keeps; it is not safe for concurrent use.
+// Reader finds the taxes of one document. It caches its results and is not safe for concurrent use.
 type Reader struct {
 	page *page.Page
 
-	lines []Line // see Lines
-	taxes []Row  // see Find
-	known bool
+	lines    []Line // see Lines
+	taxes    []Row  // see Find
+	searched bool
 
-	byBasis, byAmount map[string][]Row // the taxes that Find has come upon
+	byBasis, byAmount map[string][]Row // the rows found so far, by basis and by amount
 }
 
-// New makes the reader of a page.
+// New returns a Reader for p.
 func New(p *page.Page) *Reader { return &Reader{page: p} }
 
-// Row is a line of a tax table, recognised by its arithmetic: the rate of the
-// basis is the amount.
+// Row is a row of a tax table, recognised by its arithmetic: rate times basis equals the amount.
 type Row struct {
 	Rate, Basis, Amount page.Candidate
 
-	spoken bool   // words about taxes stand on the row or near it
-	half   string // its name, where a tax comes in two halves of the same rate and basis
-	second bool   // the first half counts the basis
+	nearKeyword bool   // a tax keyword is on or near the row
+	half        string // the tax's name, if it is one of two halves with the same rate and basis
+	secondHalf  bool   // second half; the basis is counted with the first
 }
 
-// halfTax is the name of a tax that comes with another of the same rate, on the same amount.
+// halfTax matches the name of a tax that is levied together with another at the same rate on the same basis.
 var halfTax = locale.NewPattern(`(?i){half taxes}`)
 
+// rate returns the tax rate in hundredths of a percent.
 func (t Row) rate() int64 { return value.Hundredths(t.Rate.Value) }
 
-// Totals adds up what some rows tax, and their taxes, in hundredths.
+// Totals returns the sum of the bases and the sum of the tax amounts of rows, in hundredths.
 func Totals(rows []Row) (net, tax int64) {
 	for _, t := range rows {
-		if tax += t.Amount.Minor(); !t.second {
+		if tax += t.Amount.Minor(); !t.secondHalf {
 			net += t.Basis.Minor()
 		}
 	}
 	return net, tax
 }
 
-// Amounts gives the amounts of tax of some rows.
+// Amounts returns the tax amount of each row.
 func Amounts(rows []Row) (out []page.Candidate) {
 	for _, t := range rows {
 		out = append(out, t.Amount)
@@ -61,108 +61,110 @@ func Amounts(rows []Row) (out []page.Candidate) {
 	return out
 }
 
-// Rates are kept in hundredths of a percent.
+// Rates are in hundredths of a percent.
 const (
-	// Whole is all of an amount.
+	// Whole is a rate of 100%.
 	Whole = 100 * 100
-	// MaxRate is the highest tax rate believed.
+	// MaxRate is the highest plausible tax rate.
 	MaxRate = 30 * 100
 )
 
-func tooHigh(rate page.Candidate) bool { return value.Hundredths(rate.Value) > MaxRate }
+func exceedsMaxRate(rate page.Candidate) bool { return value.Hundredths(rate.Value) > MaxRate }
 
-// Possible says whether a tax is small enough for its basis.
+// Possible reports whether tax is at most MaxRate of basis, ignoring signs.
 func Possible(tax, basis int64) bool { return Whole*value.Abs(tax) <= MaxRate*value.Abs(basis) }
 
-// Within says whether a total has a tax in it at a rate, but for rounding.
+// Within reports whether tax is the tax that the gross amount total includes at the given rate, within rounding.
 func Within(total, tax, rate int64) bool {
 	return value.Abs(total*rate-tax*(Whole+rate)) <= Whole+rate
 }
 
-// RateIn reads a text that may be the rate of a tax, with its sign or without.
+// RateIn parses text as a tax rate, with or without a percent sign. It returns false unless the rate is between 0
+// and MaxRate.
 func RateIn(text string, h value.Hints) (string, bool) {
 	v, ok := value.CanonicalPercent(strings.Trim(text, "()[]"), h)
 	return v, ok && value.Hundredths(v) >= 0 && value.Hundredths(v) <= MaxRate
 }
 
-// Reach is how many rows from a word for a tax its amounts stand at most.
+// Reach is the maximum number of rows between a tax keyword and its amounts.
 const Reach = 8
 
-// Find finds the lines of tax tables in any layout: rows where a rate, a
-// basis and an amount agree, and rows with a rate and an amount whose basis
-// stands nearby. Of several, those stay whose sum stands on the document.
+// Find returns the rows of tax tables in any layout: rows on which a rate, a basis and an amount agree, and rows
+// with a rate and an amount whose basis is nearby. Of several rows it keeps those whose sum is printed in the
+// document. The result is cached.
 func (r *Reader) Find() []Row {
-	if r.known {
+	if r.searched {
 		return r.taxes
 	}
-	r.known, r.byBasis, r.byAmount = true, map[string][]Row{}, map[string][]Row{}
+	r.searched, r.byBasis, r.byAmount = true, map[string][]Row{}, map[string][]Row{}
 	var near []Row
 	for _, rw := range r.page.Layout.Rows {
 		amounts := r.page.OnRow(rw.Index, doc.Money)
 		if len(amounts) == 0 || Adjusts(rw.Text) || Served(rw.Text) {
 			continue
 		}
-		r.add(r.taxesUnder(rw)...)
+		r.addRows(r.taxesUnder(rw)...)
 		next := r.page.Layout.Below(rw, 1)
 		spoken := r.Near(rw.Index, Reach) || len(next) > 0 && r.Near(next[0].Index, 0)
 		rates := r.page.OnRow(rw.Index, doc.Percent)
-		found := sideBySide(rates, amounts, spoken)
-		if found == nil && spoken { // a percentage may stand beside the table
-			found = sideBySide(r.BareRates(rw), amounts, spoken)
+		found := matchTaxesOnRow(rates, amounts, spoken)
+		if found == nil && spoken { // a percentage may be printed beside the table
+			found = matchTaxesOnRow(r.BareRates(rw), amounts, spoken)
 		}
-		if found == nil && spoken && len(rates) == 0 { // a small amount passes for a rate too
-			rates = r.ratesOver(rw, amounts)
-			found = sideBySide(rates, amounts, spoken)
+		if found == nil && spoken && len(rates) == 0 { // a small amount can also look like a rate
+			rates = r.ratesInColumnHeadings(rw, amounts)
+			found = matchTaxesOnRow(rates, amounts, spoken)
 		}
-		r.add(found...)
-		r.add(r.otherHalves(found)...)
+		r.addRows(found...)
+		r.addRows(r.findSecondHalves(found)...)
 		if len(r.taxes) > 0 || len(rates) != 1 || value.Hundredths(rates[0].Value) == 0 || !strings.Contains(rates[0].Raw, "%") ||
-			tooHigh(rates[0]) && !r.Near(rw.Index, 0) { // a row that names the tax may have a higher rate
+			exceedsMaxRate(rates[0]) && !r.Near(rw.Index, 0) { // a row that names the tax may have a higher rate
 			continue
 		}
-		for basis := range slices.Chunk(r.page.AmountsAround(rw, Reach), 1) { // the first that agrees
-			if t, ok := agreeing(rates, basis, amounts); ok {
-				t.spoken = spoken
+		for basis := range slices.Chunk(r.page.AmountsAround(rw, Reach), 1) { // the first basis that fits
+			if t, ok := matchRateBasisAmount(rates, basis, amounts); ok {
+				t.nearKeyword = spoken
 				near = append(near, t)
 				break
 			}
 		}
 	}
 	if len(r.taxes) == 0 {
-		r.add(near...)
+		r.addRows(near...)
 	}
-	r.taxes = r.provenTaxes(r.taxes)
+	r.taxes = r.selectConfirmedRows(r.taxes)
 	return r.taxes
 }
 
-// sideBySide gives the taxes that a row has with their bases: several rates may stand on it.
-func sideBySide(rates, amounts []page.Candidate, spoken bool) (out []Row) {
-	rates = slices.DeleteFunc(slices.Clone(rates), tooHigh)
+// matchTaxesOnRow returns the taxes whose basis and amount are both among the amounts of one row. A row may hold
+// several rates.
+func matchTaxesOnRow(rates, amounts []page.Candidate, spoken bool) (out []Row) {
+	rates = slices.DeleteFunc(slices.Clone(rates), exceedsMaxRate)
 	for {
-		t, ok := agreeing(rates, amounts, amounts)
+		t, ok := matchRateBasisAmount(rates, amounts, amounts)
 		if !ok {
 			return out
 		}
-		t.spoken = spoken
+		t.nearKeyword = spoken
 		out = append(out, t)
 		rates = slices.DeleteFunc(rates, func(c page.Candidate) bool { return c.At == t.Rate.At || !strings.Contains(c.Raw, "%") })
 		amounts = slices.DeleteFunc(slices.Clone(amounts), func(c page.Candidate) bool { return c.At == t.Basis.At || c.At == t.Amount.At })
 	}
 }
 
-// otherHalves gives the second halves of some taxes, which do not print their basis again: the rate and the amount stand once
-// more on the row, under heads that name halves, or on a row below it that names the other half.
-func (r *Reader) otherHalves(rows []Row) (out []Row) {
+// findSecondHalves returns the second halves of split taxes, which do not repeat their basis. The rate and amount
+// appear again on the same row, under headings that name both halves, or on a lower row that names the other half.
+func (r *Reader) findSecondHalves(rows []Row) (out []Row) {
 	for _, t := range rows {
 		own := r.page.Layout.Rows[t.Rate.Row]
 		headed := slices.ContainsFunc(r.linesUpTo(own), func(l Line) bool { return len(halfTax.FindAllStringIndex(l.Text, 2)) == 2 })
-		if !headed && halfOn(own) == "" {
+		if !headed && halfTaxName(own) == "" {
 			continue
 		}
 		for _, rw := range append([]*layout.Row{own}, r.page.Layout.Below(own, Reach)...) {
-			rate, amount := r.again(t.Rate, rw), r.again(t.Amount, rw)
-			if rate != nil && amount != nil && (rw == own && headed || halfOn(own) != "" && halfOn(rw) != "" && halfOn(rw) != halfOn(own)) {
-				out = append(out, Row{Rate: *rate, Basis: t.Basis, Amount: *amount, spoken: t.spoken, second: true})
+			rate, amount := r.findRepeat(t.Rate, rw), r.findRepeat(t.Amount, rw)
+			if rate != nil && amount != nil && (rw == own && headed || halfTaxName(own) != "" && halfTaxName(rw) != "" && halfTaxName(rw) != halfTaxName(own)) {
+				out = append(out, Row{Rate: *rate, Basis: t.Basis, Amount: *amount, nearKeyword: t.nearKeyword, secondHalf: true})
 				break
 			}
 		}
@@ -170,8 +172,8 @@ func (r *Reader) otherHalves(rows []Row) (out []Row) {
 	return out
 }
 
-// again gives another place of a value on a row; nil for none.
-func (r *Reader) again(c page.Candidate, rw *layout.Row) *page.Candidate {
+// findRepeat returns another occurrence of c's value on rw, or nil.
+func (r *Reader) findRepeat(c page.Candidate, rw *layout.Row) *page.Candidate {
 	for _, o := range r.page.OnRow(rw.Index, c.Type) {
 		if o.Value == c.Value && o.Box != c.Box {
 			return &o
@@ -180,27 +182,25 @@ func (r *Reader) again(c page.Candidate, rw *layout.Row) *page.Candidate {
 	return nil
 }
 
-// halfOn gives the first name of half a tax on a row.
-func halfOn(rw *layout.Row) string { return strings.ToUpper(halfTax.FindString(rw.Text)) }
+// halfTaxName returns the first name of a split tax on rw, in upper case, or "".
+func halfTaxName(rw *layout.Row) string { return strings.ToUpper(halfTax.FindString(rw.Text)) }
 
-// mostTaxRows bounds the lines among which those are sought that make a sum.
+// mostTaxRows is the maximum number of rows searched for a subset that matches a total.
 const mostTaxRows = 10
 
-// provenTaxes gives those lines whose bases and amounts together stand on the
-// document as a sum with a label: the most of them for which this holds, and
-// lines that speak of taxes before others. When no sum holds, it keeps all that
-// stand near a word about taxes.
-func (r *Reader) provenTaxes(rows []Row) []Row {
+// selectConfirmedRows returns the largest subset of rows whose bases and taxes add up to a labelled total in the
+// document, preferring rows with a tax keyword. If no subset does, it returns all rows near a tax keyword.
+func (r *Reader) selectConfirmedRows(rows []Row) []Row {
 	if len(rows) == 0 || len(rows) > mostTaxRows {
 		return rows
 	}
 	totals := r.page.LabelledAmounts()
-	best, most := slices.DeleteFunc(slices.Clone(rows), func(t Row) bool { return !t.spoken }), -1
+	best, most := slices.DeleteFunc(slices.Clone(rows), func(t Row) bool { return !t.nearKeyword }), -1
 	for _, set := range Subsets(rows) {
 		worth := 2 * len(set)
 		for i, t := range set {
-			if t.Amount.Minor() != 0 && !t.second && slices.ContainsFunc(set[:i], func(o Row) bool { return o.Rate.Value == t.Rate.Value }) {
-				worth -= 3 // a table of taxes has a rate once, line items as often as they like
+			if t.Amount.Minor() != 0 && !t.secondHalf && slices.ContainsFunc(set[:i], func(o Row) bool { return o.Rate.Value == t.Rate.Value }) {
+				worth -= 3 // a tax table lists each rate once; line items repeat rates
 			}
 			if r.Near(t.Rate.Row, 0) {
 				worth++
@@ -213,7 +213,7 @@ func (r *Reader) provenTaxes(rows []Row) []Row {
 	return best
 }
 
-// Subsets gives each choice of one or more of a few rows. That of all of them is the last.
+// Subsets returns all non-empty subsets of rows, which must be few. The full set is last.
 func Subsets(rows []Row) [][]Row {
 	sets := [][]Row{nil}
 	for _, t := range rows {
@@ -224,26 +224,26 @@ func Subsets(rows []Row) [][]Row {
 	return sets[1:]
 }
 
-// add takes the taxes that are not known yet.
-func (r *Reader) add(rows ...Row) {
+// addRows records the tax rows that are not duplicates of rows already found.
+func (r *Reader) addRows(rows ...Row) {
 	for _, t := range rows {
-		t.half = halfOn(r.page.Layout.Rows[t.Rate.Row])
+		t.half = halfTaxName(r.page.Layout.Rows[t.Rate.Row])
 		otherHalf := func(o Row) bool {
-			return o.Basis.Value == t.Basis.Value && (t.second && !o.second || o.half != "" && t.half != "" && o.half != t.half)
+			return o.Basis.Value == t.Basis.Value && (t.secondHalf && !o.secondHalf || o.half != "" && t.half != "" && o.half != t.half)
 		}
 		like := slices.Concat(r.byBasis[t.Basis.Value], r.byAmount[t.Amount.Value])
-		t.second = slices.ContainsFunc(like, otherHalf)
+		t.secondHalf = slices.ContainsFunc(like, otherHalf)
 		if slices.ContainsFunc(like, func(o Row) bool { return !otherHalf(o) && o.Rate.Value == t.Rate.Value }) {
 			continue
 		}
 		r.taxes, r.byBasis[t.Basis.Value] = append(r.taxes, t), append(r.byBasis[t.Basis.Value], t)
-		if t.Amount.Value != "0.00" { // that is the tax of any basis
+		if t.Amount.Value != "0.00" { // zero fits any basis
 			r.byAmount[t.Amount.Value] = append(r.byAmount[t.Amount.Value], t)
 		}
 	}
 }
 
-// BareRates gives the small numbers of a row that may be rates, with a sign or without.
+// BareRates returns the small numbers on a row that may be tax rates, with or without a percent sign.
 func (r *Reader) BareRates(rw *layout.Row) (out []page.Candidate) {
 	for i, t := range rw.Tokens {
 		if v, ok := RateIn(t.Text, r.page.Hints); ok && len(v) <= len("19.25") {
@@ -253,8 +253,8 @@ func (r *Reader) BareRates(rw *layout.Row) (out []page.Candidate) {
 	return out
 }
 
-// agreeing finds the basis and the amount that agree best with the first rate with which any do.
-func agreeing(rates, bases, amounts []page.Candidate) (best Row, ok bool) {
+// matchRateBasisAmount returns the best-fitting basis and tax amount for the first rate that fits any pair.
+func matchRateBasisAmount(rates, bases, amounts []page.Candidate) (best Row, ok bool) {
 	same := func(a, b page.Candidate) bool { return a.Row == b.Row && a.At == b.At }
 	bases, amounts = WithCents(bases), WithCents(amounts)
 	for _, p := range rates {
@@ -273,10 +273,11 @@ func agreeing(rates, bases, amounts []page.Candidate) (best Row, ok bool) {
 	return best, ok
 }
 
-// leastBasis is the least amount, in hundredths, of which a tax is believed: of less, any cent is one at some rate.
+// leastBasis is the smallest credible tax basis, in hundredths. Below it, any cent fits some rate.
 const leastBasis = 50
 
-// taxFits says whether an amount may be the tax of a basis, within a cent and a half, and how far it is off.
+// taxFits returns the deviation of amount from the tax on basis at rate, and whether it is within one and a half
+// cents.
 func taxFits(rate, basis, amount int64) (off int64, ok bool) {
 	if basis < 0 && amount <= 0 { // a credit note
 		basis, amount = -basis, -amount
@@ -288,8 +289,8 @@ func taxFits(rate, basis, amount int64) (off int64, ok bool) {
 	return off, 2*off <= 3*Whole
 }
 
-// taxesUnder gives the taxes whose rates, and what these are taken of, stand over them: "VAT 9% of 200.00"
-// over 18.00.
+// taxesUnder returns the taxes whose rate and basis are on rw and whose amount is below: "VAT 9% of 200.00" above
+// 18.00.
 func (r *Reader) taxesUnder(rw *layout.Row) (out []Row) {
 	for _, p := range r.page.OnRow(rw.Index, doc.Percent) {
 		cell := rw.CellOf(p.At.From)
@@ -297,8 +298,8 @@ func (r *Reader) taxesUnder(rw *layout.Row) (out []Row) {
 		bases := slices.DeleteFunc(r.page.OnRow(rw.Index, doc.Money), func(b page.Candidate) bool { return b.At.From < p.At.To || b.At.To > cell.To })
 		for _, under := range r.page.Layout.Below(rw, 2) {
 			amounts := slices.DeleteFunc(r.page.OnRow(under.Index, doc.Money), func(a page.Candidate) bool { return !layout.InColumn(a.Box, box) })
-			if t, ok := agreeing([]page.Candidate{p}, bases, amounts); ok && Named(rw.TextOf(cell)) {
-				t.spoken = true
+			if t, ok := matchRateBasisAmount([]page.Candidate{p}, bases, amounts); ok && Named(rw.TextOf(cell)) {
+				t.nearKeyword = true
 				out = append(out, t)
 			}
 		}
@@ -306,9 +307,9 @@ func (r *Reader) taxesUnder(rw *layout.Row) (out []Row) {
 	return out
 }
 
-// ratesOver gives the rates that stand in the heads of the columns of amounts: "VAT 25 %" over 1,840.00.
-// A head may be set to the left of its column and the amount to the right.
-func (r *Reader) ratesOver(rw *layout.Row, amounts []page.Candidate) []page.Candidate {
+// ratesInColumnHeadings returns the rate in the column heading above one of amounts: "VAT 25 %" above 1,840.00.
+// The heading may be left-aligned and the amount right-aligned.
+func (r *Reader) ratesInColumnHeadings(rw *layout.Row, amounts []page.Candidate) []page.Candidate {
 	for i := rw.Index - 1; i >= 0 && i >= rw.Index-6 && r.page.Layout.Rows[i].Page == rw.Page; i-- {
 		for _, p := range r.page.OnRow(i, doc.Percent) {
 			heads := r.page.Layout.Rows[i]

@@ -11,16 +11,16 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// Table answers a table of taxes by rate.
+// Table returns the table field spec filled with the tax breakdown by rate.
 func (r *Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 	var rows [][]doc.Field
-	for _, x := range r.taxesOfTotals(r.Find()) {
+	for _, x := range r.taxesFromTotals(r.Find()) {
 		var cells []doc.Field
-		for k, c := range []page.Candidate{x.Rate, x.Basis, x.Amount, r.category(x)} {
+		for k, c := range []page.Candidate{x.Rate, x.Basis, x.Amount, r.taxCategory(x)} {
 			col, ok := doc.Type{Fields: spec.Columns}.Field([]string{"rate", "basis", "amount", "category"}[k])
 			switch {
 			case !ok || c.Value == "":
-			case col.Name == "category" && c.Raw == x.Rate.Raw: // not printed, but the rate says it
+			case col.Name == "category" && c.Raw == x.Rate.Raw: // not printed, but implied by the rate
 				cells = append(cells, r.page.NewCell(col, c, check.CellSure, page.Derived))
 			default:
 				cells = append(cells, r.page.NewCell(col, c, check.CellProven, "sum"))
@@ -31,14 +31,13 @@ func (r *Reader) Table(spec doc.FieldSpec) (doc.Field, bool) {
 	return check.Table(spec, rows, "sum", check.CellProven)
 }
 
-// Many invoices have no table of taxes: their totals name a rate and its tax, without what it is
-// taken of, or only the tax, whose rate stands beside the items.
-
-// taxesOfTotals gives the taxes that the totals name, where rows are none, or those of items or payments, all at one rate:
-// then the highest tax with a label counts that is this rate of an amount with one, where both make a third.
-func (r *Reader) taxesOfTotals(rows []Row) []Row {
+// taxesFromTotals handles invoices without a tax table, whose totals show a rate and its tax without the basis, or
+// only the tax while the rate is next to the items. It applies if rows is empty or all rows have one rate, as
+// those of items or payments do. It then picks the highest labelled tax that is this rate of a labelled amount,
+// where the two add up to a third. Otherwise it returns rows.
+func (r *Reader) taxesFromTotals(rows []Row) []Row {
 	if len(rows) == 0 {
-		return r.taxesBeside()
+		return r.taxesWithoutBasis()
 	}
 	first := rows[0]
 	if first.rate() <= 0 || slices.ContainsFunc(rows, func(t Row) bool { return t.Rate.Value != first.Rate.Value }) {
@@ -55,7 +54,7 @@ func (r *Reader) taxesOfTotals(rows []Row) []Row {
 		if a.Minor() <= most || !r.Near(a.Row, 0) {
 			continue
 		}
-		fit := slices.DeleteFunc(basesOf(a.Minor(), first.rate(), bases), func(b page.Candidate) bool { return !sums[b.Minor()+a.Minor()] })
+		fit := slices.DeleteFunc(matchingBases(a.Minor(), first.rate(), bases), func(b page.Candidate) bool { return !sums[b.Minor()+a.Minor()] })
 		if len(fit) > 0 {
 			topmost := slices.MinFunc(fit, func(a, b page.Candidate) int { return a.Row - b.Row })
 			rows, most = []Row{{Rate: first.Rate, Basis: topmost, Amount: a}}, a.Minor()
@@ -64,8 +63,8 @@ func (r *Reader) taxesOfTotals(rows []Row) []Row {
 	return rows
 }
 
-// basesOf gives those of some amounts, which are sorted by size, of which a tax may be taken at a rate.
-func basesOf(tax, rate int64, sorted []page.Candidate) (out []page.Candidate) {
+// matchingBases returns the amounts in sorted, which is in ascending order, that yield tax at the given rate.
+func matchingBases(tax, rate int64, sorted []page.Candidate) (out []page.Candidate) {
 	from := sort.Search(len(sorted), func(i int) bool {
 		_, fits := taxFits(rate, sorted[i].Minor(), tax)
 		return fits || sorted[i].Minor() > max(tax*Whole/rate, leastBasis)
@@ -79,9 +78,9 @@ func basesOf(tax, rate int64, sorted []page.Candidate) (out []page.Candidate) {
 	return out
 }
 
-// taxesBeside gives the lines that have a word for a tax, its rate and an amount, where what they
-// come to lies between two totals. What they are taken of is not printed.
-func (r *Reader) taxesBeside() []Row {
+// taxesWithoutBasis returns the lines that have a tax keyword, a rate and an amount but no printed basis, if their
+// sum is the difference between two labelled totals.
+func (r *Reader) taxesWithoutBasis() []Row {
 	var out []Row
 	for _, l := range r.Lines() {
 		amounts := slices.DeleteFunc(slices.Clone(l.Amounts), func(c page.Candidate) bool { return page.OverlapsAny(c.At, l.Rates) })
@@ -97,14 +96,14 @@ func (r *Reader) taxesBeside() []Row {
 		}
 	}
 	if len(out) == 1 && sum == 0 && out[0].rate() == 0 {
-		return r.untaxedTotal(out[0])
+		return r.completeZeroTax(out[0])
 	}
 	return nil
 }
 
-// untaxedTotal completes a line that says that there is no tax: of the largest sum, which is then the
-// same before and after it.
-func (r *Reader) untaxedTotal(t Row) []Row {
+// completeZeroTax returns the zero-tax row t with its basis set to the largest total, which must be printed both
+// above and below the row. Otherwise it returns nil.
+func (r *Reader) completeZeroTax(t Row) []Row {
 	before, most := map[int64]page.Candidate{}, int64(0)
 	for _, c := range r.page.Totals() {
 		if first, ok := before[c.Minor()]; !ok {

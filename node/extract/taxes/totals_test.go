@@ -19,7 +19,7 @@ func TestBasesOf(t *testing.T) {
 	for _, rate := range []int64{25, 700, 1900, 2700} {
 		for tax := int64(1); tax < 120; tax++ {
 			want := slices.DeleteFunc(slices.Clone(sorted), func(b page.Candidate) bool { _, fits := taxFits(rate, b.Minor(), tax); return !fits })
-			got := basesOf(tax, rate, sorted)
+			got := matchingBases(tax, rate, sorted)
 			if found += len(got); !slices.EqualFunc(got, want, func(a, b page.Candidate) bool { return a.Value == b.Value }) {
 				t.Errorf("%d at %d: %d bases, want %d", tax, rate, len(got), len(want))
 			}

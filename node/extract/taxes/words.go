@@ -9,45 +9,46 @@ import (
 	"github.com/recto-edge/recto/node/extract/page"
 )
 
-// RateForm is a rate with its sign, as a part of a pattern.
+// RateForm is a pattern fragment that matches a rate with a percent sign.
 const RateForm = `\d{1,2}(?:[.,]\d+)?\s?%`
 
 var (
-	// TakenStart begins a row of what is taken off.
+	// TakenStart matches the start of a discount row.
 	TakenStart = locale.NewPattern(`(?i)^\W*(?:{less}\W+)?(?:\d+(?:[.,]\d+)?\s?%\s)?(?:{before changes} ?)?{discounts}`)
-	// AddedStart begins a row of what is added.
+	// AddedStart matches the start of a surcharge row.
 	AddedStart = locale.NewPattern(`(?i)^\W*(?:{before changes} ?)?{surcharges}`)
-	// Exempt says that there is no tax on a supply, and why.
+	// Exempt matches a reason why a supply is not taxed.
 	Exempt = locale.NewPattern(`(?i){reverse charge}|{tax free}|{outside tax}|{exports}|{intra community}`)
-	// denied answers no to a form's question about that: "Reverse charge (Y/N): N".
+	// denied matches a negative answer to a form's question about tax exemption: "Reverse charge (Y/N): N".
 	denied = locale.NewPattern(`(?i)(?:{reverse charge}|{tax free})[^\t\d]{0,25}[\s:?–-](?:{denials}|n)\.?(?:\t|$)`)
-	// served begins a row of what is paid for service, at a rate as taxes have.
-	served = locale.NewPattern(`(?i)^\W*(?:` + RateForm + `\s?)?{tips}`)
+	// serviceCharge matches the start of a tip or service charge row, which has a rate like a tax.
+	serviceCharge = locale.NewPattern(`(?i)^\W*(?:` + RateForm + `\s?)?{tips}`)
 )
 
-// Named says whether a text has a word for a tax on sales.
+// Named reports whether text contains a word for a sales tax or VAT.
 func Named(text string) bool { return locale.Has("taxes", text) }
 
-// Denied says whether a text names a reason for no tax only to say that it does not apply.
+// Denied reports whether text names a tax exemption only to state that it does not apply.
 func Denied(text string) bool { return denied.MatchString(text) }
 
-// Carriage says whether a text begins as that of freight, which is an item like others where the table of items has it.
+// Carriage reports whether text starts with a word for freight. Freight inside the line item table is an ordinary
+// item.
 func Carriage(text string) bool { return locale.Begins("carriage", text) }
 
-// Served says whether a text begins as that of a tip or of a charge for service, which is no tax.
-func Served(text string) bool { return served.MatchString(text) }
+// Served reports whether text starts like a tip or service charge, which is not a tax.
+func Served(text string) bool { return serviceCharge.MatchString(text) }
 
-// Adjusts says whether a text begins as that of a discount or surcharge.
+// Adjusts reports whether text starts like a discount or surcharge.
 func Adjusts(text string) bool { return TakenStart.MatchString(text) || AddedStart.MatchString(text) }
 
-// Line is a row that has a word for a tax.
+// Line is a row that contains a tax keyword, with its rates and amounts.
 type Line struct {
 	*layout.Row
 	Rates   []page.Candidate
 	Amounts []page.Candidate // with cents
 }
 
-// Lines gives these rows, top to bottom.
+// Lines returns the rows that contain a tax keyword, top to bottom. The result is cached.
 func (r *Reader) Lines() []Line {
 	if r.lines == nil {
 		r.lines = []Line{}
@@ -60,26 +61,26 @@ func (r *Reader) Lines() []Line {
 	return r.lines
 }
 
-// linesUpTo gives those of the lines that stand on the page of a row, down to it.
+// linesUpTo returns the Lines on rw's page from the top down to and including rw.
 func (r *Reader) linesUpTo(rw *layout.Row) []Line {
 	lines := r.Lines()
 	lines = lines[:sort.Search(len(lines), func(k int) bool { return lines[k].Index > rw.Index })]
 	return lines[sort.Search(len(lines), func(k int) bool { return lines[k].Page >= rw.Page }):]
 }
 
-// Near says whether a row has a word for a tax, or one of so many rows above it on its page does.
+// Near reports whether a tax keyword is on the given row or at most above rows higher on the same page.
 func (r *Reader) Near(row, above int) bool {
 	lines := r.linesUpTo(r.page.Layout.Rows[row])
 	return len(lines) > 0 && row-lines[len(lines)-1].Index <= above
 }
 
-// Names says whether a word for a tax stands beside an amount or right over it.
+// Names reports whether a tax keyword is on c's row or directly above c.
 func (r *Reader) Names(c page.Candidate) bool {
 	rw := r.page.Layout.Rows[c.Row]
 	return r.Near(c.Row, 0) || Named(r.page.Layout.TextOver(rw, rw.CellOf(c.At.From)))
 }
 
-// WithCents gives the amounts among some candidates that are printed with two decimals.
+// WithCents returns the amounts in cs that are printed with two decimals.
 func WithCents(cs []page.Candidate) (out []page.Candidate) {
 	for _, c := range cs {
 		if c.Type == doc.Money && c.Decimals == 2 {
@@ -89,7 +90,7 @@ func WithCents(cs []page.Candidate) (out []page.Candidate) {
 	return out
 }
 
-// Sum adds amounts, in hundredths.
+// Sum returns the total of the amounts in cs, in hundredths.
 func Sum(cs []page.Candidate) (n int64) {
 	for _, c := range cs {
 		n += c.Minor()

@@ -11,14 +11,14 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// How boxes stand among the words of a page.
+// The words that represent a ticked and an empty check box on a page.
 const (
 	On  = "☒"
 	Off = "☐"
 )
 
-// Letters that are boxes, those of the symbol fonts of Windows among them, and round ones: where
-// only one kind of these stands on a page, they are the points of a list.
+// Characters that are check boxes or radio buttons, including those of the Windows symbol fonts. Round ones count
+// only if a page has both filled and empty ones; otherwise they are list bullets.
 const (
 	fullBoxes  = "☒☑✓✔✗✘☓🗹🗷🗸\uf0fe\uf0fd\uf0fc\uf0fb\uf052\uf053\uf054"
 	emptyBoxes = "☐□❏❐❑❒◻▢\uf0a8\uf06f\uf070\uf071\uf072\uf0a3"
@@ -26,30 +26,34 @@ const (
 	emptyRings = "○◯⚪\uf0a1"
 )
 
-// bracketed is a box that is typed: "(x)", "[ ]".
-var bracketed = pattern.New(`^[(\[]([` + marks + `_ ]?)[)\]]`)
+// bracketed matches a typed check box: "(x)", "[ ]".
+var bracketed = pattern.New(`^[(\[]([` + tickCharacters + `_ ]?)[)\]]`)
 
-// marks are what is typed into a box.
-const marks = "xX×✓✔✗✘"
+// tickCharacters are the characters typed into a check box.
+const tickCharacters = "xX×✓✔✗✘"
 
-func isMark(s string) bool { return utf8.RuneCountInString(s) == 1 && strings.Contains(marks, s) }
+func isTickCharacter(s string) bool {
+	return utf8.RuneCountInString(s) == 1 && strings.Contains(tickCharacters, s)
+}
 
-// Is says whether a word is a box, and whether it is ticked.
-func Is(word string) (on, ok bool) { return word == On, word == On || word == Off }
+// ParseBox reports whether word is a check box (ok) and whether the box is ticked (on).
+func ParseBox(word string) (on, ok bool) { return word == On, word == On || word == Off }
 
-// Among gives a reading with its boxes to tick among the words. The reading itself is not changed.
-func Among(r doc.Reading) doc.Reading {
+// MergeIntoWords returns a copy of r in which every check box, typed or drawn, is a word On or Off. It does not
+// modify r.
+func MergeIntoWords(r doc.Reading) doc.Reading {
 	out := doc.Reading{Pages: slices.Clone(r.Pages)}
 	for i := range out.Pages {
-		out.Pages[i].Words = onPage(out.Pages[i])
+		out.Pages[i].Words = wordsWithBoxes(out.Pages[i])
 	}
 	return out
 }
 
-func onPage(p doc.Page) []doc.Word {
-	words := lettered(p.Words)
-	if !isPattern(words, p.Ticks) {
-		words = drawn(words, p.Ticks)
+// wordsWithBoxes returns the words of p with its typed and drawn check boxes as words.
+func wordsWithBoxes(p doc.Page) []doc.Word {
+	words := normaliseTypedBoxes(p.Words)
+	if !isBackgroundPattern(words, p.Ticks) {
+		words = insertDrawnBoxes(words, p.Ticks)
 	}
 	if len(words) == 0 {
 		return p.Words
@@ -57,23 +61,23 @@ func onPage(p doc.Page) []doc.Word {
 	return words
 }
 
-// lettered writes the boxes that are letters in one form.
-func lettered(in []doc.Word) []doc.Word {
+// normaliseTypedBoxes replaces check boxes typed as characters with separate words On and Off.
+func normaliseTypedBoxes(in []doc.Word) []doc.Word {
 	rings := hasAny(in, fullRings) && hasAny(in, emptyRings)
 	out := make([]doc.Word, 0, len(in))
 	for i := 0; i < len(in); i++ {
 		w := in[i]
-		if joined, n := apart(in[i:]); n > 0 {
+		if joined, n := joinSpacedBox(in[i:]); n > 0 {
 			out = append(out, joined)
 			i += n - 1
 			continue
 		}
-		sign, size := boxAt(w.Text, rings)
+		sign, size := leadingBox(w.Text, rings)
 		if size == 0 {
 			out = append(out, w)
 			continue
 		}
-		box, rest := cut(w, size)
+		box, rest := splitWord(w, size)
 		box.Text = sign
 		if out = append(out, box); rest.Text != "" {
 			out = append(out, rest)
@@ -82,12 +86,14 @@ func lettered(in []doc.Word) []doc.Word {
 	return out
 }
 
+// hasAny reports whether any word contains one of the characters in letters.
 func hasAny(words []doc.Word, letters string) bool {
 	return slices.ContainsFunc(words, func(w doc.Word) bool { return strings.ContainsAny(w.Text, letters) })
 }
 
-// boxAt gives the box that a word begins with, and how many bytes it takes there.
-func boxAt(s string, rings bool) (sign string, size int) {
+// leadingBox returns the check box that s starts with, as On or Off, and its size in bytes; size is 0 if there is
+// none. Round characters count only if rings is set.
+func leadingBox(s string, rings bool) (sign string, size int) {
 	if m := bracketed.FindStringSubmatch(s); m != nil {
 		if strings.Trim(m[1], "_ ") == "" {
 			return Off, len(m[0])
@@ -105,13 +111,14 @@ func boxAt(s string, rings bool) (sign string, size int) {
 	return "", 0
 }
 
-// apart joins the brackets of a box that have a blank between them: "( )", "[ x ]".
-func apart(ws []doc.Word) (box doc.Word, n int) {
+// joinSpacedBox joins the leading words of ws if they form a typed check box with spaces, such as "( )" or "[ x
+// ]". n is the number of words joined, or 0.
+func joinSpacedBox(ws []doc.Word) (box doc.Word, n int) {
 	if ws[0].Text != "(" && ws[0].Text != "[" || len(ws) < 2 {
 		return box, 0
 	}
 	n, sign := 2, Off
-	if isMark(ws[1].Text) {
+	if isTickCharacter(ws[1].Text) {
 		n, sign = 3, On
 	}
 	if len(ws) < n || !strings.HasPrefix(ws[n-1].Text, ")") && !strings.HasPrefix(ws[n-1].Text, "]") || len(ws[n-1].Text) > 1 || ws[n-1].Line != ws[0].Line {
@@ -125,8 +132,8 @@ func apart(ws []doc.Word) (box doc.Word, n int) {
 	return box, n
 }
 
-// cut parts a word after its first size bytes, each part with its share of the place.
-func cut(w doc.Word, size int) (first, rest doc.Word) {
+// splitWord splits w after size bytes and divides its bounding box in proportion.
+func splitWord(w doc.Word, size int) (first, rest doc.Word) {
 	first, rest = w, w
 	first.Text, rest.Text = w.Text[:size], w.Text[size:]
 	at := w.Box[0] + w.Box.W()*utf8.RuneCountInString(first.Text)/utf8.RuneCountInString(w.Text)
@@ -135,14 +142,14 @@ func cut(w doc.Word, size int) (first, rest doc.Word) {
 }
 
 const (
-	fewestOfPattern = 6 // squares: fewer are no pattern
-	besideWord      = 2 // word heights between a box and what it ticks, at most
+	fewestOfPattern = 6 // minimum number of squares in a background pattern
+	besideWord      = 2 // maximum distance from a box to its label, in word heights
 )
 
-// isPattern says whether the boxes of a page are those of what it lies on, such as cloth or a perforated table: most seem
-// ticked, and stand beside no word.
-func isPattern(words []doc.Word, ticks []doc.Tick) bool {
-	alone, reach := 0, besideWord*High(words)
+// isBackgroundPattern reports whether the detected boxes belong to the surface under the document, such as cloth
+// or a perforated table: most appear ticked and are next to no word.
+func isBackgroundPattern(words []doc.Word, ticks []doc.Tick) bool {
+	alone, reach := 0, besideWord*WordHeight(words)
 	for _, t := range ticks {
 		if t.On && !slices.ContainsFunc(words, func(w doc.Word) bool {
 			return w.Box.Overlaps(doc.Box{t.Box[0] - reach, t.Box[1], t.Box[2] + reach, t.Box[3]})
@@ -153,12 +160,13 @@ func isPattern(words []doc.Word, ticks []doc.Tick) bool {
 	return len(ticks) >= fewestOfPattern && 2*alone > len(ticks)
 }
 
-// drawn adds the boxes that are drawn. What was read where one stands is its cross, or its sides.
-func drawn(words []doc.Word, ticks []doc.Tick) []doc.Word {
-	letter := widthOf(words)
+// insertDrawnBoxes adds the drawn check boxes to words. It removes text recognised at a box's position, which is
+// really the box's cross or sides.
+func insertDrawnBoxes(words []doc.Word, ticks []doc.Tick) []doc.Word {
+	letter := averageCharWidth(words)
 	for _, t := range ticks {
-		if slices.ContainsFunc(words, func(w doc.Word) bool { _, is := Is(w.Text); return is && w.Box.Overlaps(t.Box) }) {
-			continue // the letter says the same
+		if slices.ContainsFunc(words, func(w doc.Word) bool { _, is := ParseBox(w.Text); return is && w.Box.Overlaps(t.Box) }) {
+			continue // already present as a character
 		}
 		box := doc.Word{Text: Off, Box: t.Box, Confidence: 1, Line: -1}
 		if t.On {
@@ -166,11 +174,11 @@ func drawn(words []doc.Word, ticks []doc.Tick) []doc.Word {
 		}
 		kept := make([]doc.Word, 0, len(words)+1)
 		for _, w := range words {
-			if w = beside(w, t.Box, letter); w.Text != "" {
+			if w = trimBoxFromWord(w, t.Box, letter); w.Text != "" {
 				kept = append(kept, w)
 			}
 		}
-		box.Line = lineOf(kept, t.Box)
+		box.Line = lineNumberFor(kept, t.Box)
 		words = append(kept, box)
 	}
 	slices.SortStableFunc(words, func(a, b doc.Word) int { return cmp.Or(a.Line-b.Line, a.Box[0]-b.Box[0]) })
@@ -178,13 +186,14 @@ func drawn(words []doc.Word, ticks []doc.Tick) []doc.Word {
 }
 
 const (
-	gapBehind = 0.3 // of its width lies between a box and its caption
-	almostOne = 0.9 // letters that a word has more than there is room for, where the box was read as one
+	gapBehind = 0.3 // gap between a box and its label, as a fraction of the box width
+	almostOne = 0.9 // surplus characters that show a box was read as a character
 )
 
-// beside gives what of a word is not the box: nothing where most of it lies within. A reader may have taken
-// the box for a letter, or seen only the words beside it: letter is how wide one is on the page.
-func beside(w doc.Word, box doc.Box, letter float64) doc.Word {
+// trimBoxFromWord returns w without the part that box covers, and with empty text if the box covers most of w. OCR
+// may have read the box as a character or only the words next to it; letter, the average character width,
+// distinguishes the cases.
+func trimBoxFromWord(w doc.Word, box doc.Box, letter float64) doc.Word {
 	if !w.Box.Overlaps(box) || min(w.Box[3], box[3])-max(w.Box[1], box[1]) < min(w.Box.H(), box.H())/2 {
 		return w
 	}
@@ -200,7 +209,7 @@ func beside(w doc.Word, box doc.Box, letter float64) doc.Word {
 	}
 	behind, extra := w.Box[0] < box[0]-covered/2, 0
 	if behind {
-		slices.Reverse(letters) // those at the box come first
+		slices.Reverse(letters) // put the characters next to the box first
 	}
 	if strings.ContainsRune(likeBoxes, letters[0]) && float64(len(letters)) > (float64(rest)-gapBehind*float64(box.W()))/letter+almostOne {
 		extra = 1
@@ -218,11 +227,11 @@ func beside(w doc.Word, box doc.Box, letter float64) doc.Word {
 	return w
 }
 
-// likeBoxes are letters that a box is taken for.
+// likeBoxes are the characters that OCR mistakes a check box for.
 const likeBoxes = "OoQDXxVv0"
 
-// widthOf is how wide a letter is on a page.
-func widthOf(words []doc.Word) float64 {
+// averageCharWidth returns the average width of a character in words, in pixels.
+func averageCharWidth(words []doc.Word) float64 {
 	wide, letters := 0, 0
 	for _, w := range words {
 		if n := utf8.RuneCountInString(w.Text); n > 3 {
@@ -232,8 +241,8 @@ func widthOf(words []doc.Word) float64 {
 	return max(1, float64(wide)/float64(max(1, letters)))
 }
 
-// lineOf gives the line of the words beside a box; one of its own where there are none.
-func lineOf(words []doc.Word, box doc.Box) int {
+// lineNumberFor returns the line of the nearest word beside box, or a new line number if there is none.
+func lineNumberFor(words []doc.Word, box doc.Box) int {
 	line, near, last := -1, 0, -1
 	for _, w := range words {
 		last = max(last, w.Line)

@@ -95,7 +95,7 @@ func TestAmong(t *testing.T) {
 	} {
 		page := doc.Page{Number: 1, Width: 400, Height: 120, Words: line(text)}
 		var got []string
-		for _, w := range Among(doc.Reading{Pages: []doc.Page{page}}).Pages[0].Words {
+		for _, w := range MergeIntoWords(doc.Reading{Pages: []doc.Page{page}}).Pages[0].Words {
 			got = append(got, w.Text)
 		}
 		if s := strings.Join(got, " "); s != want {
@@ -109,7 +109,7 @@ func TestDrawnBoxes(t *testing.T) {
 	words := line("Insured X yes O no") // crosses and sides that a reader took for letters
 	page := doc.Page{Number: 1, Width: 400, Height: 120, Words: words, Ticks: []doc.Tick{{Box: words[1].Box, On: true}, {Box: words[3].Box}}}
 	var got []string
-	for _, w := range Among(doc.Reading{Pages: []doc.Page{page}}).Pages[0].Words {
+	for _, w := range MergeIntoWords(doc.Reading{Pages: []doc.Page{page}}).Pages[0].Words {
 		got = append(got, w.Text)
 	}
 	if s := strings.Join(got, " "); s != "Insured ☒ yes ☐ no" {
@@ -124,7 +124,7 @@ func TestApart(t *testing.T) {
 	words := line("BOOK o")
 	letter := doc.Tick{Box: doc.Box{words[0].Box[0] + 14, 42, words[0].Box[0] + 24, 60}}
 	alone := doc.Tick{Box: words[1].Box}
-	if left := Apart([]doc.Tick{letter, alone}, words, false); len(left) != 1 || left[0].Box != alone.Box {
+	if left := DropLetters([]doc.Tick{letter, alone}, words, false); len(left) != 1 || left[0].Box != alone.Box {
 		t.Errorf("%v", left)
 	}
 }

@@ -2,10 +2,10 @@ package trees
 
 import "math"
 
-// Missing is the value of a column of which nothing is known.
+// Missing is the value of a feature that is unknown.
 var Missing = float32(math.NaN())
 
-// Flag is a yes or no as the value of a column.
+// Flag returns b as a feature value: 1 or 0.
 func Flag(b bool) float32 {
 	if b {
 		return 1

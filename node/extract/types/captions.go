@@ -9,24 +9,24 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
-// withCaptions adds to a shipped type what countries and languages call its fields.
-func withCaptions(t doc.Type) doc.Type {
+// withLocaleLabels adds the keywords and field labels of all countries and languages to a built-in document type.
+func withLocaleLabels(t doc.Type) doc.Type {
 	for _, captions := range locale.Captions(t.Name) {
-		t.Keywords = merged(t.Keywords, captions["keywords"])
+		t.Keywords = mergeRankedLists(t.Keywords, captions["keywords"])
 		for i := range t.Fields {
 			f := &t.Fields[i]
-			f.Labels = merged(f.Labels, captions[f.Name])
+			f.Labels = mergeRankedLists(f.Labels, captions[f.Name])
 			for k := range f.Columns {
-				f.Columns[k].Labels = merged(f.Columns[k].Labels, captions[f.Name+"."+f.Columns[k].Name])
+				f.Columns[k].Labels = mergeRankedLists(f.Columns[k].Labels, captions[f.Name+"."+f.Columns[k].Name])
 			}
 		}
 	}
 	return t
 }
 
-// merged puts two lists that both begin with the best into one: each word keeps its place from the
-// first to the last of its own list. Phrases with "!" have none, and stand at the end.
-func merged(a, b []string) []string {
+// mergeRankedLists merges two lists that are sorted best first, without duplicates. Each word keeps its relative
+// position in its own list. A leading "!" is ignored when comparing words.
+func mergeRankedLists(a, b []string) []string {
 	if len(b) == 0 {
 		return a
 	}

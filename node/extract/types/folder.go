@@ -10,7 +10,7 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Find gives the type called name, or NotFound.
+// Find returns the document type called name, or a NotFound error.
 func Find(all []doc.Type, name string) (doc.Type, error) {
 	i := slices.IndexFunc(all, func(t doc.Type) bool { return t.Name == name })
 	if i < 0 {
@@ -26,8 +26,8 @@ func Find(all []doc.Type, name string) (doc.Type, error) {
 	return all[i], nil
 }
 
-// WithFolder gives the shipped types and over them those in the *.json files of dir (if
-// it is not empty), for reading without a node.
+// WithFolder returns the built-in document types, extended or overridden by the *.json files in dir unless dir is
+// "". It serves extraction without a running node.
 func WithFolder(dir string) ([]doc.Type, error) {
 	all := Shipped()
 	if dir == "" {

@@ -49,7 +49,7 @@ func parseShipped() (out []doc.Type) {
 		if err != nil {
 			panic(fmt.Sprintf("types: shipped type %s: %v", name, err)) // a broken build, found by the package's tests
 		}
-		out = append(out, withCaptions(t))
+		out = append(out, withLocaleLabels(t))
 	}
 	return out
 }

@@ -12,16 +12,17 @@ import (
 	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// codeForms find what may be a value of a type: Canonical says whether it is one.
+// codeForms match possible values of each field type. Canonical validates the matches.
 var codeForms = map[doc.FieldType]finder{
 	doc.IBAN:  pattern.New(`[A-Z]{2}\s?[\dOIlS]{2}(?:\s?[A-Z0-9OIlS]{2,4}){3,8}(?:\s?[A-Z0-9]{1,3})?`),
-	doc.VATID: pattern.New(`\b(?:ATU|CHE|[A-Z]{2})[ .\-]?[A-Z0-9](?:[ .\-]?[A-Z0-9]){6,12}`), // not into the next cell
+	doc.VATID: pattern.New(`\b(?:ATU|CHE|[A-Z]{2})[ .\-]?[A-Z0-9](?:[ .\-]?[A-Z0-9]){6,12}`), // does not extend into the next cell
 	doc.Email: EmailForm,
 	doc.Phone: phoneForm,
 }
 
-// FindCodes finds the IBANs, VAT numbers, mail addresses or telephone numbers of a text. What is none may have run over the
-// beginning of one, as in "UID ATU13585627", so that the search goes on with the next word then.
+// FindCodes returns the IBANs, VAT numbers, e-mail addresses or telephone numbers in s, depending on ft. An
+// invalid match may overlap the start of a valid one, as in "UID ATU13585627", so the search then resumes at the
+// next word.
 func FindCodes(ft doc.FieldType, s string, h Hints) []Found {
 	var out []Found
 	for m := findFrom(codeForms[ft], s, 0); m != nil; {
@@ -44,11 +45,12 @@ func FindCodes(ft doc.FieldType, s string, h Hints) []Found {
 	return out
 }
 
-// Compact gives the letters and digits of s in upper case, without blanks.
+// Compact returns only the letters and digits of s, in upper case.
 func Compact(s string) string { return strings.Map(alnumOnly, strings.ToUpper(norm.NFKC.String(s))) }
 
-// CanonicalIdentifier drops blanks and what stands around an identifier; marks
-// inside it stay, for they are part of how the sender writes it.
+// CanonicalIdentifier returns s in upper case without white space and surrounding punctuation. Inner punctuation
+// is kept, because it is part of the sender's format. It returns false if the result has no letter or digit or
+// exceeds 64 bytes.
 func CanonicalIdentifier(s string) (string, bool) {
 	t := strings.ToUpper(strings.Join(strings.Fields(norm.NFKC.String(s)), ""))
 	t = strings.Trim(t, `.,:;#*"'|<>=`)
@@ -61,39 +63,39 @@ func CanonicalIdentifier(s string) (string, bool) {
 	return t, true
 }
 
-// ibanForm is what a text begins with that was meant as an IBAN.
+// ibanForm matches the start of a text that is shaped like an IBAN.
 var ibanForm = pattern.New(`^[A-Z]{2}\d{2}[A-Z0-9]{8,30}`)
 
 // leastIBAN is the length of the shortest IBANs, those of Norway.
 const leastIBAN = 15
 
-// MeantAsIBAN gives the account with which a text begins, whether its check digits hold or not; "" for none.
+// MeantAsIBAN returns the IBAN-shaped start of s in compact form, whether or not its check digits are valid, or ""
+// if there is none.
 func MeantAsIBAN(s string) string {
 	v := ibanForm.FindString(Compact(s))
 	if n := IBANLength(v[:min(2, len(v))]); n > 0 && n < len(v) {
-		return v[:n] // the next word stood close
+		return v[:n] // the next word was attached
 	}
 	return v
 }
 
-// IBANLength is the length of a country's IBANs; 0 where it is not known.
+// IBANLength returns the length of a country's IBANs, or 0 if it is unknown.
 func IBANLength(country string) int { return len(locale.AccountPlaces(country)) }
 
-// canonicalIBAN gives an IBAN without blanks when its length and its check
-// digits (ISO 7064, modulo 97) hold. Letters that OCR put where only a digit can
-// stand are read as that digit and the other way round, and a long run of zeros
-// is made as long as the country's numbers are: OCR miscounts them.
+// canonicalIBAN returns s as an IBAN without spaces if its length and check digits (ISO 7064, modulo 97) are
+// valid. It corrects OCR errors: letters in digit positions and the reverse, and a miscounted long run of zeros,
+// which it adjusts to the country's IBAN length.
 func canonicalIBAN(s string) (string, bool) {
 	t := Compact(s)
 	if len(t) < 13 || len(t) > 36 {
 		return "", false
 	}
-	shaped := ibanShaped(t)
+	shaped := fixIBANCharacters(t)
 	tries := []string{t, shaped}
 	if at, missing := strings.Index(shaped, "00000"), IBANLength(shaped[:2])-len(t); at > 3 && Abs(missing) <= 3 {
 		rest := strings.TrimLeft(shaped[at:], "0")
 		if zeros := len(t) - at - len(rest) + missing; zeros > 3 {
-			tries = append(tries, ibanShaped(shaped[:at]+strings.Repeat("0", zeros)+rest))
+			tries = append(tries, fixIBANCharacters(shaped[:at]+strings.Repeat("0", zeros)+rest))
 		}
 	}
 	if i := slices.IndexFunc(tries, IBANHolds); i >= 0 {
@@ -102,9 +104,9 @@ func canonicalIBAN(s string) (string, bool) {
 	return "", false
 }
 
-// ibanShaped reads each character as a letter or a digit, whichever the country
-// has at its place.
-func ibanShaped(t string) string {
+// fixIBANCharacters converts each character of t to a letter or a digit, whichever the country's IBAN format
+// requires at its position.
+func fixIBANCharacters(t string) string {
 	b := []byte(t)
 	b[0], b[1] = byte(asCapital(rune(b[0]))), byte(asCapital(rune(b[1])))
 	places := cmp.Or(locale.AccountPlaces(string(b[:2])), "aann")
@@ -119,7 +121,7 @@ func ibanShaped(t string) string {
 	return string(b)
 }
 
-// IBANHolds says whether an IBAN has the length of its country and its check digits hold.
+// IBANHolds reports whether the compact IBAN t has the right length for its country and valid check digits.
 func IBANHolds(t string) bool {
 	if len(t) < leastIBAN || MeantAsIBAN(t) != t || len(t) < IBANLength(t[:2]) {
 		return false
@@ -135,7 +137,7 @@ func IBANHolds(t string) bool {
 	return rest == 1
 }
 
-// EmailForm finds an address for e-mail.
+// EmailForm matches an e-mail address.
 var EmailForm = pattern.New(`(?i)[a-z0-9][a-z0-9._%+\-]*@[a-z0-9](?:[a-z0-9\-]*[a-z0-9])?(?:\.[a-z0-9\-]+)*\.[a-z]{2,12}`)
 
 func canonicalEmail(s string) (string, bool) {
@@ -143,10 +145,11 @@ func canonicalEmail(s string) (string, bool) {
 	return strings.ToLower(m), m != ""
 }
 
-// phoneForm finds what may be a telephone number.
+// phoneForm matches a possible telephone number.
 var phoneForm = pattern.New(`(?:\+|00)?\s?\(?\d[\d\s()./\-–]{5,22}\d`)
 
-// canonicalPhone keeps the digits of a telephone number and the plus before it.
+// canonicalPhone returns the digits of the telephone number in s, with a leading plus if the number is
+// international.
 func canonicalPhone(s string) (string, bool) {
 	m := strings.Replace(phoneForm.FindString(Tidy(s)), "(0)", "", 1)
 	v, plus := strings.Map(alnumOnly, m), ""
@@ -161,16 +164,16 @@ func canonicalPhone(s string) (string, bool) {
 	return plus + v, true
 }
 
-// countries maps names of countries, in the form of Squash, to their codes.
-var countries = table(func(e *locale.Entry, to map[string]string) {
+// countries returns a map from country names, normalised with Squash, to country codes.
+var countries = lazyLocaleMap(func(e *locale.Entry, to map[string]string) {
 	for _, name := range append([]string{e.Name}, e.Names...) {
-		if e.Code != "" { // no language
+		if e.Code != "" { // skip entries that are only languages
 			to[Squash(name)] = e.Code
 		}
 	}
 })
 
-// CanonicalCountry gives the code of a country by its code or its name in any language.
+// CanonicalCountry returns the ISO code of a country given by its code or by its name in any language.
 func CanonicalCountry(s string) (string, bool) {
 	t := strings.ToUpper(strings.TrimSpace(s))
 	if t == "UK" {

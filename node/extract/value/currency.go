@@ -9,30 +9,30 @@ import (
 	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// What stands for currencies in print.
+// Lookup tables for the printed forms of currencies.
 var (
 	currencies = currencyTable(func(c locale.Currency, to map[string]locale.Currency) { to[c.Code] = c })
-	// signs are in capitals, with the code of the currency.
+	// signs maps upper-case currency signs to currency codes.
 	signs = currencyTable(func(c locale.Currency, to map[string]string) {
 		for _, s := range c.Signs {
 			to[strings.ToUpper(s)] = c.Code
 		}
 	})
-	// sharedSigns are those that several have, with all their codes.
+	// sharedSigns maps signs that several currencies use to all their codes.
 	sharedSigns = currencyTable(func(c locale.Currency, to map[string][]string) {
 		for _, s := range c.Shared {
-			if s = strings.ToUpper(s); !slices.Contains(to[s], c.Code) { // several countries have the same francs
+			if s = strings.ToUpper(s); !slices.Contains(to[s], c.Code) { // several countries use the same franc
 				to[s] = append(to[s], c.Code)
 			}
 		}
 	})
-	// currencyNames find the names of a currency in full.
+	// currencyNames maps each currency code to a pattern for the currency's full names.
 	currencyNames = currencyTable(func(c locale.Currency, to map[string]*pattern.Pattern) {
 		if len(c.Names) > 0 {
 			to[c.Code] = pattern.New(`(?i)` + locale.OneOf(c.Names))
 		}
 	})
-	// gluedSigns find the letters that are the sign of a currency right before a digit.
+	// gluedSigns maps each currency code to a pattern for letters that are its sign only directly before a digit.
 	gluedSigns = currencyTable(func(c locale.Currency, to map[string]*pattern.Pattern) {
 		if len(c.Glued) > 0 {
 			to[c.Code] = pattern.New(`(^|[\s(-])(?:` + strings.Join(c.Glued, "|") + `)(\d)`)
@@ -40,8 +40,9 @@ var (
 	})
 )
 
+// currencyTable returns a function that lazily builds a map by calling add for every currency of every locale.
 func currencyTable[V any](add func(locale.Currency, map[string]V)) func() map[string]V {
-	return table(func(e *locale.Entry, to map[string]V) {
+	return lazyLocaleMap(func(e *locale.Entry, to map[string]V) {
 		for _, c := range e.Currencies {
 			add(c, to)
 		}
@@ -54,8 +55,9 @@ var (
 	anyCode      = pattern.New(`[\p{L}]{2,5}\$?|\p{Sc}`)
 )
 
-// currencyOf gives the code that s stands for. A sign that several currencies share stands for that of the
-// document; where it is none of them, a dollar is American, and nobody knows which crown a "kr" is.
+// currencyOf returns the code of the currency sign or code s, and whether s denotes a currency. A shared sign
+// resolves to the document's currency if possible; otherwise "$" is USD and an ambiguous sign such as "kr" yields
+// "".
 func currencyOf(s string, h Hints) (code string, ok bool) {
 	u := strings.ToUpper(strings.TrimSpace(s))
 	if code := strings.TrimSuffix(u, "$"); currencies()[code].Code != "" { // "USD$ 12.00" too
@@ -69,7 +71,8 @@ func currencyOf(s string, h Hints) (code string, ok bool) {
 	return code, code != "" || len(shared) > 0
 }
 
-// CutCurrency takes the sign or code of a currency off the front or end of s.
+// CutCurrency removes a currency sign or code from the start or end of s and returns the rest and the currency
+// code.
 func CutCurrency(s string, h Hints) (rest, currency string) {
 	cut := func(sign, number string) {
 		if c, ok := currencyOf(sign, h); ok && (c == h.Currency || !currencies()[c].Word) {
@@ -87,7 +90,7 @@ func CutCurrency(s string, h Hints) (rest, currency string) {
 	return strings.TrimSpace(s), currency
 }
 
-// canonicalCurrency finds the first sign or code of a currency in s.
+// canonicalCurrency returns the code of the first currency sign or code in s.
 func canonicalCurrency(s string, h Hints) (string, bool) {
 	t := Tidy(s)
 	_, beside := CutCurrency(t, h)
@@ -99,11 +102,11 @@ func canonicalCurrency(s string, h Hints) (string, bool) {
 	return "", false
 }
 
-// currencySign is a sign or code of a currency; letters that may mean something else have an amount behind them.
+// currencySign matches a currency sign or code. Ambiguous letters match only next to an amount.
 var currencySign = locale.NewPattern(`\b({money letters})\s?\d[\d.,]*[.,]\d{2,3}(?:[^\d.]|$)|\d\s?({money letters})(?:\PL|$)|(\b[A-Z]{1,3}\$|\p{Sc}|\b[A-Z]{3}(?:\b|\d[\d.,]*[.,]\d\d\b)|{lone signs})`)
 
-// FindCurrencies finds the signs and codes of currencies that a text has, with the codes they stand for. A sign that
-// several currencies share, of which the rest of the document does not say whose it is, stands for "".
+// FindCurrencies returns the currency signs, codes and names in s, each with its currency code. The code is "" for
+// a shared sign that the hints do not resolve.
 func FindCurrencies(s string, h Hints) []Found {
 	var out []Found
 	for _, m := range currencySign.FindAllStringSubmatchIndex(s, -1) {
@@ -116,7 +119,7 @@ func FindCurrencies(s string, h Hints) []Found {
 		if _, ok := currencyOf(sign, h); !ok && strings.HasSuffix(sign, "$") {
 			from, sign = to-1, "$" // "TAX$0.50"
 		}
-		if c, ok := currencyOf(sign, h); ok && !aWord(sign, s[:from], s[from+len(sign):], h) {
+		if c, ok := currencyOf(sign, h); ok && !isOrdinaryWord(sign, s[:from], s[from+len(sign):], h) {
 			out = append(out, Found{c, from, from + len(sign)})
 		}
 	}
@@ -128,7 +131,7 @@ func FindCurrencies(s string, h Hints) []Found {
 	return out
 }
 
-// CurrencyNamed gives the currencies that a text names in full, as in "all amounts in US dollars".
+// CurrencyNamed returns the currencies that s names in full, as in "all amounts in US dollars".
 func CurrencyNamed(s string) []Found {
 	var out []Found
 	for code, name := range currencyNames() {
@@ -140,25 +143,26 @@ func CurrencyNamed(s string) []Found {
 	return out
 }
 
-// An amount right behind or before a code, with its decimals as the first group, or a bracket before the code.
+// Patterns for an amount directly after or before a currency code, capturing its decimals, or for a bracket before
+// the code.
 var (
 	amountAfter  = pattern.New(`^[\s:]*\d[\d.,' ]*[.,](\d{2,3})(?:[^\d.,]|$)`)
 	amountBefore = pattern.New(`(?:[.,](\d{2,3})\s?|\()$`)
 )
 
-// aWord says whether the code of a currency is something else where it stands, between before and after, on a page that does
-// not show its country: BHD ends the names of Malaysian companies, and TRY is English.
-func aWord(code, before, after string, h Hints) bool {
+// isOrdinaryWord reports whether a currency code between before and after is really another word. This applies
+// only if it is not the document's currency: BHD ends Malaysian company names, and TRY is English.
+func isOrdinaryWord(code, before, after string, h Hints) bool {
 	c := currencies()[code]
 	fits := func(m []string) bool { return m != nil && (c.Places != 3 || len(m[1]) != 2) }
 	return code != h.Currency && (c.Word || c.Beside && !fits(amountAfter.FindStringSubmatch(after)) && !fits(amountBefore.FindStringSubmatch(before)))
 }
 
-// SharedSign gives the currencies that a sign may stand for which says nothing by itself, as "kr".
+// SharedSign returns the codes of the currencies that an ambiguous sign such as "kr" may denote.
 func SharedSign(sign string) []string { return sharedSigns()[strings.ToUpper(sign)] }
 
-// WithoutGlued blanks the letters that are signs of a document's currency: R100 is 100 in South Africa. What is left
-// stands where it stood.
+// WithoutGlued replaces with a space the letters that are the sign of currency directly before a digit: R100 is
+// 100 in South Africa. The remaining text keeps its offsets.
 func WithoutGlued(text, currency string) string {
 	if re := gluedSigns()[currency]; re != nil {
 		return re.ReplaceAllString(text, "$1 $2")

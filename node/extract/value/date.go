@@ -12,67 +12,68 @@ import (
 	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// The parts of a date.
+// Pattern fragments for the parts of a date.
 const (
-	dg        = `[\dOolI]` // a digit, or what OCR makes of one
+	dg        = `[\dOolI]` // a digit or its OCR lookalike
 	dayPart   = `(` + dg + `{1,2})`
 	yearPart  = `((?:19|2[0Oo])` + dg + `{2}|` + dg + `{2})`
 	clearYear = `((?:19|20)\d{2}|\d{2})`
 )
 
-// dateForm is a way to print a date.
+// dateForm is a printed date format.
 type dateForm struct {
 	finder
-	parts string // what its groups are: y the year, d the day, m the month, n its name; "dmy" may have the month first
+	parts string // its groups: y year, d day, m month, n month name; "dmy" may also be month first
 	loose bool
 }
 
-// dateForms are in the order in which they win over what lies across them.
+// dateForms lists the date formats by precedence: of overlapping matches, the earlier format wins.
 var dateForms = []dateForm{
 	{pattern.New(`((?:19|20|2O)` + dg + `{2})\s?[-/.年]\s?` + dayPart + `\s?[-/.月]\s?` + dayPart), "ymd", false},
 	strictDate(`/`), strictDate(`\.`), strictDate(`-`),
 	{pattern.New(dayPart + `\s?[-/.,'’]\s?` + dayPart + `\s?[-/.,'’]\s?((?:19|2[0Oo])` + dg + `{2}|['’]?` + dg + `{2})`), "dmy", true},
-	{pattern.New(`(\d{2})\s(\d{2})[-/](20\d{2}|\d{2})`), "dmy", true},   // a thin first mark that was not read
-	{pattern.New(`(\d{2})[-/.:]?(\d{2})[-/.:]?(20\d{2})`), "dmy", true}, // 27:032018: a mark that was not read
+	{pattern.New(`(\d{2})\s(\d{2})[-/](20\d{2}|\d{2})`), "dmy", true},   // OCR missed a thin first separator
+	{pattern.New(`(\d{2})[-/.:]?(\d{2})[-/.:]?(20\d{2})`), "dmy", true}, // 27:032018: OCR missed a separator
 	{locale.NewPattern(`(?i)(\d{1,2})(?:{-ordinals-}|\.)?(?:\s+{date links}\s)?[\s\-/.,]{0,3}([\p{L}01]{3,12})\.?(?:\s+{date links}\s)?[\s\-/.,']{0,3}` + clearYear), "dny", false},
 	{locale.NewPattern(`(?i)([\p{L}01]{3,10}?)\.?[\s\-/.]{0,2}(\d{1,2}){-ordinals-}?[\s,.\-/'’]{1,3}` + clearYear), "ndy", false},
 	{pattern.New(`(?i)((?:19|20)\d{2})[\s\-/.]{1,2}([\p{L}01]{3,10})\.?[\s\-/.]{1,2}(\d{1,2})`), "ynd", false},
 }
 
-// strictDate is day, month and year, or month, day and year, with twice the same
-// mark and no blank.
+// strictDate returns the format for day, month and year (or month, day and year) with the separator mark twice and
+// no spaces.
 func strictDate(mark string) dateForm {
 	return dateForm{pattern.New(dayPart + mark + dayPart + mark + yearPart), "dmy", false}
 }
 
-// noYear follows two digits that are a day, a month or a price, and no year: "M5C 1 September 30, 2026", "9/24-11/02", "2 Mac 12.90".
+// noYear matches text that shows the two preceding digits to be a day, a month or a price and not a year: "M5C 1
+// September 30, 2026", "9/24-11/02", "2 Mac 12.90".
 var noYear = pattern.New(`^,?\s?(?:19|20)\d{2}\b|^/\d|^[.,]\d\d(?:\D|$)`)
 
-// TimeOfDay is hours and minutes, as tills print them beside the day and invoices do not.
+// TimeOfDay matches hours and minutes, which receipts print next to the date and invoices do not.
 var TimeOfDay = pattern.New(`\b[0-2]?\d:[0-5]\d(?:\D|$)`)
 
 // DateSpan is a date found in a text.
 type DateSpan struct {
 	Found
-	Loose bool // marks that differ or have blanks around them
-	Order int  // +1 when only day-first works, -1 when only month-first does, 0 when both or neither matters
+	Loose bool // the separators differ or have spaces around them
+	Order int  // +1 if valid only day first, -1 if only month first, otherwise 0
 }
 
 // FindDates finds all dates in s.
 func FindDates(s string, h Hints) []DateSpan {
-	if d, _ := Counts(s); d < 3 { // fewer make no date: "5 Mai 9"
+	if d, _ := Counts(s); d < 3 { // the shortest date is "5 Mai 9"
 		return nil
 	}
 	var out []DateSpan
 	for _, form := range dateForms {
 		for m := findFrom(form, s, 0); m != nil; {
-			d, ok := form.read(s, m, h)
+			d, ok := form.parseMatch(s, m, h)
 			follows := slices.ContainsFunc(out, func(o DateSpan) bool { return o.End == d.Start-1 }) // the second of a range
-			if ok && !cutOut(s, d.Start, d.End, follows) && !slices.ContainsFunc(out, func(o DateSpan) bool { return o.overlaps(d.Start, d.End) }) {
+			if ok && !isInsideLongerToken(s, d.Start, d.End, follows) && !slices.ContainsFunc(out, func(o DateSpan) bool { return o.overlaps(d.Start, d.End) }) {
 				out = append(out, d)
 			}
 			next := m[1]
-			if !ok && form.parts == "dny" { // "9 Datum 19. Januar 2026": a word that is no month hides none
+			if !ok && form.parts == "dny" { // "9 Datum 19. Januar 2026": a failed match must not hide a date
 				next = m[5]
 			}
 			m = findFrom(form, s, next)
@@ -81,8 +82,9 @@ func FindDates(s string, h Hints) []DateSpan {
 	return out
 }
 
-// read gives the date of which m says where it and its parts stand in s.
-func (f dateForm) read(s string, m []int, h Hints) (d DateSpan, ok bool) {
+// parseMatch converts a match of f in s, given by its submatch indexes m, to a date. It returns false if the match
+// is not a valid date.
+func (f dateForm) parseMatch(s string, m []int, h Hints) (d DateSpan, ok bool) {
 	part := func(letters string) string {
 		i := 2 + 2*strings.IndexAny(f.parts, letters)
 		return s[m[i]:m[i+1]]
@@ -90,7 +92,7 @@ func (f dateForm) read(s string, m []int, h Hints) (d DateSpan, ok bool) {
 	year, month, day := part("y"), Int(part("mn")), Int(part("d"))
 	named := strings.Contains(f.parts, "n")
 	if named {
-		month = monthOf(part("n"))
+		month = parseMonthName(part("n"))
 	}
 	text, rest := s[m[0]:m[1]], s[m[1]:]
 	markLost := m[3] == m[4] || m[5] == m[6]
@@ -98,15 +100,15 @@ func (f dateForm) read(s string, m []int, h Hints) (d DateSpan, ok bool) {
 	case len(year) == 2 && (named || f.loose) && noYear.MatchString(rest),
 		len(year) == 2 && f.parts == "ndy" && strings.ContainsAny(s[m[6]-1:m[6]], ".,"), // a price: "Big Mac 12.90"
 		f.parts == "dny" && m[0] > 0 && IsAlnum(rune(s[m[0]-1])),
-		f.loose && (DigitsOnly(text) || markLost && LeadingDigits(rest) > 0): // a number like others
+		f.loose && (DigitsOnly(text) || markLost && LeadingDigits(rest) > 0): // an ordinary number
 		return d, false
 	}
-	d = DateSpan{Found: Found{ymd(year, month, day), m[0], m[1]}, Loose: f.loose}
+	d = DateSpan{Found: Found{formatISODate(year, month, day), m[0], m[1]}, Loose: f.loose}
 	if f.parts != "dmy" {
 		return d, d.Value != ""
 	}
-	dotted := !f.loose && strings.Contains(text, ".") // dots are written day first everywhere
-	switch other := ymd(year, day, month); {
+	dotted := !f.loose && strings.Contains(text, ".") // dotted dates are day first everywhere
+	switch other := formatISODate(year, day, month); {
 	case other == "":
 		d.Order = 1
 	case d.Value == "":
@@ -120,13 +122,13 @@ func (f dateForm) read(s string, m []int, h Hints) (d DateSpan, ok bool) {
 	return d, d.Value != ""
 }
 
-// cutOut says whether the span is cut out of a word or a longer number. A year of
-// four digits may be followed by anything: OCR glues the time to it. A date that
-// follows another by one mark is the end of a range.
-func cutOut(s string, start, end int, follows bool) bool {
+// isInsideLongerToken reports whether s[start:end] is part of a word or a longer number. A four-digit year may be
+// followed by a time, which OCR attaches to it. If follows is set, the span is one character after another date
+// and is the end of a range.
+func isInsideLongerToken(s string, start, end int, follows bool) bool {
 	before, _ := utf8.DecodeLastRuneInString(s[:start])
 	if first, _ := utf8.DecodeRuneInString(s[start:]); IsAlnum(before) && unicode.IsLetter(first) {
-		return true // "l. 06.76" in "Tél. 06.76.33.57.67" is no first of June
+		return true // "l. 06.76" in "Tél. 06.76.33.57.67" is not 1 June
 	}
 	if !follows && (IsDigit(before) || strings.ContainsRune("./-", before) && start > 1 && IsDigit(rune(s[start-2]))) {
 		return true
@@ -136,7 +138,7 @@ func cutOut(s string, start, end int, follows bool) bool {
 	return glued > 0 && (!fullYear || glued > 1 && !strings.HasPrefix(s[end+2:], ":"))
 }
 
-// Int reads digits with OCR's mistakes; -1 when it is none.
+// Int parses a non-negative integer, reading OCR lookalikes as digits. It returns -1 if s is not a number.
 func Int(s string) int {
 	if n, err := strconv.ParseUint(strings.Map(AsDigit, s), 10, 31); err == nil {
 		return int(n)
@@ -144,8 +146,9 @@ func Int(s string) int {
 	return -1
 }
 
-// ymd makes an ISO date, "" of what is none; a year of two digits lies between 1970 and 2069.
-func ymd(year string, month, day int) string {
+// formatISODate returns the date as YYYY-MM-DD, or "" if it is invalid. A two-digit year lies between 1970 and
+// 2069.
+func formatISODate(year string, month, day int) string {
 	y := Int(strings.TrimLeft(year, "'’"))
 	if y >= 0 && y < 100 {
 		y = 1970 + (y+30)%100
@@ -157,6 +160,7 @@ func ymd(year string, month, day int) string {
 	return t.Format(time.DateOnly)
 }
 
+// canonicalDate returns the first date in s as YYYY-MM-DD.
 func canonicalDate(s string, h Hints) (string, bool) {
 	t := Tidy(s)
 	if v, ok := FlatDate(t); ok {
@@ -168,13 +172,13 @@ func canonicalDate(s string, h Hints) (string, bool) {
 	return "", false
 }
 
-// FlatDate reads eight digits without marks as a date, with the year first or last.
+// FlatDate parses eight digits without separators as a date, with the year first or last.
 func FlatDate(s string) (string, bool) {
 	if len(s) != len("20060102") || !DigitsOnly(s) {
 		return "", false
 	}
 	for _, d := range [][3]string{{s[:4], s[4:6], s[6:]}, {s[4:], s[2:4], s[:2]}} {
-		if v := ymd(d[0], Int(d[1]), Int(d[2])); v != "" && (d[0][:2] == "19" || d[0][:2] == "20") {
+		if v := formatISODate(d[0], Int(d[1]), Int(d[2])); v != "" && (d[0][:2] == "19" || d[0][:2] == "20") {
 			return v, true
 		}
 	}

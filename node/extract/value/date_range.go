@@ -8,24 +8,24 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
-// Ranges of dates print once what both dates have in common: "June 1 thru June 28, 2015",
-// "10/9 - 11/5/12", "Oct 6-26, 2014". They also run over the end of a line.
+// rangeWords matches the separator of a date range. A range prints shared parts only once: "June 1 thru June 28,
+// 2015", "10/9 - 11/5/12", "Oct 6-26, 2014". It may also continue on the next line.
 
 const rangeWords = `(?:[-–—~]|{-until-})`
 
 var (
-	// RangeMark is what stands between the two dates of a range.
+	// RangeMark matches the text between the two dates of a range.
 	RangeMark = locale.NewPattern(`(?i)^\s*` + rangeWords + `\s*$`)
-	// halfDate is a date without its year, not cut out of a longer one, before the mark of a range. The second group is the
-	// other date where that has no year either.
+	// halfDate matches a date without a year, not part of a longer date, followed by a range separator. The second
+	// group captures the end date if that has no year either.
 	halfDate = locale.NewPattern(`(?i)(?:^|[^\pL\d/.\-])(\p{L}{3,9}\.?\s?\d{1,2}{-ordinals-}?|\d{1,2}\.?\s\p{L}{3,9}|\d{1,2}[/.]\d{1,2}\.?)\s*` + rangeWords +
 		`\s*(?:(\p{L}{3,9}\.?\s?\d{1,2}|\d{1,2}/\d{1,2})(?:[^\d/.,\-]|[.,]?$))?`)
-	// inMonth is a range of days, with their month and year behind or around them.
+	// inMonth matches a range of days within one month, with the month and year.
 	inMonth = locale.NewPattern(`(?i)(\p{L}{3,9})\.?\s(\d{1,2}){-ordinals-}?\s?` + rangeWords + `\s?(\d{1,2}){-ordinals-}?,?\s((?:19|20)\d{2})\b`)
 )
 
-// CompleteRanges adds to the dates of a text those that take their year, or month and year, from the
-// other date of their range.
+// CompleteRanges adds to found the dates in s that take their year, or month and year, from the other date of
+// their range.
 func CompleteRanges(s string, h Hints, found []DateSpan) []DateSpan {
 	for _, m := range inMonth.FindAllStringSubmatchIndex(s, -1) {
 		if end, ok := canonicalDate(s[m[2]:m[3]]+" "+s[m[6]:m[7]]+" "+s[m[8]:m[9]], h); ok {
@@ -37,15 +37,15 @@ func CompleteRanges(s string, h Hints, found []DateSpan) []DateSpan {
 	for m := findFrom(halfDate, s, 0); m != nil; m = findFrom(halfDate, s, m[3]) {
 		if i := slices.IndexFunc(found, func(d DateSpan) bool { return d.Start == m[1] || d.Start == m[4] }); dated && i >= 0 {
 			end := found[i].Value
-			v := inYear(s[m[2]:m[3]], Int(end[:4]), h)
+			v := parseDateInYear(s[m[2]:m[3]], Int(end[:4]), h)
 			if v == "" || v > end { // "Dec 28 - Jan 3, 2016"
-				v = inYear(s[m[2]:m[3]], Int(end[:4])-1, h)
+				v = parseDateInYear(s[m[2]:m[3]], Int(end[:4])-1, h)
 			}
 			if v != "" {
 				found = append(found, DateSpan{Found: Found{v, m[2], m[3]}})
 			}
-		} else if !dated && m[4] >= 0 && h.Year > 0 { // the year stands elsewhere in the document
-			if from, to := inYear(s[m[2]:m[3]], h.Year, h), inYear(s[m[4]:m[5]], h.Year, h); from != "" && from <= to {
+		} else if !dated && m[4] >= 0 && h.Year > 0 { // the year is printed elsewhere in the document
+			if from, to := parseDateInYear(s[m[2]:m[3]], h.Year, h), parseDateInYear(s[m[4]:m[5]], h.Year, h); from != "" && from <= to {
 				found = append(found, DateSpan{Found: Found{from, m[2], m[3]}, Loose: true}, DateSpan{Found: Found{to, m[4], m[5]}, Loose: true})
 			}
 		}
@@ -53,8 +53,8 @@ func CompleteRanges(s string, h Hints, found []DateSpan) []DateSpan {
 	return found
 }
 
-// inYear reads a date without its year as one of a given year; "" for none.
-func inYear(half string, year int, h Hints) string {
+// parseDateInYear parses a date that has no year as a date in the given year. It returns "" on failure.
+func parseDateInYear(half string, year int, h Hints) string {
 	half, mark := strings.TrimRight(half, "."), " "
 	if i := strings.IndexAny(half, "/."); i > 0 && !strings.Contains(half, " ") {
 		mark = half[i : i+1]
@@ -63,13 +63,13 @@ func inYear(half string, year int, h Hints) string {
 	return v
 }
 
-// IsRange says whether two dates that follow each other make a range.
+// IsRange reports whether the consecutive dates a and b in text form a range.
 func IsRange(text string, a, b DateSpan) bool {
 	return a.End < b.Start && a.Value <= b.Value && RangeMark.MatchString(text[a.End:b.Start])
 }
 
-// RangeOrder says what the ranges of a text tell of the order of day and month: -1 where they only run
-// forwards when the month comes first. The dates are those found with the day first.
+// RangeOrder infers the order of day and month from the date ranges in text. It returns -1 if a range runs
+// forwards only when read month first, and otherwise 0. dayFirst holds the dates of text parsed day first.
 func RangeOrder(text string, dayFirst []DateSpan) int {
 	monthFirst := FindDates(text, Hints{MonthFirst: true})
 	for i := 1; i < min(len(dayFirst), len(monthFirst)); i++ {

@@ -7,19 +7,20 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Found is a value in a text, and which bytes of it are the value.
+// Found is a value found in a text, with its byte range.
 type Found struct {
 	Value      string
 	Start, End int
 }
 
-// overlaps says whether f has bytes in common with [start, end).
+// overlaps reports whether f overlaps the byte range [start, end).
 func (f Found) overlaps(start, end int) bool { return f.Start < end && start < f.End }
 
-// finder is a regular expression.
+// finder is the part of a regular expression's API that findFrom needs.
 type finder interface{ FindStringSubmatchIndex(string) []int }
 
-// findFrom gives where a form and its groups first stand in s from byte at on; nil where it does not.
+// findFrom returns the submatch indexes of the first match of form in s at or after byte at, relative to all of s,
+// or nil.
 func findFrom(form finder, s string, at int) []int {
 	m := form.FindStringSubmatchIndex(s[at:])
 	for i := range m {
@@ -30,7 +31,7 @@ func findFrom(form finder, s string, at int) []int {
 	return m
 }
 
-// Find finds the values of a type in a text, in its order.
+// Find returns the dates, durations, amounts, numbers or percentages in s, depending on ft, in text order.
 func Find(ft doc.FieldType, s string, h Hints) []Found {
 	var out []Found
 	switch ft {
@@ -61,7 +62,7 @@ func Find(ft doc.FieldType, s string, h Hints) []Found {
 	return out
 }
 
-// StandsAlone says that the span is not cut out of a longer word or number.
+// StandsAlone reports whether s[start:end] is not part of a longer word or number.
 func StandsAlone(s string, start, end int) bool {
 	if start > 0 {
 		switch c := s[start-1]; {
@@ -78,7 +79,7 @@ func StandsAlone(s string, start, end int) bool {
 		case c == ' ' && end+1 < len(s) && s[end+1] == '%':
 			return false
 		case c >= 'a' && c <= 'z', c >= 'A' && c <= 'Z':
-			// a tax mark may be glued to an amount with decimals: 12.00A
+			// a tax code may be attached to an amount with decimals: 12.00A
 			return end+1 == len(s) || s[end+1] == ' ' || s[end+1] == '\t' || end+2 == len(s)
 		case (c == '-' || c == ':' || c == '.' || c == ',') && end+1 < len(s) && IsDigit(rune(s[end+1])):
 			return false

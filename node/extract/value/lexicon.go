@@ -12,19 +12,18 @@ import (
 	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// LegalForm finds the legal form in the name of a company, in many languages.
+// LegalForm matches the legal form in a company name, in many languages.
 var LegalForm = locale.NewPattern(`(?i){legal forms}`)
 
-// lexicon holds words that stand in many addresses and company names: kinds of
-// streets, buildings and businesses, legal forms, and names of countries, states
-// and large towns. A word that OCR got wrong by one character is read as the one
-// it comes closest to. Names of companies do not belong here.
+// lexicon returns the set of words that are common in addresses and company names: types of street, building and
+// business, legal forms, and names of countries, states and large towns. A word with one OCR error is corrected to
+// the closest of them. Company names do not belong here.
 var lexicon = sync.OnceValue(func() map[string]bool { return WordSet(strings.Join(locale.Words("spellings"), " ")) })
 
-// Spelled says whether a word, in the form of Squash, is one of the lexicon.
+// Spelled reports whether word, normalised with Squash, is in the lexicon of address and company words.
 func Spelled(word string) bool { return lexicon()[word] }
 
-// WordSet gives the words of a text in the form of Squash.
+// WordSet returns the set of the words of s, normalised with Squash.
 func WordSet(s string) map[string]bool {
 	out := map[string]bool{}
 	for _, w := range strings.Fields(s) {
@@ -33,13 +32,12 @@ func WordSet(s string) map[string]bool {
 	return out
 }
 
-// spellings are the words of the lexicon in their order, for the search of near ones.
+// spellings returns the words of the lexicon in sorted order, for approximate matching.
 var spellings = sync.OnceValue(func() []string { return slices.Sorted(maps.Keys(lexicon())) })
 
-// RepairAddress puts right what OCR commonly gets wrong in addresses: digits
-// inside words and letters inside codes, words cut in two, and words of the lexicon with
-// one wrong character. What it cannot know it leaves alone, and so it does the words of
-// clear, in the form of squash: a place may be called almost like another word.
+// RepairAddress corrects common OCR errors in an address: digits inside words, letters inside codes, split words,
+// and lexicon words with one wrong character. It does not guess. Words in clear, a set of confidently read words
+// normalised with Squash, are not replaced by near matches, because a place name may resemble another word.
 func RepairAddress(s string, clear map[string]bool) string {
 	words := strings.Fields(s)
 	var out []string
@@ -49,18 +47,18 @@ func RepairAddress(s string, clear map[string]bool) string {
 			i++
 			continue
 		}
-		w := zeroInCode(digitsInWord(markInWord(shortWord(words[i]))))
+		w := fixZeroInCode(fixDigitsInWord(fixExclamationMark(fixAbbreviation(words[i]))))
 		out = append(out, repairWord(w, clear[Squash(words[i])]))
 	}
 	return strings.Join(out, " ")
 }
 
-// spacedInitials are two letters in brackets that OCR set apart: "(K L)".
+// spacedInitials matches two letters in brackets that OCR separated: "(K L)".
 var spacedInitials = pattern.New(`\(\s?(\p{Lu})\s(\p{Lu})\s?\)`)
 
-// legalSlips gives what was meant by the misread legal forms of locale: those with full stops are put right wherever
-// they stand, the others are words in capitals.
-var legalSlips = sync.OnceValues(func() (*strings.Replacer, map[string]string) {
+// legalFormCorrections returns the corrections for misread legal forms from package locale: a replacer for forms
+// with full stops, which applies anywhere, and a map for whole upper-case words.
+var legalFormCorrections = sync.OnceValues(func() (*strings.Replacer, map[string]string) {
 	var dotted []string
 	words := map[string]string{}
 	for _, slip := range locale.Words("misread forms") {
@@ -73,44 +71,45 @@ var legalSlips = sync.OnceValues(func() (*strings.Replacer, map[string]string) {
 	return strings.NewReplacer(dotted...), words
 })
 
-// gluedForm is a legal form without the blank before it.
+// gluedForm matches a legal form that lacks the space before it.
 var gluedForm = locale.NewPattern(`(?i)(\p{L}{3})({-paired forms})`)
 
-// RepairName puts right the legal form of a name and digits inside its words;
-// the other words of a name may be anything.
+// RepairName corrects OCR errors in the legal form of a company name and digits inside its words. It does not
+// spell-check the other words, which may be anything.
 func RepairName(s string) string {
-	dotted, meant := legalSlips()
+	dotted, meant := legalFormCorrections()
 	s = gluedForm.ReplaceAllString(s, "$1 $2")
 	words := strings.Fields(dotted.Replace(spacedInitials.ReplaceAllString(s, "($1$2)")))
 	for _, pair := range locale.Words("paired forms") {
 		first, second, _ := strings.Cut(strings.ToUpper(strings.ReplaceAll(pair, ".", "")), " ")
 		for i := 1; i+1 < len(words); i++ {
-			a, b := capitals(words[i]), capitals(words[i+1])
-			near := twoOf(a, first) && twoOf(b, second)
+			a, b := upperTrimmed(words[i]), upperTrimmed(words[i+1])
+			near := sharesTwoLetters(a, first) && sharesTwoLetters(b, second)
 			switch whole := strings.HasPrefix(Squash(b), Squash(second)); {
 			case whole && (meant[a] == first || near && b == second && Squash(a) != Squash(first)):
-				words[i] = formAs(words[i], first)
+				words[i] = legalFormInCaseOf(words[i], first)
 			case !whole && near && (a == first || meant[a] == first || meant[b] == second):
-				words[i], words[i+1] = formAs(words[i], first), formAs(words[i+1], second)
+				words[i], words[i+1] = legalFormInCaseOf(words[i], first), legalFormInCaseOf(words[i+1], second)
 			}
 		}
 	}
 	for i, w := range words {
-		words[i] = digitsInWord(w)
-		if legal := meant[capitals(w)]; i > 0 && i == len(words)-1 && LegalForm.MatchString(legal) {
+		words[i] = fixDigitsInWord(w)
+		if legal := meant[upperTrimmed(w)]; i > 0 && i == len(words)-1 && LegalForm.MatchString(legal) {
 			words[i] = legal
 		}
 	}
 	return strings.Join(words, " ")
 }
 
-// capitals gives a word in capitals, without the full stops and commas around it.
-func capitals(w string) string { return strings.ToUpper(strings.Trim(w, ".,")) }
+// upperTrimmed returns w in upper case, without surrounding full stops and commas.
+func upperTrimmed(w string) string { return strings.ToUpper(strings.Trim(w, ".,")) }
 
-// formAs gives a legal form in capitals unless the word read for it has small letters.
-func formAs(w, form string) string {
+// legalFormInCaseOf returns the legal form that replaces the misread word w: upper case, or capitalised if w has
+// lower-case letters.
+func legalFormInCaseOf(w, form string) string {
 	switch {
-	case capitals(w) == form:
+	case upperTrimmed(w) == form:
 		return w
 	case !AllUpper(w):
 		return form[:1] + strings.ToLower(form[1:])
@@ -118,8 +117,9 @@ func formAs(w, form string) string {
 	return form
 }
 
-// twoOf says whether two letters of a word of three stand in a short word, in their order.
-func twoOf(short, word string) bool {
+// sharesTwoLetters reports whether short, of at most four characters, contains two letters of the three-letter
+// word in order.
+func sharesTwoLetters(short, word string) bool {
 	ordered := func(i, j int) bool {
 		_, rest, _ := strings.Cut(short, word[i:i+1])
 		return strings.Contains(rest, word[j:j+1])
@@ -127,7 +127,7 @@ func twoOf(short, word string) bool {
 	return len(word) == 3 && utf8.RuneCountInString(short) <= 4 && (ordered(0, 1) || ordered(0, 2) || ordered(1, 2))
 }
 
-// joinsToKnown says whether two pieces make a word of the lexicon that neither is.
+// joinsToKnown reports whether a and b together form a lexicon word and are not both lexicon words themselves.
 func joinsToKnown(a, b string) bool {
 	x, y := Squash(a), Squash(b)
 	if len(x) < 2 || len(y) == 0 || len(x)+len(y) < 6 || strings.ContainsAny(a, ".,;:)") {
@@ -136,8 +136,8 @@ func joinsToKnown(a, b string) bool {
 	return lexicon()[x+y] && !(lexicon()[x] && lexicon()[y])
 }
 
-// zeroInCode reads one O among four digits or more as a zero, as in a postcode.
-func zeroInCode(w string) string {
+// fixZeroInCode replaces a single O among four or more digits with a zero, as in a postcode.
+func fixZeroInCode(w string) string {
 	rest := strings.Trim(strings.TrimRight(w, ",."), "0123456789")
 	if d, _ := Counts(w); d < 4 || rest != "O" && rest != "o" {
 		return w
@@ -145,15 +145,15 @@ func zeroInCode(w string) string {
 	return strings.Replace(w, rest, "0", 1)
 }
 
-// Of how many letters a word must be to be told by the others when one is wrong, and when one is missing or too many.
+// The minimum length of a word for correcting a wrong letter, and for correcting a missing or extra letter.
 const (
 	leastWord      = 5
 	leastShortened = 7
 )
 
-// repairWord reads a word that is almost one of the lexicon as that: a clear one only
-// where a doubled letter was read once or l and i were taken for each other, which OCR
-// does without a doubt.
+// repairWord corrects w to the lexicon word that it nearly matches. If clear is set, w was read with high
+// confidence and is corrected only for errors that OCR makes confidently: a doubled letter read once, or l and i
+// confused.
 func repairWord(w string, clear bool) string {
 	form := Squash(w)
 	if len(form) < leastWord || lexicon()[form] || HasDigit(form) {
@@ -163,24 +163,24 @@ func repairWord(w string, clear bool) string {
 	for _, known := range spellings() {
 		switch d := Distance(form, known, 1); {
 		case d == 0:
-			return likeCase(w, known)
+			return matchCase(w, known)
 		case d == 1 && (len(known) == len(form) || len(form) >= leastShortened):
 			near = append(near, known)
 		}
 	}
 	for i := range len(form) {
 		if known := form[:i+1] + form[i:]; lexicon()[known] {
-			return likeCase(w, known)
+			return matchCase(w, known)
 		}
 	}
-	if clear || len(near) != 1 { // between two words there is nothing to choose
+	if clear || len(near) != 1 { // leave an ambiguous word unchanged
 		return w
 	}
-	return likeCase(w, near[0])
+	return matchCase(w, near[0])
 }
 
-// shortWord reads "JIn", "J1n" and "BIk" as what they were meant to be.
-func shortWord(w string) string {
+// fixAbbreviation corrects short words in which l was misread, such as "JIn", "J1n" and "BIk".
+func fixAbbreviation(w string) string {
 	core := strings.TrimRight(w, ".,")
 	if len(core) < 2 || len(core) > 5 || AllUpper(w) && !strings.ContainsAny(w, "1!|") {
 		return w
@@ -196,9 +196,9 @@ func shortWord(w string) string {
 	return known + w[len(core):]
 }
 
-// markInWord reads an exclamation mark within or behind a word of capitals as I,
-// within small letters as i.
-func markInWord(w string) string {
+// fixExclamationMark replaces an exclamation mark inside or after a word with I, or with i if the word has
+// lower-case letters.
+func fixExclamationMark(w string) string {
 	i := strings.IndexByte(w, '!')
 	if _, l := Counts(w); i <= 0 || l < 2 {
 		return w
@@ -209,9 +209,9 @@ func markInWord(w string) string {
 	return w[:i] + "I" + w[i+1:]
 }
 
-// digitsInWord reads a digit between letters of a longer word as the letter it
-// looks like, and any digit of a word that then is in the lexicon.
-func digitsInWord(w string) string {
+// fixDigitsInWord replaces a digit between the letters of a longer word with its lookalike letter. It replaces all
+// digits if that yields a lexicon word.
+func fixDigitsInWord(w string) string {
 	d, l := Counts(w)
 	if d == 0 || l < 2 || d > 2 || strings.ContainsAny(w, "/-&#") {
 		return w
@@ -232,11 +232,11 @@ func digitsInWord(w string) string {
 	return string(rs)
 }
 
-// likeCase writes known in the case of w and with the marks around it.
-func likeCase(w, known string) string {
-	core := strings.TrimFunc(w, isMark)
+// matchCase returns known in the letter case of w and with the punctuation around w.
+func matchCase(w, known string) string {
+	core := strings.TrimFunc(w, isNotAlnum)
 	switch {
-	case core == "" || strings.ContainsFunc(core, isMark): // marks inside: two words that were glued
+	case core == "" || strings.ContainsFunc(core, isNotAlnum): // inner punctuation: two joined words
 		return w
 	case AllUpper(core):
 		known = strings.ToUpper(known)

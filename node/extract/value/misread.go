@@ -64,7 +64,7 @@ func (s Spelling) mayBe(other string) (digits int, ok bool) {
 	path, ok := align(s.letters, whole, limit)
 	var slips []int // where in the other text
 	for _, p := range path {
-		same := p.a && p.b && unlike(s.letters[p.i], whole[p.j]) == 0
+		same := p.a && p.b && substitutionCost(s.letters[p.i], whole[p.j]) == 0
 		if same && s.letters[p.i] == whole[p.j] {
 			continue
 		}
@@ -110,7 +110,7 @@ func (s Spelling) within(i int) bool { return i > 0 && i < len(s.word) && s.word
 func (s Spelling) undoubted(p pair, whole []rune) bool {
 	switch {
 	case p.a && p.b:
-		return unlike(s.letters[p.i], whole[p.j]) == 0 && len(s.words[s.word[p.i]]) >= leastWord
+		return substitutionCost(s.letters[p.i], whole[p.j]) == 0 && len(s.words[s.word[p.i]]) >= leastWord
 	case p.a:
 		return doubled(s.letters, p.i)
 	}
@@ -146,7 +146,7 @@ func align(a, b []rune, limit int) (path []pair, ok bool) {
 		rows[i] = make([]int, len(b)+1)
 		for j := range rows[i] {
 			if rows[i][j] = i + j; i > 0 && j > 0 {
-				rows[i][j] = min(rows[i-1][j]+1, rows[i][j-1]+1, rows[i-1][j-1]+unlike(a[i-1], b[j-1]))
+				rows[i][j] = min(rows[i-1][j]+1, rows[i][j-1]+1, rows[i-1][j-1]+substitutionCost(a[i-1], b[j-1]))
 			}
 		}
 	}
@@ -155,7 +155,7 @@ func align(a, b []rune, limit int) (path []pair, ok bool) {
 	}
 	for i, j := len(a), len(b); i > 0 || j > 0; {
 		switch {
-		case i > 0 && j > 0 && rows[i][j] == rows[i-1][j-1]+unlike(a[i-1], b[j-1]):
+		case i > 0 && j > 0 && rows[i][j] == rows[i-1][j-1]+substitutionCost(a[i-1], b[j-1]):
 			i, j = i-1, j-1
 			path = append(path, pair{i, j, true, true})
 		case i > 0 && rows[i][j] == rows[i-1][j]+1:

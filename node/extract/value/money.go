@@ -14,19 +14,19 @@ import (
 	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// Amount is a parsed sum of money.
+// Amount is a parsed monetary amount.
 type Amount struct {
-	Value    string // decimal string with two digits
-	Currency string // ISO 4217, empty when the text does not say
-	Decimals int    // digits after the mark as printed
+	Value    string // decimal string with two decimals
+	Currency string // ISO 4217; empty if the text has no currency
+	Decimals int    // number of decimals as printed
 }
 
-// ParseMoney reads an amount in any common notation: 1.234,56 and 1,234.56 and
-// 1'234.50 and 1 234,56, with a sign or code of a currency before or after it,
-// with a minus before or after it, in brackets, or with CR behind it.
+// ParseMoney parses an amount in any common notation: 1.234,56, 1,234.56, 1'234.50 or 1 234,56, with an optional
+// currency sign or code before or after it. A leading or trailing minus, brackets or a trailing CR make the amount
+// negative.
 func ParseMoney(s string, h Hints) (Amount, bool) {
 	rest, cur := CutCurrency(Tidy(s), h)
-	uncover := func(inner string) { // the currency may stand within brackets, or behind a minus
+	uncover := func(inner string) { // the currency may be inside the brackets or after the minus
 		bare, c := CutCurrency(strings.TrimSpace(inner), h)
 		rest, cur = bare, cmp.Or(cur, c)
 	}
@@ -50,22 +50,22 @@ func ParseMoney(s string, h Hints) (Amount, bool) {
 	if !ok {
 		return Amount{}, false
 	}
-	if v = cents(v); negative {
+	if v = roundToCents(v); negative {
 		v = Negate(v)
 	}
 	return Amount{v, cur, decimals}, true
 }
 
-// minus are the ways to print one.
+// minus holds the characters used as a minus sign.
 const minus = "-–−"
 
-// amountEnd is a dash in place of cents, as the first group, or a mark of a credit.
+// amountEnd matches a dash in place of cents, captured in the first group, or a trailing credit marker.
 var amountEnd = pattern.New(`(?i)([.,][-–—=]{1,2})$|[\d\s.,](?:CR|[-–−])$`)
 
-// cents rounds a decimal string half away from zero to two digits; "" for what is no number.
-func cents(v string) string {
+// roundToCents rounds a decimal string to two decimals, half away from zero. It returns "" if v is not a number.
+func roundToCents(v string) string {
 	if whole, frac, _ := strings.Cut(v, "."); len(frac) <= 2 && len(whole) > 0 && DigitsOnly(whole+frac) && (whole[0] != '0' || whole == "0") {
-		return whole + "." + (frac + "00")[:2] // the common case, without big numbers
+		return whole + "." + (frac + "00")[:2] // fast path without math/big
 	}
 	if r, ok := new(big.Rat).SetString(v); ok {
 		return r.FloatString(2)
@@ -73,10 +73,10 @@ func cents(v string) string {
 	return ""
 }
 
-const maxDigits = 18 // more is no amount, and would not fit an int64 of cents
+const maxDigits = 18 // longer numbers are not amounts and would overflow an int64 of cents
 
-// parseDecimal reads digits with thousands and decimal marks and gives them with
-// a point as decimal mark. decimal is the document's mark, or 0.
+// parseDecimal parses digits with thousands and decimal separators. It returns the number with a point as decimal
+// separator, and the number of decimals. decimal is the document's decimal separator, or 0 if unknown.
 func parseDecimal(s string, decimal byte) (v string, decimals int, ok bool) {
 	groups, marks := digitGroups(s)
 	if groups == nil || len(strings.Join(groups, "")) > maxDigits {
@@ -94,7 +94,7 @@ func parseDecimal(s string, decimal byte) (v string, decimals int, ok bool) {
 			groups, frac = groups[:n], groups[n]
 		}
 	}
-	for i, g := range groups[1:] { // of three digits, or of two before the last, as in India
+	for i, g := range groups[1:] { // groups have three digits, or two before the last, as in India
 		if len(groups[0]) > 3 || len(g) != 3 && (len(g) != 2 || i == len(groups)-2) {
 			return "", 0, false
 		}
@@ -102,11 +102,11 @@ func parseDecimal(s string, decimal byte) (v string, decimals int, ok bool) {
 	return strings.TrimSuffix(cmp.Or(strings.Join(groups, ""), "0")+"."+frac, "."), len(frac), true
 }
 
-// plainMarks writes each mark within a number as a point, a comma, a blank or an apostrophe.
+// plainMarks normalises each separator in a number to a point, comma, space or apostrophe.
 var plainMarks = strings.NewReplacer("·", ".", ":", ".", ";", ".", "‚", ",", "\u00a0", " ", "\u202f", " ", "’", "'", "´", "'", "`", "'")
 
-// digitGroups cuts a number at its marks, and gives these too; no groups for what is no number. A mark at the end belongs
-// to the sentence.
+// digitGroups splits a number at its separators and returns the digit groups and the separators. groups is nil if
+// s is not a number. A trailing separator is ignored as sentence punctuation.
 func digitGroups(s string) (groups []string, marks string) {
 	if !mostlyDigits(s) {
 		return nil, ""
@@ -125,13 +125,13 @@ func digitGroups(s string) (groups []string, marks string) {
 	}
 }
 
-// Minor reads a canonical amount as an integer of hundredths.
+// Minor parses a canonical amount as an integer in hundredths.
 func Minor(value string) (int64, bool) {
 	n, err := strconv.ParseInt(strings.Replace(value, ".", "", 1), 10, 64)
 	return n, err == nil && strings.Contains(value, ".")
 }
 
-// FromMinor writes hundredths as a canonical amount.
+// FromMinor formats n hundredths as a canonical amount.
 func FromMinor(n int64) string {
 	sign := ""
 	if n < 0 {
@@ -140,7 +140,7 @@ func FromMinor(n int64) string {
 	return fmt.Sprintf("%s%d.%02d", sign, Abs(n)/100, Abs(n)%100)
 }
 
-// Negate turns the sign of a canonical amount.
+// Negate returns the canonical amount v with the opposite sign. Zero stays unsigned.
 func Negate(v string) string {
 	if rest, ok := strings.CutPrefix(v, "-"); ok {
 		return rest
@@ -151,7 +151,7 @@ func Negate(v string) string {
 	return "-" + v
 }
 
-// CanonicalNumber reads a number without a sign of a currency.
+// CanonicalNumber parses a number without a currency and returns it in canonical form.
 func CanonicalNumber(s string, h Hints) (string, bool) {
 	t := strings.TrimSpace(norm.NFKC.String(s))
 	negative := strings.HasPrefix(t, "-") || strings.HasSuffix(t, "-")
@@ -165,7 +165,7 @@ func CanonicalNumber(s string, h Hints) (string, bool) {
 	return v, true
 }
 
-// TrimZeros drops what adds nothing: leading zeros, and zeros behind the point.
+// TrimZeros removes leading zeros and trailing decimal zeros from v.
 func TrimZeros(v string) string {
 	if strings.Contains(v, ".") {
 		v = strings.TrimRight(strings.TrimRight(v, "0"), ".")
@@ -177,7 +177,7 @@ func TrimZeros(v string) string {
 	return v
 }
 
-// CanonicalPercent reads a rate.
+// CanonicalPercent parses a percentage and returns its number in canonical form.
 func CanonicalPercent(s string, h Hints) (string, bool) {
 	t := strings.TrimSpace(strings.TrimSuffix(Tidy(s), "%"))
 	h.Decimal = ',' // a rate is never in the thousands: 7,000 % is seven

@@ -7,11 +7,13 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
-// The months by their names, and by what is enough of a name however it ends, in the form of Squash.
-var months, monthsBegun = monthTable(false), monthTable(true)
+// Maps to month numbers from full month names and from sufficient name prefixes, normalised with Squash.
+var months, monthPrefixes = monthTable(false), monthTable(true)
 
+// monthTable returns a lazily built map to month numbers, from name prefixes if begun is set and otherwise from
+// full names.
 func monthTable(begun bool) func() map[string]int {
-	return table(func(e *locale.Entry, to map[string]int) {
+	return lazyLocaleMap(func(e *locale.Entry, to map[string]int) {
 		for i, forms := range e.Months {
 			for _, f := range strings.Fields(forms) {
 				if strings.HasSuffix(f, "-") == begun {
@@ -22,34 +24,35 @@ func monthTable(begun bool) func() map[string]int {
 	})
 }
 
-// longestMonth is how many letters the names of each month have at most that may be cut short.
+// longestMonth returns, by month number, the length of the longest name that may be abbreviated.
 var longestMonth = sync.OnceValue(func() (out [13]int) {
 	for name, n := range months() {
-		if monthBegun(name) > 0 {
+		if monthByPrefix(name) > 0 {
 			out[n] = max(out[n], len(name))
 		}
 	}
 	return out
 })
 
-// monthBegun gives the month of which a word begins with enough of the name; 0 for none.
-func monthBegun(s string) int {
-	for s != "" && monthsBegun()[s] == 0 {
+// monthByPrefix returns the number of the month whose name prefix s starts with, or 0.
+func monthByPrefix(s string) int {
+	for s != "" && monthPrefixes()[s] == 0 {
 		s = s[:len(s)-1]
 	}
-	return monthsBegun()[s]
+	return monthPrefixes()[s]
 }
 
-// leastMonth is how many letters a name has at least of which one may be misread.
+// leastMonth is the minimum length of a month name for one misread letter to be tolerated.
 const leastMonth = 6
 
-// monthOf gives the month of a name, which may be cut short or have one wrong letter; 0 for none.
-func monthOf(name string) int {
+// parseMonthName returns the number of the month called name, which may be abbreviated or have one wrong letter.
+// It returns 0 if there is no unique match.
+func parseMonthName(name string) int {
 	s := strings.Map(func(r rune) rune { return Swap(r, "01", "ol") }, Squash(name))
 	if n := months()[s]; n > 0 {
 		return n
 	}
-	if n := monthBegun(s); len(s) <= longestMonth()[n] {
+	if n := monthByPrefix(s); len(s) <= longestMonth()[n] {
 		return n
 	}
 	if len(s) < leastMonth {
@@ -67,6 +70,6 @@ func monthOf(name string) int {
 	return found
 }
 
-// IsMonth says whether a text is the name of a month as it is written, whole or in its first letters, and
-// not only like one: Gent and Mayen are towns.
-func IsMonth(s string) bool { return months()[Squash(s)] > 0 || monthsBegun()[Squash(s)] > 0 }
+// IsMonth reports whether s is exactly a month name or its abbreviation. Near matches do not count: Gent and Mayen
+// are towns.
+func IsMonth(s string) bool { return months()[Squash(s)] > 0 || monthPrefixes()[Squash(s)] > 0 }

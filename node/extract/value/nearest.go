@@ -6,9 +6,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Nearest finds the confirmed value that a reading of value was most likely meant to be, see mayBe: of
-// several one with its numbers, and the one that was confirmed most often. Where it might be
-// any of several numbers, it is left as it is. numbered says that a digit was misread.
+// Nearest returns the confirmed value in lasts of which value is most likely a misreading. lasts maps values to
+// how often they were confirmed. It prefers fewer differing digits, then the most often confirmed value. ok is
+// false if value is already confirmed, nothing is close, or several different numbers are equally close. numbered
+// reports whether a digit was misread.
 func (s Spelling) Nearest(value string, ft doc.FieldType, lasts map[string]int) (best string, numbered, ok bool) {
 	form := CompareForm(ft, value)
 	most, numbers := 0, 0
@@ -18,7 +19,7 @@ func (s Spelling) Nearest(value string, ft doc.FieldType, lasts map[string]int) 
 			return "", false, false
 		}
 		digits, near := s.mayBe(last)
-		if !near || oneMore(ft, form, other) || oneMore(ft, other, form) {
+		if !near || hasOneExtraWord(ft, form, other) || hasOneExtraWord(ft, other, form) {
 			continue
 		}
 		switch {
@@ -34,17 +35,17 @@ func (s Spelling) Nearest(value string, ft doc.FieldType, lasts map[string]int) 
 	return best, numbers > 0, best != ""
 }
 
-// oneMore says whether a is b with one word more: OCR loses letters of a word, but hardly a word.
-// Of a name it may lose the first or the last, which stand at the edge of the paper. An address
-// is written with more words and with fewer, "No" before its number and the state behind the town.
-func oneMore(ft doc.FieldType, a, b string) bool {
-	words, whole := strings.Fields(a), shapes(Squash(b))
+// hasOneExtraWord reports whether a is b plus one word. OCR loses letters but rarely a whole word, except the
+// first or last word of a name, at the edge of the page. An address varies in such words, with "No" before the
+// number or the state after the town.
+func hasOneExtraWord(ft doc.FieldType, a, b string) bool {
+	words, whole := strings.Fields(a), foldLookalikes(Squash(b))
 	for i, w := range words {
 		edge := w == words[0] || w == words[len(words)-1]
 		if HasDigit(w) || edge && ft != doc.Address {
 			continue
 		}
-		if len(whole)+len(w) == len(Squash(a)) && shapes(Squash(strings.Join(words[:i], "")+strings.Join(words[i+1:], ""))) == whole {
+		if len(whole)+len(w) == len(Squash(a)) && foldLookalikes(Squash(strings.Join(words[:i], "")+strings.Join(words[i+1:], ""))) == whole {
 			return true
 		}
 	}

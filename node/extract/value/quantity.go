@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// Quantity is a number and its unit, as printed; "" where none stands beside it.
+// Quantity is a number with its unit as printed. Unit is "" if none follows the number.
 type Quantity struct {
 	Found
 	Unit string
@@ -20,15 +20,15 @@ type Quantity struct {
 var (
 	numberForm = pattern.New(`[-–−+]?(?:\d{1,3}(?:[ \x{a0}\x{202f}]\d{3}\b(?:[.,]\d+)?)+|\d(?:[\d.,'’]*\d)?)`)
 	unitForm   = pattern.New(`^[ \x{a0}\x{202f}]?((?:°|º) ?[CFK]\b|[\p{L}°%‰µ²³"/][\p{L}\d°%‰µ²³/.·^-]*)`)
-	// unitSaid is a unit in a caption or a head: "Gewicht (kg)", "Höhe in cm".
-	unitSaid = locale.NewPattern(`[(\[]\s*(?:{measured in} )?((?:°|º) ?[CFK]|[\p{L}°%‰µ²³/][\p{L}\d°%‰µ²³/.·^-]*)\s*[)\]]|\s{measured in} ((?:°|º) ?[CFK]|[\p{L}%µ²³/]{1,6})\s*:?$`)
+	// unitInLabel matches a unit in a label or column heading: "Gewicht (kg)", "Höhe in cm".
+	unitInLabel = locale.NewPattern(`[(\[]\s*(?:{measured in} )?((?:°|º) ?[CFK]|[\p{L}°%‰µ²³/][\p{L}\d°%‰µ²³/.·^-]*)\s*[)\]]|\s{measured in} ((?:°|º) ?[CFK]|[\p{L}%µ²³/]{1,6})\s*:?$`)
 )
 
-// longestUnit is how many letters a unit has at most: "Umdrehungen/min" is none that is worth more.
+// longestUnit is the maximum length of a unit in characters. Longer words, such as "Umdrehungen/min", are ignored.
 const longestUnit = 12
 
-// FindQuantities finds the numbers of a text with their units. What is part of a word, a date or a
-// time is none.
+// FindQuantities returns the numbers in s with their units. It skips numbers that are part of a word, date or
+// time.
 func FindQuantities(s string, h Hints) []Quantity {
 	var out []Quantity
 	at := 0
@@ -46,12 +46,12 @@ func FindQuantities(s string, h Hints) []Quantity {
 		if !ok {
 			continue
 		}
-		if glued := wordAt(s[end:]); !unitLike(glued) && utf8.RuneCountInString(glued) > 3 || HasDigit(glued) {
+		if glued := leadingWord(s[end:]); !looksLikeUnit(glued) && utf8.RuneCountInString(glued) > 3 || HasDigit(glued) {
 			at = end + len(glued) // "1EMH0012345678"
 			continue
 		}
 		q := Quantity{Found: Found{Value: v, Start: start, End: end}}
-		if u := unitForm.FindStringSubmatchIndex(s[end:]); u != nil && isUnit(s[end:], u[2], u[3]) {
+		if u := unitForm.FindStringSubmatchIndex(s[end:]); u != nil && isUnitAfterNumber(s[end:], u[2], u[3]) {
 			q.Unit, q.End = strings.TrimRight(s[end+u[2]:end+u[3]], "./-"), end+u[3]
 			at = q.End
 		}
@@ -60,34 +60,37 @@ func FindQuantities(s string, h Hints) []Quantity {
 	return out
 }
 
-// wordAt gives the letters and digits that a text begins with.
-func wordAt(s string) string {
+// leadingWord returns the letters and digits at the start of s.
+func leadingWord(s string) string {
 	return strings.TrimSuffix(s, strings.TrimLeftFunc(s, func(r rune) bool { return IsAlnum(r) || strings.ContainsRune("°²³", r) }))
 }
 
-// unitLike says whether a word is a unit that is known, or has a sign that only units have.
-func unitLike(word string) bool { return IsUnit(word) || strings.ContainsAny(word, "°%‰µ²³") }
+// looksLikeUnit reports whether word is a known unit or contains a symbol that only units have.
+func looksLikeUnit(word string) bool {
+	return IsUnit(word) || strings.ContainsAny(word, "°%‰µ²³")
+}
 
-// isUnit says whether a word behind a number is its unit: one that is known, or the last of its cell.
-func isUnit(s string, from, to int) bool {
+// isUnitAfterNumber reports whether s[from:to], the word after a number, is its unit: a known unit, or the last
+// word of its cell.
+func isUnitAfterNumber(s string, from, to int) bool {
 	word := s[from:to]
 	if utf8.RuneCountInString(word) > longestUnit {
 		return false
 	}
 	rest := strings.TrimLeft(s[to:], " ")
-	return unitLike(word) || rest == "" || rest[0] == '\t' || !IsAlnum([]rune(rest)[0]) && rest[0] != '('
+	return looksLikeUnit(word) || rest == "" || rest[0] == '\t' || !IsAlnum([]rune(rest)[0]) && rest[0] != '('
 }
 
-// UnitSaid gives the unit that a caption names for the values beside or under it.
+// UnitSaid returns the unit that a label states for the values next to or under it, or "".
 func UnitSaid(caption string) string {
-	m := unitSaid.FindStringSubmatch(caption)
+	m := unitInLabel.FindStringSubmatch(caption)
 	if m == nil || utf8.RuneCountInString(m[1]+m[2]) > longestUnit {
 		return ""
 	}
 	return m[1] + m[2]
 }
 
-// canonicalQuantity reads a number, with a unit behind it perhaps.
+// canonicalQuantity parses a number that may be followed by a unit and returns the number in canonical form.
 func canonicalQuantity(s string, h Hints) (string, bool) {
 	if v, ok := CanonicalNumber(s, h); ok {
 		return v, true
@@ -100,7 +103,7 @@ func canonicalQuantity(s string, h Hints) (string, bool) {
 	return qs[0].Value, true
 }
 
-// canonicalYesNo reads a word for yes or no.
+// canonicalYesNo returns "yes" or "no" for a word with that meaning in any supported language.
 func canonicalYesNo(s string) (string, bool) {
 	switch s = strings.TrimFunc(s, func(r rune) bool { return !unicode.IsLetter(r) }); {
 	case locale.Is("assents", s):

@@ -8,24 +8,25 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// HasLetters says whether s has n letters at least.
+// HasLetters reports whether s has at least n letters.
 func HasLetters(s string, n int) bool { _, l := Counts(s); return l >= n }
 
-// HasDigit says whether a digit is in s.
+// HasDigit reports whether s contains an ASCII digit.
 func HasDigit(s string) bool { return strings.ContainsFunc(s, IsDigit) }
 
-// IsAlnum says whether r is a letter or digit of any script.
+// IsAlnum reports whether r is a letter or digit of any script.
 func IsAlnum(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
-// IsDigit says whether r is one of 0 to 9.
+// IsDigit reports whether r is an ASCII digit.
 func IsDigit(r rune) bool { return r >= '0' && r <= '9' }
 
-// Squash gives the letters and digits of s in lower case without accents: the
-// form in which label words are compared.
+// Squash returns only the letters and digits of s, in lower case and without accents. Labels and keywords are
+// compared in this form.
 func Squash(s string) string {
 	return strings.Map(alnumOnly, norm.NFKD.String(strings.ReplaceAll(strings.ToLower(s), "ß", "ss")))
 }
 
+// alnumOnly is a strings.Map function that drops everything but letters and digits.
 func alnumOnly(r rune) rune {
 	if IsAlnum(r) {
 		return r
@@ -33,21 +34,22 @@ func alnumOnly(r rune) rune {
 	return -1
 }
 
-func isMark(r rune) bool { return !IsAlnum(r) }
+func isNotAlnum(r rune) bool { return !IsAlnum(r) }
 
-// LeadingDigits counts the digits with which s begins.
+// LeadingDigits returns the number of digits at the start of s.
 func LeadingDigits(s string) int { return len(s) - len(strings.TrimLeftFunc(s, IsDigit)) }
 
-// DigitsOnly says whether s has nothing but digits.
+// DigitsOnly reports whether s contains nothing but digits.
 func DigitsOnly(s string) bool { return LeadingDigits(s) == len(s) }
 
-// AllUpper says whether s has no small letters.
+// AllUpper reports whether s has no lower-case letters.
 func AllUpper(s string) bool { return s == strings.ToUpper(s) }
 
-// HasAlnum says whether a letter or digit is in s.
+// HasAlnum reports whether s contains a letter or digit.
 func HasAlnum(s string) bool { return strings.ContainsFunc(s, IsAlnum) }
 
-// Swap gives the character of to that stands where r does in from, and r where from does not have it. Both are ASCII.
+// Swap returns the character of to at the position of r in from, or r if from does not contain r. Both strings
+// must be ASCII.
 func Swap(r rune, from, to string) rune {
 	if i := strings.IndexRune(from, r); i >= 0 {
 		return rune(to[i])
@@ -55,19 +57,19 @@ func Swap(r rune, from, to string) rune {
 	return r
 }
 
-// AsDigit reads a letter that OCR mistakes for a digit as that digit.
+// AsDigit maps a letter that OCR confuses with a digit to that digit. It returns other runes unchanged.
 func AsDigit(r rune) rune { return Swap(r, "OoQDlI|i!SsBZz", "00001111155822") }
 
-// asCapital reads a digit that OCR mistakes for a capital as that letter.
+// asCapital maps a digit that OCR confuses with a capital letter to that letter. It returns other runes unchanged.
 func asCapital(r rune) rune { return Swap(r, "0158", "OISB") }
 
-// mostlyDigits says whether s has at least as many digits as letters, and one.
+// mostlyDigits reports whether s has a digit and at least as many digits as letters.
 func mostlyDigits(s string) bool {
 	d, l := Counts(s)
 	return d > 0 && d >= l
 }
 
-// Counts gives the number of digits and of letters in s.
+// Counts returns the number of digits and the number of letters in s.
 func Counts(s string) (digits, letters int) {
 	for _, r := range s {
 		switch {
@@ -80,8 +82,8 @@ func Counts(s string) (digits, letters int) {
 	return digits, letters
 }
 
-// Distance is the Levenshtein distance of a and b, or limit+1 when it is more
-// than limit. Characters of one Shape do not differ.
+// Distance returns the Levenshtein distance between a and b, or limit+1 if it exceeds limit. Characters with the
+// same Shape count as equal.
 func Distance(a, b string, limit int) int {
 	var buf [64]int
 	if a == b {
@@ -98,7 +100,7 @@ func Distance(a, b string, limit int) int {
 		diagonal := row[0]
 		row[0]++
 		for j := range len(b) {
-			diagonal, row[j+1] = row[j+1], min(row[j+1]+1, row[j]+1, diagonal+unlike(rune(a[i]), rune(b[j])))
+			diagonal, row[j+1] = row[j+1], min(row[j+1]+1, row[j]+1, diagonal+substitutionCost(rune(a[i]), rune(b[j])))
 		}
 		if slices.Min(row) > limit {
 			return limit + 1
@@ -107,18 +109,18 @@ func Distance(a, b string, limit int) int {
 	return row[len(b)]
 }
 
-// unlike is 1 for two characters that OCR does not commonly confuse.
-func unlike(a, b rune) int {
+// substitutionCost returns 0 for characters that are equal or that OCR commonly confuses, and otherwise 1.
+func substitutionCost(a, b rune) int {
 	if Shape(a) == Shape(b) {
 		return 0
 	}
 	return 1
 }
 
-// shapes writes characters that OCR takes for each other as one.
-func shapes(s string) string { return strings.Map(Shape, s) }
+// foldLookalikes applies Shape to every character of s.
+func foldLookalikes(s string) string { return strings.Map(Shape, s) }
 
-// Shape gives one letter for all that OCR takes for each other.
+// Shape maps characters that OCR confuses with each other, such as '0' and 'o', to one representative letter.
 func Shape(c rune) rune {
 	switch c {
 	case '0':
@@ -133,5 +135,5 @@ func Shape(c rune) rune {
 	return c
 }
 
-// Abs is n without its sign.
+// Abs returns the absolute value of n.
 func Abs[N int | int64](n N) N { return max(n, -n) }

@@ -39,7 +39,7 @@ func torn(text, whole string) bool {
 	from, to := -1, -1 // the last piece that is missing
 	for _, p := range path {
 		switch {
-		case p.a && (!p.b || unlike(left[p.i], all.letters[p.j]) > 0 || IsDigit(left[p.i]) != IsDigit(all.letters[p.j])):
+		case p.a && (!p.b || substitutionCost(left[p.i], all.letters[p.j]) > 0 || IsDigit(left[p.i]) != IsDigit(all.letters[p.j])):
 			return false
 		case p.a:
 			continue

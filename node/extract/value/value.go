@@ -1,11 +1,9 @@
-// Package value says what a printed text means as a value of a type: an amount, a date,
-// an IBAN, a name.
+// Package value parses printed text into typed values such as amounts, dates, IBANs and names.
 //
-// It owns the canonical form of every field type (Canonical), the form in which two values
-// are compared (CompareForm), the search for values in a text, check digits, and what OCR
-// commonly gets wrong in them: digits for letters, legal forms, words of addresses. It knows
-// strings only, neither pages nor fields: no I/O, no clock, no state. What does not have the
-// form of its type is no value; nothing is guessed.
+// It defines the canonical form of every field type (Canonical) and the form in which values are compared
+// (CompareForm). It also finds values in text, verifies check digits, and corrects common OCR errors in digits,
+// legal forms and address words. It works on strings only, not on pages or fields, and uses no I/O, clock or
+// state. Text that does not have the form of its type is rejected, never guessed.
 package value
 
 import (
@@ -20,34 +18,34 @@ import (
 	"github.com/recto-edge/recto/node/extract/locale"
 )
 
-// Hints is what the rest of a document says about how its values are written.
+// Hints describes the conventions of a document, such as date order and decimal separator, for parsing its values.
 // The zero value means that nothing is known.
 type Hints struct {
-	MonthFirst bool   // 02/03/2026 is February 3rd
-	Order      Proof  // of MonthFirst
-	Decimal    byte   // '.' or ',' when the document's amounts settle it
-	Currency   string // ISO 4217, for a dollar sign or an amount without one
-	Money      Proof  // of Currency
+	MonthFirst bool   // 02/03/2026 is 3 February
+	Order      Proof  // the evidence for MonthFirst
+	Decimal    byte   // '.' or ',' if the document's amounts show it
+	Currency   string // ISO 4217, for a dollar sign or an amount without a currency
+	Money      Proof  // the evidence for Currency
 	Country    string // ISO 3166 alpha-2, for numbers without a prefix
 
-	DollarSigns bool // amounts have a dollar before them
-	Year        int  // of most of the document's dates
+	DollarSigns bool // amounts are preceded by a dollar sign
+	Year        int  // the year of most dates in the document
 }
 
-// Proof is what a hint rests on.
+// Proof is the source, and thus the strength, of a hint.
 type Proof uint8
 
-// The proofs, the weakest first.
+// The kinds of evidence, weakest first.
 const (
-	Guessed   Proof = iota // nothing, or what most documents do
-	Known                  // what the site says of the sender or, where it doesn't know them, of itself
-	Shown                  // the country that the document shows
-	Confirmed              // what people confirmed on other documents of the vendor
-	Seen                   // the document itself, beyond doubt: a date that can be read one way only, a sign of one currency
+	Guessed   Proof = iota // no evidence, or the most common convention
+	Known                  // master data of the sender or, failing that, of the organisation
+	Shown                  // the country shown in the document
+	Confirmed              // confirmed by users on the supplier's other documents
+	Seen                   // unambiguous in the document itself, such as a date valid in one order only
 )
 
-// Canonical gives the canonical form of s as a value of type ft, and whether s
-// is one at all. Text, names and addresses always are unless they are empty.
+// Canonical returns the canonical form of s as a value of type ft, and whether s is a valid value. Text, names and
+// addresses are valid unless empty.
 func Canonical(ft doc.FieldType, s string, h Hints) (value string, ok bool) {
 	switch ft {
 	case doc.Money:
@@ -84,10 +82,8 @@ func Canonical(ft doc.FieldType, s string, h Hints) (value string, ok bool) {
 	return v, v != ""
 }
 
-// CompareForm is the form in which a value and a label are compared when
-// extraction is scored: the canonical form, and for text upper case with every
-// run of anything but letters and digits as one blank. A value that has no
-// canonical form is compared as text.
+// CompareForm returns the form in which an extracted value is compared with its ground truth label. This is the
+// canonical form or, for text, the result of Fold. A value without a canonical form is compared as text.
 func CompareForm(ft doc.FieldType, s string) string {
 	switch ft {
 	case doc.Text, doc.Name, doc.Address, doc.Choice, doc.Table:
@@ -101,29 +97,29 @@ func CompareForm(ft doc.FieldType, s string) string {
 	return Fold(s)
 }
 
-// Agrees says whether a value is what a label of the field says: one of its values, where the
-// field is repeated.
+// Agrees reports whether value matches the ground truth label of the field spec, or one of the label's values if
+// the field is repeated.
 func Agrees(spec doc.FieldSpec, value, label string) bool {
 	return slices.ContainsFunc(spec.Values(label), func(l string) bool { return CompareForm(spec.Type, value) == CompareForm(spec.Type, l) })
 }
 
-// Tidy brings s to NFKC with single blanks and no blanks at its ends. Signs that mean something in one font alone, as bullets
-// of picture fonts do, are blanks.
+// Tidy returns s in NFKC with white space collapsed and trimmed. Private-use characters, such as the bullets of
+// symbol fonts, count as white space.
 func Tidy(s string) string {
 	return strings.Join(strings.FieldsFunc(norm.NFKC.String(s), func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Co, r) }), " ")
 }
 
-// Fold is NFKC in upper case with runs of other than letters and digits as
-// one blank.
+// Fold returns s in NFKC and upper case, with each run of characters other than letters and digits replaced by one
+// space.
 func Fold(s string) string {
-	return strings.Join(strings.FieldsFunc(strings.ToUpper(norm.NFKC.String(s)), isMark), " ")
+	return strings.Join(strings.FieldsFunc(strings.ToUpper(norm.NFKC.String(s)), isNotAlnum), " ")
 }
 
-// Rounded is a confidence as answers state it, to the thousandth.
+// Rounded rounds a confidence to three decimals, as results report it.
 func Rounded(x float64) float64 { return float64(int(x*1000+0.5)) / 1000 }
 
-// table gives a map that add fills from each country and language when it is first used.
-func table[V any](add func(e *locale.Entry, to map[string]V)) func() map[string]V {
+// lazyLocaleMap returns a function that builds a map on first use by calling add for every country and language.
+func lazyLocaleMap[V any](add func(e *locale.Entry, to map[string]V)) func() map[string]V {
 	return sync.OnceValue(func() map[string]V {
 		out := map[string]V{}
 		for _, e := range locale.All() {

@@ -9,15 +9,15 @@ import (
 	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// vatForms holds the form of each country's VAT numbers, by its code.
-var vatForms = table(func(e *locale.Entry, to map[string]*pattern.Pattern) {
+// vatForms returns the VAT number patterns by country code.
+var vatForms = lazyLocaleMap(func(e *locale.Entry, to map[string]*pattern.Pattern) {
 	if e.VAT.Form != "" {
 		to[e.Code] = pattern.New(`^` + e.VATLetters() + `(?:` + e.VAT.Form + `)$`)
 	}
 })
 
-// vatCountry gives the country of a VAT number, by the letters it begins with or by its form where it
-// has none; nil for no country.
+// vatCountry returns the country of the VAT number v, identified by its prefix or, for countries without a prefix,
+// by its format. It returns nil if none matches.
 func vatCountry(v string) *locale.Entry {
 	for code, form := range vatForms() {
 		e := locale.Country(code)
@@ -28,15 +28,15 @@ func vatCountry(v string) *locale.Entry {
 	return nil
 }
 
-// canonicalVAT gives a VAT number that has the form of its country. A number
-// without prefix takes that of country when the form then fits. In countries
-// whose numbers are digits only, letters that OCR mistakes are read as digits.
+// canonicalVAT returns s as a compact VAT number if it has its country's format. A number without a prefix gets
+// that of country if the format then matches. For countries with all-digit numbers, OCR lookalike letters are read
+// as digits.
 func canonicalVAT(s, country string) (string, bool) {
 	t := Compact(s)
 	if len(t) < 6 || len(t) > 18 {
 		return "", false
 	}
-	for _, v := range []string{t, vatDigits(t), country + t} {
+	for _, v := range []string{t, fixVATDigits(t), country + t} {
 		if VATFormed(v) {
 			return v, true
 		}
@@ -44,13 +44,14 @@ func canonicalVAT(s, country string) (string, bool) {
 	return "", false
 }
 
-// VATFormed says whether v has the form of its country's numbers.
+// VATFormed reports whether v has the VAT number format of its country.
 func VATFormed(v string) bool {
 	e := vatCountry(v)
 	return e != nil && vatForms()[e.Code].MatchString(v)
 }
 
-// VATCountry gives the country that gave a VAT number; "" for those that the European Union gives itself.
+// VATCountry returns the code of the country that issued the VAT number v, or "" if it is unknown or the European
+// Union itself.
 func VATCountry(v string) string {
 	if e := vatCountry(v); e != nil && e.Code != "EU" {
 		return e.Code
@@ -58,19 +59,20 @@ func VATCountry(v string) string {
 	return ""
 }
 
-// VATMisformed says whether v begins like the numbers of a country and does not have their form.
+// VATMisformed reports whether v has a country's VAT prefix but not that country's format.
 func VATMisformed(v string) bool { return vatCountry(v) != nil && !VATFormed(v) }
 
-// vatDigits reads letters as digits, unless the form of the country has letters of any kind, or several lengths.
-func vatDigits(t string) string {
+// fixVATDigits replaces OCR lookalike letters in t with digits, unless the country's format allows letters or
+// several lengths.
+func fixVATDigits(t string) string {
 	if e := vatCountry(t); e == nil || strings.ContainsAny(e.VAT.Form, "A,|") || !mostlyDigits(t[2:]) {
 		return t
 	}
-	return t[:2] + strings.Map(AsDigit, strings.ReplaceAll(t[2:], "L", "1")) // a small l, before it was made a capital
+	return t[:2] + strings.Map(AsDigit, strings.ReplaceAll(t[2:], "L", "1")) // L was a lower-case l before Compact
 }
 
-// CheckVAT says whether the check digits of a canonical VAT number hold; known
-// is false for countries whose rule is not written down.
+// CheckVAT reports whether the check digits of a canonical VAT number are valid. known is false for countries
+// whose algorithm is not implemented.
 func CheckVAT(v string) (holds, known bool) {
 	if e := vatCountry(v); e != nil {
 		return e.VAT.Holds(v)
@@ -78,7 +80,8 @@ func CheckVAT(v string) (holds, known bool) {
 	return false, false
 }
 
-// vatName is what a country calls its VAT numbers, and how one is printed behind that name or alone: without the letters of the country.
+// vatName holds the patterns for a country's label for VAT numbers, and for a number printed without its country
+// prefix, either after that label or alone.
 type vatName struct {
 	letters             string
 	name, behind, alone *pattern.Pattern
@@ -95,8 +98,9 @@ var vatNames = sync.OnceValue(func() (out []vatName) {
 	return out
 })
 
-// find gives the numbers that one of its patterns finds in s, unless their check digits fail.
-func (n vatName) find(form *pattern.Pattern, s string) (out []Found) {
+// findNumbers returns the VAT numbers that form matches in s, with the country prefix added. It omits numbers with
+// wrong check digits.
+func (n vatName) findNumbers(form *pattern.Pattern, s string) (out []Found) {
 	for _, m := range form.FindAllStringSubmatchIndex(s, -1) {
 		v := n.letters + Compact(s[m[2]:m[3]])
 		if holds, known := CheckVAT(v); VATFormed(v) && (holds || !known) {
@@ -106,25 +110,25 @@ func (n vatName) find(form *pattern.Pattern, s string) (out []Found) {
 	return out
 }
 
-// VATsNamed finds the VAT numbers that stand behind their name.
+// VATsNamed returns the VAT numbers in s that follow a country's label for them.
 func VATsNamed(s string) (out []Found) {
 	for _, n := range vatNames() {
-		out = append(out, n.find(n.behind, s)...)
+		out = append(out, n.findNumbers(n.behind, s)...)
 	}
 	return out
 }
 
-// VATsUnder gives the VAT number that a cell is, under a caption that has its name.
+// VATsUnder returns cell as a VAT number if caption, the text above it, is a country's label for VAT numbers.
 func VATsUnder(caption, cell string) (out []Found) {
 	for _, n := range vatNames() {
-		if f := n.find(n.alone, cell); f != nil && n.name.MatchString(caption) {
+		if f := n.findNumbers(n.alone, cell); f != nil && n.name.MatchString(caption) {
 			out = append(out, f...)
 		}
 	}
 	return out
 }
 
-// TaxedIn gives the countries whose tax numbers stand on a line with check digits that hold.
+// TaxedIn returns the countries of the VAT numbers in line that have valid check digits.
 func TaxedIn(line string) []*locale.Entry {
 	if d, _ := Counts(line); d < 7 {
 		return nil

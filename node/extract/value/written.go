@@ -2,8 +2,8 @@ package value
 
 import "strings"
 
-// OrderOf says how a printed date is written that means the day iso: +1 with the day first, -1 with the month
-// first, 0 where it does not tell or means another day.
+// OrderOf infers the order of the printed date raw from its known value iso. It returns +1 for day first, -1 for
+// month first, and 0 if the order is undecidable or raw is a different date.
 func OrderOf(raw, iso string) int {
 	switch day, month := FindDates(raw, Hints{}), FindDates(raw, Hints{MonthFirst: true}); {
 	case len(day) == 0 || len(month) == 0:
@@ -17,14 +17,14 @@ func OrderOf(raw, iso string) int {
 	return 0
 }
 
-// TwoDays says whether a printed date means another day where the month is first.
+// TwoDays reports whether the printed date raw differs when read day first and month first.
 func TwoDays(raw string) bool {
 	day, month := FindDates(raw, Hints{}), FindDates(raw, Hints{MonthFirst: true})
 	return len(day) > 0 && len(month) > 0 && day[0].Value != month[0].Value
 }
 
-// DecimalOf gives the decimal mark with which a printed amount is written that means amount; 0 where it does
-// not tell.
+// DecimalOf infers the decimal separator of the printed amount raw from its known value. It returns 0 if that is
+// undecidable.
 func DecimalOf(raw, amount string) byte {
 	point, _ := ParseMoney(raw, Hints{Decimal: '.'})
 	comma, _ := ParseMoney(raw, Hints{Decimal: ','})
@@ -41,8 +41,8 @@ func DecimalOf(raw, amount string) byte {
 	return 0
 }
 
-// TwoAmounts says whether a printed amount may be a thousand times as much: one mark with three digits behind
-// it, on a document that does not show which mark its decimals have, or that has them behind this one.
+// TwoAmounts reports whether raw could differ by a factor of 1,000: it has one separator followed by three digits,
+// and the document's decimal separator is unknown or is that separator.
 func TwoAmounts(raw string, h Hints) bool {
 	point, ok := ParseMoney(raw, Hints{Decimal: '.'})
 	comma, also := ParseMoney(raw, Hints{Decimal: ','})

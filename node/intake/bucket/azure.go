@@ -21,23 +21,25 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// azure is a container of Azure Blob Storage.
+// azure is a Source backed by an Azure Blob Storage container.
 type azure struct {
 	c *container.Client
 	a address
 }
 
+// newAzure returns a Source for the container at a. The secret may be an account key, a shared access signature or
+// empty.
 func newAzure(a address, s doc.BucketSetting) (*azure, error) {
-	tr, err := transport(a, s)
+	tr, err := newTransport(a, s)
 	if err != nil {
 		return nil, err
 	}
 	o := &container.ClientOptions{ClientOptions: azcore.ClientOptions{
 		Transport: &http.Client{Transport: tr}, Telemetry: policy.TelemetryOptions{Disabled: true},
-		Retry:                           policy.RetryOptions{MaxRetries: tries - 1, RetryDelay: 500 * time.Millisecond, MaxRetryDelay: 5 * time.Second},
-		InsecureAllowCredentialWithHTTP: a.scheme == "http", // as the admin wrote it
+		Retry:                           policy.RetryOptions{MaxRetries: maxAttempts - 1, RetryDelay: 500 * time.Millisecond, MaxRetryDelay: 5 * time.Second},
+		InsecureAllowCredentialWithHTTP: a.scheme == "http", // the administrator chose plain HTTP
 	}}
-	at, token := a.place(), strings.TrimPrefix(s.Secret, "?")
+	at, token := a.bucketURL(), strings.TrimPrefix(s.Secret, "?")
 	var c *container.Client
 	switch {
 	case s.Secret == "":
@@ -59,7 +61,7 @@ func newAzure(a address, s doc.BucketSetting) (*azure, error) {
 // List implements Source.
 func (z *azure) List(ctx context.Context, prefix, after string, fn func([]Object) error) error {
 	if after != "" {
-		return errCannot
+		return errUnsupported
 	}
 	o := &container.ListBlobsFlatOptions{Include: container.ListBlobsInclude{Metadata: true}}
 	if prefix != "" {
@@ -68,14 +70,14 @@ func (z *azure) List(ctx context.Context, prefix, after string, fn func([]Object
 	for pager := z.c.NewListBlobsFlatPager(o); pager.More(); {
 		res, err := pager.NextPage(ctx)
 		if err != nil {
-			return z.explain("list", err)
+			return z.translateError("list", err)
 		}
 		var page []Object
 		for _, b := range res.Segment.BlobItems {
 			if b.Name == nil || b.Properties == nil || isFolder(b.Metadata) {
 				continue
 			}
-			page = append(page, Object{Key: *b.Name, Mark: markOf(b.Properties.ETag), Size: deref(b.Properties.ContentLength)})
+			page = append(page, Object{Key: *b.Name, Mark: unquoteETag(b.Properties.ETag), Size: deref(b.Properties.ContentLength)})
 		}
 		if err := fn(page); err != nil {
 			return err
@@ -91,7 +93,7 @@ func deref[T any](p *T) (v T) {
 	return v
 }
 
-// isFolder says whether a blob only stands for a folder, in accounts that have some.
+// isFolder reports whether a blob is only a folder placeholder, as in accounts with a hierarchical namespace.
 func isFolder(metadata map[string]*string) bool {
 	for k, v := range metadata {
 		if strings.EqualFold(k, "hdi_isfolder") && strings.EqualFold(deref(v), "true") {
@@ -101,11 +103,12 @@ func isFolder(metadata map[string]*string) bool {
 	return false
 }
 
-// markOf gives an ETag without the quotes that some answers have.
-func markOf(tag *azcore.ETag) string { return strings.Trim(string(deref(tag)), `"`) }
+// unquoteETag returns an ETag without the quotes that some responses add.
+func unquoteETag(tag *azcore.ETag) string { return strings.Trim(string(deref(tag)), `"`) }
 
-// is asks for a blob as it was listed.
-func is(o Object) *blob.AccessConditions {
+// ifMatchCondition returns the access condition that the blob still has the ETag it was listed with, or nil if o
+// has none.
+func ifMatchCondition(o Object) *blob.AccessConditions {
 	if o.Mark == "" {
 		return nil
 	}
@@ -116,46 +119,46 @@ func is(o Object) *blob.AccessConditions {
 // Open implements Source.
 func (z *azure) Open(ctx context.Context, o Object) (io.ReadCloser, string, error) {
 	ctx, cancel := context.WithCancel(ctx)
-	res, err := z.c.NewBlobClient(o.Key).DownloadStream(ctx, &blob.DownloadStreamOptions{AccessConditions: is(o)})
+	res, err := z.c.NewBlobClient(o.Key).DownloadStream(ctx, &blob.DownloadStreamOptions{AccessConditions: ifMatchCondition(o)})
 	if err != nil {
 		cancel()
-		return nil, "", z.explain("read", err)
+		return nil, "", z.translateError("read", err)
 	}
-	return moving(res.Body, cancel), deref(res.VersionID), nil
+	return withStallTimeout(res.Body, cancel), deref(res.VersionID), nil
 }
 
 // Write implements Source.
 func (z *azure) Write(ctx context.Context, key string, body []byte) error {
 	media := "application/json"
 	_, err := z.c.NewBlockBlobClient(key).UploadBuffer(ctx, body, &blockblob.UploadBufferOptions{HTTPHeaders: &blob.HTTPHeaders{BlobContentType: &media}})
-	return z.explain("write", err)
+	return z.translateError("write", err)
 }
 
-// Tag implements Source. Tags change no ETag.
+// Tag implements Source. Setting tags does not change the ETag.
 func (z *azure) Tag(ctx context.Context, o Object, _ string, more map[string]string) error {
 	b := z.c.NewBlobClient(o.Key)
 	now, err := b.GetTags(ctx, nil)
 	if err != nil {
-		return z.explain("tag", err)
+		return z.translateError("tag", err)
 	}
 	before := map[string]string{}
 	for _, t := range now.BlobTagSet {
 		before[deref(t.Key)] = deref(t.Value)
 	}
-	all, err := merge(before, more)
+	all, err := mergeTags(before, more)
 	if err != nil || maps.Equal(before, all) {
 		return err
 	}
 	_, err = b.SetTags(ctx, all, nil)
-	return z.explain("tag", err)
+	return z.translateError("tag", err)
 }
 
 // Copy implements Source.
 func (z *azure) Copy(ctx context.Context, o Object, _, to string) error {
 	from, dest := z.c.NewBlobClient(o.Key), z.c.NewBlobClient(to)
-	res, err := dest.StartCopyFromURL(ctx, from.URL(), &blob.StartCopyFromURLOptions{SourceModifiedAccessConditions: sourceIs(o)})
+	res, err := dest.StartCopyFromURL(ctx, from.URL(), &blob.StartCopyFromURLOptions{SourceModifiedAccessConditions: sourceIfMatchCondition(o)})
 	if err != nil {
-		return z.explain("copy", err)
+		return z.translateError("copy", err)
 	}
 	for state := deref(res.CopyStatus); state != blob.CopyStatusTypeSuccess; {
 		if state != blob.CopyStatusTypePending && state != "" {
@@ -170,14 +173,15 @@ func (z *azure) Copy(ctx context.Context, o Object, _, to string) error {
 		}
 		now, err := dest.GetProperties(ctx, nil)
 		if err != nil {
-			return z.explain("copy", err)
+			return z.translateError("copy", err)
 		}
 		state = deref(now.CopyStatus)
 	}
 	return nil
 }
 
-func sourceIs(o Object) *blob.SourceModifiedAccessConditions {
+// sourceIfMatchCondition is like ifMatchCondition for the source of a copy.
+func sourceIfMatchCondition(o Object) *blob.SourceModifiedAccessConditions {
 	if o.Mark == "" {
 		return nil
 	}
@@ -187,25 +191,26 @@ func sourceIs(o Object) *blob.SourceModifiedAccessConditions {
 
 // Remove implements Source.
 func (z *azure) Remove(ctx context.Context, o Object) error {
-	_, err := z.c.NewBlobClient(o.Key).Delete(ctx, &blob.DeleteOptions{AccessConditions: is(o)})
-	return z.explain("remove", err)
+	_, err := z.c.NewBlobClient(o.Key).Delete(ctx, &blob.DeleteOptions{AccessConditions: ifMatchCondition(o)})
+	return z.translateError("remove", err)
 }
 
-// Listen implements Source: Azure tells by a service apart, Event Grid.
-func (z *azure) Listen(context.Context, func(string)) error { return errCannot }
+// Listen implements Source. It is unsupported, because Azure sends events through a separate service, Event Grid.
+func (z *azure) Listen(context.Context, func(string)) error { return errUnsupported }
 
 // Abilities implements Source.
 func (z *azure) Abilities(ctx context.Context, set doc.BucketSetting) []doc.Ability {
-	out := tryReading(ctx, z, z.a)
+	out := probeReadAccess(ctx, z, z.a)
 	if !out[0].OK {
 		return out
 	}
-	out = append(out, tryWriting(ctx, z, z.a, set)...)
+	out = append(out, probeWriteAccess(ctx, z, z.a, set)...)
 	return append(out, doc.Ability{Name: "events", Text: textNoEvents})
 }
 
-// explain says what an error means for who set the bucket.
-func (z *azure) explain(doing string, err error) error {
+// translateError converts an Azure error from the operation doing into a sentinel error or a message for the
+// administrator.
+func (z *azure) translateError(doing string, err error) error {
 	if err == nil || errors.Is(err, context.Canceled) {
 		return err
 	}
@@ -214,10 +219,10 @@ func (z *azure) explain(doing string, err error) error {
 	}
 	var res *azcore.ResponseError
 	if !errors.As(err, &res) {
-		return away(z.a, withoutQuery(err))
+		return unreachableError(z.a, withoutQuery(err))
 	}
-	err = errors.New(res.ErrorCode) // the whole one tells the address
-	if refused(res.StatusCode) {
+	err = errors.New(res.ErrorCode) // the full error would reveal the URL
+	if isPermanentStatus(res.StatusCode) {
 		err = fmt.Errorf("%w: %w", errRefused, err)
 	}
 	switch code := bloberror.Code(res.ErrorCode); {
@@ -233,14 +238,14 @@ func (z *azure) explain(doing string, err error) error {
 		err = fmt.Errorf("%w: %w", errDenied, err)
 		return say("%s does not let Recto %s objects in container %q: check the secret and its rights, and whether objects are locked", z.a.host, doing, z.a.bucket)
 	case res.StatusCode == http.StatusNotImplemented, code == bloberror.UnsupportedHeader, code == "FeatureNotSupportedForAccount", code == "BlobTagsNotSupportedForAccountType":
-		return fmt.Errorf("%w: %w", errCannot, err)
-	case res.StatusCode == http.StatusNotFound: // of a proxy before it
-		return away(z.a, err)
+		return fmt.Errorf("%w: %w", errUnsupported, err)
+	case res.StatusCode == http.StatusNotFound: // from a proxy in front of the service
+		return unreachableError(z.a, err)
 	}
 	return say("%s cannot %s an object right now (%d %s)", z.a.host, doing, res.StatusCode, res.ErrorCode)
 }
 
-// withoutQuery takes the signature out of an error that quotes an address.
+// withoutQuery unwraps a *url.Error, so that the message does not reveal the signature in the URL.
 func withoutQuery(err error) error {
 	var u *url.Error
 	if errors.As(err, &u) {

@@ -10,90 +10,97 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// book is what this member knows of objects that were taken. Keys begin with a letter:
+// objectIndex is this node's record of the objects that were imported. The first letter of a key gives its kind:
 //
-//	o place key       what is known of an object: an entry
-//	d document place key   the objects that a document was taken from
-//	w place key       something is to be done with an object: since when
-type book struct {
-	notes Notes
-	mu    *sync.Mutex // of reading and then writing an entry
+//	o place key            the objectRecord of an object
+//	d document place key   the objects that a document was imported from
+//	w place key            the time since which an object has pending work
+type objectIndex struct {
+	notes LocalStore
+	mu    *sync.Mutex // serialises read-modify-write of a record
 }
 
-// entry is what is known of one object.
-type entry struct {
-	Mark    string `json:"m"` // of the content that was taken
+// objectRecord is the import state of one object.
+type objectRecord struct {
+	Mark    string `json:"m"` // identifies the content that was imported
 	Version string `json:"v,omitempty"`
 	Doc     doc.ID `json:"d,omitempty"`
-	Why     string `json:"w,omitempty"` // it can never be taken
-	Told    string `json:"t,omitempty"` // what was written of it last
-	Result  string `json:"r,omitempty"` // where that was written
-	Owed    bool   `json:"o,omitempty"` // what comes after the result is not done yet
-	Gone    bool   `json:"g,omitempty"` // it was moved or removed, as asked
-	Moved   string `json:"n,omitempty"` // its name since it was moved
+	Why     string `json:"w,omitempty"` // why the object can never be imported
+	Told    string `json:"t,omitempty"` // identifies the result last written for it
+	Result  string `json:"r,omitempty"` // where that result was written
+	Owed    bool   `json:"o,omitempty"` // the action after writing the result is still pending
+	Gone    bool   `json:"g,omitempty"` // it was moved or removed as configured
+	Moved   string `json:"n,omitempty"` // its name after the move
 
-	At time.Time `json:"at"` // when it was taken
+	At time.Time `json:"at"` // when it was imported
 }
 
 const nul = "\x00"
 
-func objectNote(place, key string) string { return "o" + nul + place + nul + key }
-func dueNote(place, key string) string    { return "w" + nul + place + nul + key }
-func docNote(id doc.ID, place, key string) string {
+// objectRecordKey returns the index key of an object's record.
+func objectRecordKey(place, key string) string { return "o" + nul + place + nul + key }
+
+// pendingKey returns the index key that marks an object as having pending work.
+func pendingKey(place, key string) string { return "w" + nul + place + nul + key }
+
+// documentLinkKey returns the index key that links a document to an object it was imported from.
+func documentLinkKey(id doc.ID, place, key string) string {
 	return "d" + nul + string(id) + nul + place + nul + key
 }
 
-// entries gives what is known of objects; the zero entry of those that are new.
-func (b book) entries(place string, objects []Object) ([]entry, error) {
+// getRecords returns the record of each object, or the zero record for an object that is new.
+func (b objectIndex) getRecords(place string, objects []Object) ([]objectRecord, error) {
 	keys := make([]string, len(objects))
 	for i, o := range objects {
-		keys[i] = objectNote(place, o.Key)
+		keys[i] = objectRecordKey(place, o.Key)
 	}
 	raw, err := b.notes.Get(keys...)
 	if err != nil {
 		return nil, err
 	}
-	out := make([]entry, len(objects))
+	out := make([]objectRecord, len(objects))
 	for i, r := range raw {
 		if r != nil && json.Unmarshal(r, &out[i]) != nil {
-			out[i] = entry{} // taken again
+			out[i] = objectRecord{} // corrupt, so the object is imported again
 		}
 	}
 	return out, nil
 }
 
-func (b book) entry(place, key string) (entry, error) {
-	e, err := b.entries(place, []Object{{Key: key}})
+// getRecord returns the record of one object, or the zero record if the object is new.
+func (b objectIndex) getRecord(place, key string) (objectRecord, error) {
+	e, err := b.getRecords(place, []Object{{Key: key}})
 	if err != nil {
-		return entry{}, err
+		return objectRecord{}, err
 	}
 	return e[0], nil
 }
 
-// keep notes what is known of an object, and with due that something is to be done.
-func (b book) keep(place, key string, e entry, due bool) error {
+// putRecord stores an object's record and sets or clears its pending mark according to due.
+func (b objectIndex) putRecord(place, key string, e objectRecord, due bool) error {
 	raw, err := json.Marshal(e)
 	if err != nil {
 		return fmt.Errorf("note an object: %w", err)
 	}
-	notes := map[string][]byte{objectNote(place, key): raw, dueNote(place, key): nil}
+	notes := map[string][]byte{objectRecordKey(place, key): raw, pendingKey(place, key): nil}
 	if e.Doc != "" {
-		notes[docNote(e.Doc, place, key)] = []byte{1}
+		notes[documentLinkKey(e.Doc, place, key)] = []byte{1}
 	}
 	if due {
-		notes[dueNote(place, key)] = now()
+		notes[pendingKey(place, key)] = nowTimestamp()
 	}
 	return b.notes.Put(notes)
 }
 
-func now() []byte { return []byte(time.Now().UTC().Format(time.RFC3339)) }
+// nowTimestamp returns the current UTC time in RFC 3339 format.
+func nowTimestamp() []byte { return []byte(time.Now().UTC().Format(time.RFC3339)) }
 
-// taken notes that an object was taken, unless that is known or another content was taken
-// later. With due there may be a result to be written.
-func (b book) taken(place, key string, e entry, due bool) error {
+// recordImport records that an object was imported, unless that is already recorded or newer content was imported
+// since. If due is set, it also marks the object as pending, because a result may need to be written.
+func (b objectIndex) recordImport(place, key string, e objectRecord, due bool) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	old, err := b.entry(place, key)
+	old, err := b.getRecord(place, key)
 	switch {
 	case err != nil:
 		return err
@@ -105,12 +112,12 @@ func (b book) taken(place, key string, e entry, due bool) error {
 	case old.At.After(e.At):
 		return nil
 	}
-	return b.keep(place, key, e, due && e.Doc != "")
+	return b.putRecord(place, key, e, due && e.Doc != "")
 }
 
-// changed notes that something is to be done with the objects that a document was taken
-// from, and gives their buckets.
-func (b book) changed(id doc.ID) (map[string]bool, error) {
+// markDocumentPending marks as pending the objects that the document id was imported from, and returns the set of
+// their buckets.
+func (b objectIndex) markDocumentPending(id doc.ID) (map[string]bool, error) {
 	prefix := "d" + nul + string(id) + nul
 	found, err := b.notes.After(prefix, "", 1000)
 	if err != nil || len(found) == 0 {
@@ -119,45 +126,47 @@ func (b book) changed(id doc.ID) (map[string]bool, error) {
 	places, due := map[string]bool{}, map[string][]byte{}
 	for _, k := range found {
 		place, key, _ := strings.Cut(strings.TrimPrefix(k, prefix), nul)
-		places[place], due[dueNote(place, key)] = true, now()
+		places[place], due[pendingKey(place, key)] = true, nowTimestamp()
 	}
 	return places, b.notes.Put(due)
 }
 
-// due gives keys of objects with which something is to be done, in their order.
-func (b book) due(place, prefix, after string, n int) ([]string, error) {
+// listPending returns, in order, up to n keys of pending objects that have the prefix and sort after the key
+// after.
+func (b objectIndex) listPending(place, prefix, after string, n int) ([]string, error) {
 	if after != "" {
-		after = dueNote(place, after)
+		after = pendingKey(place, after)
 	}
-	found, err := b.notes.After(dueNote(place, prefix), after, n)
+	found, err := b.notes.After(pendingKey(place, prefix), after, n)
 	for i, k := range found {
-		found[i] = strings.TrimPrefix(k, dueNote(place, ""))
+		found[i] = strings.TrimPrefix(k, pendingKey(place, ""))
 	}
 	return found, err
 }
 
-// finished notes what was done with an object, unless another content stands there now.
-func (b book) finished(place, key string, e entry) error {
+// recordProgress stores the updated record e of an object, unless other content has replaced the object. The
+// object stays pending if e.Owed is set.
+func (b objectIndex) recordProgress(place, key string, e objectRecord) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	now, err := b.entry(place, key)
+	now, err := b.getRecord(place, key)
 	if err != nil {
 		return err
 	}
 	if now.Mark != e.Mark || now.Doc != e.Doc {
 		return nil
 	}
-	return b.keep(place, key, e, e.Owed)
+	return b.putRecord(place, key, e, e.Owed)
 }
 
-// done says that nothing is to be done with an object for now.
-func (b book) done(place, key string) error {
-	return b.notes.Put(map[string][]byte{dueNote(place, key): nil})
+// clearPending removes an object's pending mark.
+func (b objectIndex) clearPending(place, key string) error {
+	return b.notes.Put(map[string][]byte{pendingKey(place, key): nil})
 }
 
-// since says for how long something is to be done with an object.
-func (b book) since(place, key string) time.Duration {
-	raw, err := b.notes.Get(dueNote(place, key))
+// pendingFor returns how long an object has been pending, or 0 if it is not.
+func (b objectIndex) pendingFor(place, key string) time.Duration {
+	raw, err := b.notes.Get(pendingKey(place, key))
 	if err != nil || raw[0] == nil {
 		return 0
 	}
@@ -168,31 +177,31 @@ func (b book) since(place, key string) time.Duration {
 	return time.Since(at)
 }
 
-// forget drops what is known of objects that were taken before a day and are not there any
-// more, so that a bucket through which much goes fills no disk.
-func (b book) forget(place, prefix string, there func(key string) bool, before time.Time) error {
+// pruneRecords deletes the records of objects that were imported before the given time and no longer exist, so
+// that a busy bucket does not fill the disk.
+func (b objectIndex) pruneRecords(place, prefix string, there func(key string) bool, before time.Time) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for after := ""; ; {
-		found, err := b.notes.After(objectNote(place, prefix), after, 1000)
+		found, err := b.notes.After(objectRecordKey(place, prefix), after, 1000)
 		if err != nil || len(found) == 0 {
 			return err
 		}
 		after = found[len(found)-1]
 		var gone []Object
 		for _, k := range found {
-			if key := strings.TrimPrefix(k, objectNote(place, "")); !there(key) {
+			if key := strings.TrimPrefix(k, objectRecordKey(place, "")); !there(key) {
 				gone = append(gone, Object{Key: key})
 			}
 		}
-		known, err := b.entries(place, gone)
+		known, err := b.getRecords(place, gone)
 		if err != nil {
 			return err
 		}
 		drop := map[string][]byte{}
 		for i, e := range known {
 			if key := gone[i].Key; e.At.Before(before) {
-				drop[objectNote(place, key)], drop[docNote(e.Doc, place, key)], drop[dueNote(place, key)] = nil, nil, nil
+				drop[objectRecordKey(place, key)], drop[documentLinkKey(e.Doc, place, key)], drop[pendingKey(place, key)] = nil, nil, nil
 			}
 		}
 		if err := b.notes.Put(drop); err != nil {

@@ -10,35 +10,35 @@ import (
 	"github.com/recto-edge/recto/node/cache"
 )
 
-func newBook(t *testing.T) book {
+func newBook(t *testing.T) objectIndex {
 	t.Helper()
 	db, err := cache.Open(filepath.Join(t.TempDir(), "cache.db"), cache.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = db.Close() })
-	return book{db.Notes("x"), new(sync.Mutex)}
+	return objectIndex{db.Notes("x"), new(sync.Mutex)}
 }
 
 func TestBook_TheLaterContentHolds(t *testing.T) {
 	t.Parallel()
 	b, now := newBook(t), time.Now()
-	for _, e := range []entry{{Mark: "2", Doc: "b", At: now}, {Mark: "1", Doc: "a", At: now.Add(-time.Hour)}} {
-		if err := b.taken("p", "k", e, true); err != nil {
+	for _, e := range []objectRecord{{Mark: "2", Doc: "b", At: now}, {Mark: "1", Doc: "a", At: now.Add(-time.Hour)}} {
+		if err := b.recordImport("p", "k", e, true); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if e, err := b.entry("p", "k"); err != nil || e.Mark != "2" {
+	if e, err := b.getRecord("p", "k"); err != nil || e.Mark != "2" {
 		t.Errorf("%+v, %v", e, err)
 	}
 	// What was written of it is not forgotten when another member tells of it again.
-	if err := b.finished("p", "k", entry{Mark: "2", Doc: "b", Told: "7", At: now}); err != nil {
+	if err := b.recordProgress("p", "k", objectRecord{Mark: "2", Doc: "b", Told: "7", At: now}); err != nil {
 		t.Fatal(err)
 	}
-	if err := b.taken("p", "k", entry{Mark: "2", Doc: "b", At: now}, false); err != nil {
+	if err := b.recordImport("p", "k", objectRecord{Mark: "2", Doc: "b", At: now}, false); err != nil {
 		t.Fatal(err)
 	}
-	if e, err := b.entry("p", "k"); err != nil || e.Told != "7" {
+	if e, err := b.getRecord("p", "k"); err != nil || e.Told != "7" {
 		t.Errorf("%+v, %v", e, err)
 	}
 }
@@ -47,14 +47,14 @@ func TestBook_ForgetsWhatIsLongGone(t *testing.T) {
 	t.Parallel()
 	b, now := newBook(t), time.Now()
 	for key, at := range map[string]time.Time{"in/there": now.Add(-time.Hour), "in/gone": now.Add(-time.Hour), "in/lately": now, "other": now.Add(-time.Hour)} {
-		if err := b.taken("p", key, entry{Mark: "1", Doc: "d", At: at}, true); err != nil {
+		if err := b.recordImport("p", key, objectRecord{Mark: "1", Doc: "d", At: at}, true); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := b.forget("p", "in/", func(key string) bool { return key == "in/there" }, now.Add(-time.Minute)); err != nil {
+	if err := b.pruneRecords("p", "in/", func(key string) bool { return key == "in/there" }, now.Add(-time.Minute)); err != nil {
 		t.Fatal(err)
 	}
-	due, err := b.due("p", "", "", 10)
+	due, err := b.listPending("p", "", "", 10)
 	if want := []string{"in/lately", "in/there", "other"}; err != nil || !slices.Equal(due, want) {
 		t.Errorf("left %q, %v; want %q", due, err, want)
 	}

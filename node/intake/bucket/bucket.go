@@ -1,9 +1,10 @@
-// Package bucket takes documents from object stores of the site: buckets on servers that
-// speak S3, and containers of Azure. It guarantees that the listing of a bucket decides
-// what there is to take, so that no lost event loses a document; that each object is
-// taken once, by one member, and again only when its content changed; that nothing is
-// moved or removed unless the site asked for it, and never before the document was
-// read; and that a bucket that is away stops neither the others nor Recto.
+// Package bucket imports documents from object stores: S3-compatible buckets and Azure Blob Storage containers.
+//
+// It guarantees that:
+//   - the bucket listing decides what is imported, so a lost event loses no document;
+//   - each object is imported once, by one node, and again only if its content changes;
+//   - nothing is moved or deleted unless configured, and never before the document has been processed;
+//   - an unreachable bucket blocks neither other buckets nor Recto.
 package bucket
 
 import (
@@ -18,97 +19,96 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Documents is the way to documents: in, and what became of them.
+// Documents submits documents and looks up their records.
 type Documents interface {
 	Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error)
 	Get(ctx context.Context, id doc.ID) (doc.Record, error)
 }
 
-// State is where the settings stand, on all members, with their secrets sealed.
+// State is the replicated store that holds the bucket settings, with their secrets encrypted.
 type State interface {
 	Get(kind, key string) (value []byte, version uint64, ok bool)
 	List(kind string) map[string][]byte
 	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
 	Delete(ctx context.Context, kind, key string) error
-	// Watch tells of changes of a kind, until stop is called.
+	// Watch signals changes to entries of a kind until stop is called.
 	Watch(kind string) (changed <-chan struct{}, stop func())
 }
 
-// Notes is where this member remembers what was taken. When they are lost, the log of
-// documents brings back most of them, and what is taken again is a duplicate.
-type Notes interface {
-	Get(keys ...string) ([][]byte, error) // nil for those that are not there
-	Put(notes map[string][]byte) error    // all or none of them; nil removes one
-	// After gives keys that begin with prefix and come after key, in their order.
+// LocalStore is the node-local key-value store that records which objects were imported. If it is lost, the
+// document log restores most records, and objects imported again are detected as duplicates.
+type LocalStore interface {
+	Get(keys ...string) ([][]byte, error) // nil for missing keys
+	Put(notes map[string][]byte) error    // atomic; a nil value deletes the key
+	// After returns, in order, up to limit keys that have the prefix and sort after key.
 	After(prefix, key string, limit int) ([]string, error)
 }
 
-// Members are those who share the work.
+// Members gives access to the nodes that share the import work.
 type Members interface {
-	// Takers gives the IDs of the members that take documents now.
-	Takers() []string
-	// Tell has the others Hear news, as far as they answer.
-	Tell(ctx context.Context, n News)
+	// AcceptingNodes returns the IDs of the nodes that currently accept documents.
+	AcceptingNodes() []string
+	// Broadcast delivers n to HandlePeerMessage on the other nodes, on a best-effort basis.
+	Broadcast(ctx context.Context, n PeerMessage)
 }
 
-// News is what members tell each other of a bucket: that something happened there, or
-// what was taken that the log of documents does not tell, as the same bytes were there
-// before.
-type News struct {
-	Name  string  `json:"name"`
-	Taken []Taken `json:"taken,omitempty"`
+// PeerMessage is a message between nodes about a bucket. Without Taken it signals that the bucket changed.
+// Otherwise it lists imports that the document log does not show, because the content was a duplicate.
+type PeerMessage struct {
+	Name  string           `json:"name"`
+	Taken []ImportedObject `json:"taken,omitempty"`
 }
 
-// Taken is an object that was taken.
-type Taken struct {
+// ImportedObject identifies an imported object and holds its import record.
+type ImportedObject struct {
 	Place string `json:"place"`
 	Key   string `json:"key"`
-	entry
+	objectRecord
 }
 
-// Config is what Buckets work with.
+// Config holds the dependencies and settings of Buckets.
 type Config struct {
-	Self      string // ID of this member
+	Self      string // ID of this node
 	Documents Documents
 	State     State
-	Notes     Notes
+	Notes     LocalStore
 	Members   Members
 	KnownType func(name string) bool
-	MaxBytes  int64         // of one object
-	URL       func() string // of this member's API
-	// Ready says whether this member knows which documents there are.
+	MaxBytes  int64         // size limit per object
+	URL       func() string // base URL of this node's API
+	// Ready reports whether this node has caught up with the existing documents.
 	Ready func() bool
-	// Report is told how a bucket is, whenever that changes.
+	// Report is called with a bucket's status whenever the status changes or the bucket is removed.
 	Report func(b doc.Bucket, gone bool)
-	Look   time.Duration // between two listings of a small bucket when nobody tells; 0: a minute
+	Look   time.Duration // polling interval for a small bucket without events; 0 means a minute
 	Logger *slog.Logger
 }
 
-// Buckets are all buckets that documents are taken from.
+// Buckets manages the import from all configured buckets.
 type Buckets struct {
 	cfg     Config
-	book    book
+	index   objectIndex
 	readers *background.Group
 
 	mu   sync.Mutex
 	open map[string]*watcher // by name
 }
 
-// New makes buckets that do nothing until Start.
+// New returns a Buckets that is idle until Start is called.
 func New(cfg Config) *Buckets {
 	if cfg.Look <= 0 {
 		cfg.Look = time.Minute
 	}
-	return &Buckets{cfg: cfg, book: book{cfg.Notes, new(sync.Mutex)}, readers: background.New(), open: map[string]*watcher{}}
+	return &Buckets{cfg: cfg, index: objectIndex{cfg.Notes, new(sync.Mutex)}, readers: background.New(), open: map[string]*watcher{}}
 }
 
-// Start watches the buckets that are set, now and whenever that changes, until Stop.
+// Start watches the configured buckets and follows changes to the settings until Stop is called.
 func (b *Buckets) Start() {
 	changed, cancel := b.cfg.State.Watch(settingKind)
 	b.readers.Go(func(ctx context.Context) {
 		defer cancel()
 		for {
-			b.apply()
+			b.applySettings()
 			select {
 			case <-changed:
 			case <-ctx.Done():
@@ -119,14 +119,14 @@ func (b *Buckets) Start() {
 	})
 }
 
-// Stop ends what Start began.
+// Stop stops all watchers and waits for them to finish.
 func (b *Buckets) Stop() { b.readers.Stop() }
 
-func (b *Buckets) stopAll() { b.end(func(string, *watcher) bool { return true }) }
+func (b *Buckets) stopAll() { b.stopWatchers(func(string, *watcher) bool { return true }) }
 
-// end ends watching some buckets. What they are about to take is told to Changed, which must
-// not have to wait for that.
-func (b *Buckets) end(which func(string, *watcher) bool) {
+// stopWatchers stops the watchers that which selects. It does not hold b.mu while waiting for them, because their
+// last imports call Changed, which must not block.
+func (b *Buckets) stopWatchers(which func(string, *watcher) bool) {
 	b.mu.Lock()
 	old := map[string]*watcher{}
 	for name, w := range b.open {
@@ -141,11 +141,11 @@ func (b *Buckets) end(which func(string, *watcher) bool) {
 	}
 }
 
-// apply begins, changes and ends watching as the settings say.
-func (b *Buckets) apply() {
+// applySettings starts, restarts and stops watchers to match the stored settings.
+func (b *Buckets) applySettings() {
 	now := b.cfg.State.List(settingKind)
 	var gone []string
-	b.end(func(name string, w *watcher) bool {
+	b.stopWatchers(func(name string, w *watcher) bool {
 		raw, ok := now[name]
 		if !ok {
 			gone = append(gone, name)
@@ -160,15 +160,16 @@ func (b *Buckets) apply() {
 	defer b.mu.Unlock()
 	for name, raw := range now {
 		if b.open[name] == nil {
-			b.open[name] = b.watch(name, raw)
+			b.open[name] = b.startWatcher(name, raw)
 		}
 	}
 }
 
-// Hear takes in what another member tells.
-func (b *Buckets) Hear(_ context.Context, n News) (struct{}, error) {
+// HandlePeerMessage records the imports that another node reports in n or, if there are none, triggers a listing
+// of the bucket.
+func (b *Buckets) HandlePeerMessage(_ context.Context, n PeerMessage) (struct{}, error) {
 	for _, t := range n.Taken {
-		if err := b.book.taken(t.Place, t.Key, t.entry, false); err != nil {
+		if err := b.index.recordImport(t.Place, t.Key, t.objectRecord, false); err != nil {
 			return struct{}{}, err
 		}
 	}
@@ -176,38 +177,38 @@ func (b *Buckets) Hear(_ context.Context, n News) (struct{}, error) {
 	w := b.open[n.Name]
 	b.mu.Unlock()
 	if w == nil {
-		return struct{}{}, noBucket(n.Name)
+		return struct{}{}, bucketNotFoundError(n.Name)
 	}
 	if len(n.Taken) == 0 {
-		w.wake()
+		w.triggerListing()
 	}
 	return struct{}{}, nil
 }
 
-// Happened has all members look into a bucket now.
-func (b *Buckets) Happened(ctx context.Context, name string) error {
-	n := News{Name: name}
-	if _, err := b.Hear(ctx, n); err != nil {
+// ScanNow makes all nodes list the named bucket now.
+func (b *Buckets) ScanNow(ctx context.Context, name string) error {
+	n := PeerMessage{Name: name}
+	if _, err := b.HandlePeerMessage(ctx, n); err != nil {
 		return err
 	}
-	b.cfg.Members.Tell(ctx, n)
+	b.cfg.Members.Broadcast(ctx, n)
 	return nil
 }
 
-// Changed hears of every revision of every document, in the order of the log: it says
-// what other members took, and when there is a result to be written.
+// Changed must be called for every revision of every document, in log order. It records the imports of other nodes
+// and schedules results to be written back.
 func (b *Buckets) Changed(now doc.Record) {
 	var err error
-	if o := now.Origin; o != nil { // another member may have taken it
-		err = b.book.taken(o.Bucket, o.Key, entry{Mark: o.Mark, Version: o.Version, Doc: now.ID, At: now.ReceivedAt}, false)
+	if o := now.Origin; o != nil { // another node may have imported it
+		err = b.index.recordImport(o.Bucket, o.Key, objectRecord{Mark: o.Mark, Version: o.Version, Doc: now.ID, At: now.ReceivedAt}, false)
 	}
 	places := map[string]bool{}
-	// A document that was found in a file belongs to the result of that file.
-	for id, depth := now.ID, 0; err == nil && now.State.Settled() && id != "" && depth < deepest; depth++ {
+	// A document extracted from a container file is part of that file's result.
+	for id, depth := now.ID, 0; err == nil && now.State.Settled() && id != "" && depth < maxNestingDepth; depth++ {
 		var more map[string]bool
-		if more, err = b.book.changed(id); err == nil {
+		if more, err = b.index.markDocumentPending(id); err == nil {
 			maps.Copy(places, more)
-			id = b.parent(now, id)
+			id = b.parentOf(now, id)
 		}
 	}
 	if err != nil {
@@ -219,17 +220,18 @@ func (b *Buckets) Changed(now doc.Record) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, w := range b.open {
-		if places[w.at.place()] {
-			w.settleSoon()
+		if places[w.addr.bucketURL()] {
+			w.triggerWriteBack()
 		}
 	}
 }
 
-// deepest is how deep documents in documents are looked for.
-const deepest = 5
+// maxNestingDepth is the number of levels of nested documents that are followed.
+const maxNestingDepth = 5
 
-// parent gives the file that a document was found in; "" when it came by itself.
-func (b *Buckets) parent(now doc.Record, id doc.ID) doc.ID {
+// parentOf returns the ID of the file that the document id was extracted from, or "" if there is none. It avoids a
+// lookup if now is that document's record.
+func (b *Buckets) parentOf(now doc.Record, id doc.ID) doc.ID {
 	if id == now.ID {
 		return now.Parent
 	}

@@ -149,7 +149,7 @@ func TestBucket_AwayAndBack(t *testing.T) {
 	}
 	buckettest.Until(t, "it is gone", func() bool { return m.shows("one").Name == "" })
 	srv.Put("one", "d.pdf", "d")
-	if err := m.Happened(t.Context(), "one"); doc.CodeOf(err) != doc.NotFound {
+	if err := m.ScanNow(t.Context(), "one"); doc.CodeOf(err) != doc.NotFound {
 		t.Errorf("an event of a bucket that was removed: %v", err)
 	}
 }
@@ -231,7 +231,7 @@ func TestBucket_Paused(t *testing.T) {
 	}
 	buckettest.Until(t, "it is paused", func() bool { return m.shows("scans").Setting.Paused })
 	srv.Put("inbox", "b.pdf", "b")
-	if err := m.Happened(t.Context(), "scans"); err != nil {
+	if err := m.ScanNow(t.Context(), "scans"); err != nil {
 		t.Fatal(err)
 	}
 	if m.shows("scans").String() != "is paused: nothing is taken" || s.taken()["b.pdf"] != 0 {

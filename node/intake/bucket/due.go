@@ -13,60 +13,60 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-const settlePage = 100 // objects that are looked up together
+const pendingPageSize = 100 // pending objects fetched per query
 
-// What is not done in a bucket, before the reason.
+// Prefixes of the status notes about work that failed in a bucket. The reason follows the prefix.
 const (
 	notWritten = doc.ResultsWait
 	notTagged  = "objects are not tagged: "
 	notMoved   = "objects stay where they are: "
 )
 
-// settleAll writes results back, and does with objects what was asked for, until ctx ends.
-func (w *watcher) settleAll(ctx context.Context) {
+// runWriteBack writes results back and tags, moves or deletes imported objects as configured, until ctx ends.
+func (w *watcher) runWriteBack(ctx context.Context) {
 	tick := time.NewTicker(w.b.cfg.Look)
 	defer tick.Stop()
 	for {
-		err := w.settleDue(ctx)
+		err := w.processPending(ctx)
 		if ctx.Err() != nil {
 			return
 		}
-		w.note(notWritten, messageOf(err))
-		if err != nil && !background.Pause(ctx, firstPause) {
+		w.setStatusNote(notWritten, messageOf(err))
+		if err != nil && !background.Pause(ctx, initialBackoff) {
 			return
 		}
 		select {
 		case <-ctx.Done():
 			return
 		case <-tick.C:
-		case <-w.settling:
+		case <-w.writeBackDue:
 		}
 	}
 }
 
-// settleDue does what is due, and gives a reason why something was not done. An object that
-// fails stops none behind it: from then on it comes after all others. The round ends early
-// only when many objects in a row get no answer.
-func (w *watcher) settleDue(ctx context.Context) (failure error) {
+// processPending runs the write-back for all pending objects and returns one of the errors, if any. A failing
+// object does not block the others and is retried after them in later rounds. The round ends early only if many
+// objects in a row get no response.
+func (w *watcher) processPending(ctx context.Context) (failure error) {
 	silent := 0
 	for after := ""; ; {
-		keys, err := w.b.book.due(w.at.place(), w.at.prefix, after, settlePage)
+		keys, err := w.b.index.listPending(w.addr.bucketURL(), w.addr.prefix, after, pendingPageSize)
 		if err != nil {
 			return err
 		}
 		if len(keys) == 0 {
-			return cmp.Or(w.settleAgain(ctx), failure)
+			return cmp.Or(w.retryFailedWriteBacks(ctx), failure)
 		}
 		for _, key := range keys {
-			if _, again := w.unsettled[key]; again {
+			if _, again := w.failedWriteBacks[key]; again {
 				continue
 			}
-			err := w.trySettling(ctx, key)
+			err := w.tryWriteBack(ctx, key)
 			failure = cmp.Or(err, failure)
 			if silent++; err == nil || errors.Is(err, errRefused) {
 				silent = 0
 			}
-			if silent >= mostFailures || ctx.Err() != nil {
+			if silent >= maxConsecutiveFailures || ctx.Err() != nil {
 				return failure
 			}
 		}
@@ -74,19 +74,19 @@ func (w *watcher) settleDue(ctx context.Context) (failure error) {
 	}
 }
 
-// settleAgain tries what failed in earlier rounds, beginning with what was tried longest ago,
-// until many in a row fail again.
-func (w *watcher) settleAgain(ctx context.Context) (failure error) {
+// retryFailedWriteBacks retries the objects that failed in earlier rounds, least recently tried first, until many
+// in a row fail again.
+func (w *watcher) retryFailedWriteBacks(ctx context.Context) (failure error) {
 	before := time.Now().Add(-w.b.cfg.Look)
-	keys := slices.SortedFunc(maps.Keys(w.unsettled), func(a, b string) int { return w.unsettled[a].at.Compare(w.unsettled[b].at) })
+	keys := slices.SortedFunc(maps.Keys(w.failedWriteBacks), func(a, b string) int { return w.failedWriteBacks[a].at.Compare(w.failedWriteBacks[b].at) })
 	failures := 0
 	for _, key := range keys {
-		u := w.unsettled[key]
-		if failures >= mostFailures || u.at.After(before) {
+		u := w.failedWriteBacks[key]
+		if failures >= maxConsecutiveFailures || u.at.After(before) {
 			failure = cmp.Or(failure, u.err)
 			break
 		}
-		err := w.trySettling(ctx, key)
+		err := w.tryWriteBack(ctx, key)
 		failure = cmp.Or(err, failure)
 		if failures++; err == nil {
 			failures = 0
@@ -95,31 +95,33 @@ func (w *watcher) settleAgain(ctx context.Context) (failure error) {
 	return failure
 }
 
-// unsettled is an object with which something could not be done.
-type unsettled struct {
-	at  time.Time // when that was tried last
+// writeBackFailure records the last failed write-back of an object.
+type writeBackFailure struct {
+	at  time.Time // time of the last attempt
 	err error
 }
 
-func (w *watcher) trySettling(ctx context.Context, key string) error {
-	err := w.settle(ctx, key)
+// tryWriteBack runs writeBack for one object and records or clears its failure.
+func (w *watcher) tryWriteBack(ctx context.Context, key string) error {
+	err := w.writeBack(ctx, key)
 	if err == nil {
-		delete(w.unsettled, key)
+		delete(w.failedWriteBacks, key)
 	} else if ctx.Err() == nil {
-		w.unsettled[key] = unsettled{time.Now(), err}
+		w.failedWriteBacks[key] = writeBackFailure{time.Now(), err}
 	}
 	return err
 }
 
-// note shows what is not done in the bucket, and why; no reason withdraws that.
-func (w *watcher) note(what, why string) {
+// setStatusNote sets the bucket's status note with the prefix what to the reason why. An empty reason removes the
+// note.
+func (w *watcher) setStatusNote(what, why string) {
 	w.mu.Lock()
 	same := why == "" && !slices.ContainsFunc(w.status.Notes, func(n string) bool { return strings.HasPrefix(n, what) }) || slices.Contains(w.status.Notes, what+why)
 	w.mu.Unlock()
 	if same {
 		return
 	}
-	w.show(func(s *doc.Bucket) {
+	w.updateStatus(func(s *doc.Bucket) {
 		s.Notes = slices.DeleteFunc(slices.Clone(s.Notes), func(n string) bool { return strings.HasPrefix(n, what) })
 		if why != "" {
 			s.Notes = append(s.Notes, what+why)

@@ -9,14 +9,14 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// target is what the receiver of notifications is called in the settings of MinIO.
-const target = "recto"
+// webhookTarget is the name of Recto's webhook target in MinIO's configuration.
+const webhookTarget = "recto"
 
-// stored gives the setting of a bucket.
-func (b *Buckets) stored(name string) (s stored, version uint64, err error) {
+// loadSetting returns the stored setting of the named bucket and its version.
+func (b *Buckets) loadSetting(name string) (s storedSetting, version uint64, err error) {
 	raw, version, ok := b.cfg.State.Get(settingKind, name)
 	if !ok {
-		return s, 0, noBucket(name)
+		return s, 0, bucketNotFoundError(name)
 	}
 	if json.Unmarshal(raw, &s) != nil {
 		return s, 0, doc.Errorf(doc.Unavailable, "the setting cannot be opened on this member: set the bucket again, with its secret")
@@ -24,10 +24,10 @@ func (b *Buckets) stored(name string) (s stored, version uint64, err error) {
 	return s, version, nil
 }
 
-// ApplyEvents has the server of a bucket tell of new objects, where the key may set that.
-// Otherwise it says what is left to do, with the commands.
+// ApplyEvents configures the bucket's server to send notifications of new objects, if the key is permitted to.
+// Otherwise the result describes the remaining manual steps, with their commands.
 func (b *Buckets) ApplyEvents(ctx context.Context, name string) (doc.BucketEvents, error) {
-	s, _, err := b.stored(name)
+	s, _, err := b.loadSetting(name)
 	if err != nil {
 		return doc.BucketEvents{}, err
 	}
@@ -35,7 +35,7 @@ func (b *Buckets) ApplyEvents(ctx context.Context, name string) (doc.BucketEvent
 	if err != nil {
 		return doc.BucketEvents{}, err
 	}
-	src, a, err := open(s.BucketSetting)
+	src, a, err := newSource(s.BucketSetting)
 	if err != nil {
 		return doc.BucketEvents{}, err
 	}
@@ -43,39 +43,40 @@ func (b *Buckets) ApplyEvents(ctx context.Context, name string) (doc.BucketEvent
 	if !ok {
 		return doc.BucketEvents{Text: "Azure tells by a service apart, Event Grid, which this key cannot set.\n\n" + by}, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, trialPatience)
+	ctx, cancel := context.WithTimeout(ctx, connectionTestTimeout)
 	defer cancel()
-	changed, err := server.notify(ctx)
+	changed, err := server.enableNotifications(ctx)
 	where := a.bucket + "/" + a.prefix
 	switch {
 	case err == nil && changed:
-		return doc.BucketEvents{Set: true, Text: fmt.Sprintf("%s now sends a message to its webhook target %q whenever something is put into %s.\n", a.host, target, where)}, nil
+		return doc.BucketEvents{Set: true, Text: fmt.Sprintf("%s now sends a message to its webhook target %q whenever something is put into %s.\n", a.host, webhookTarget, where)}, nil
 	case err == nil:
-		return doc.BucketEvents{Set: true, Text: fmt.Sprintf("Nothing was to be done: %s sends a message to its webhook target %q whenever something is put into %s.\n", a.host, target, where)}, nil
+		return doc.BucketEvents{Set: true, Text: fmt.Sprintf("Nothing was to be done: %s sends a message to its webhook target %q whenever something is put into %s.\n", a.host, webhookTarget, where)}, nil
 	case errors.Is(err, errNoTarget):
-		return doc.BucketEvents{Text: fmt.Sprintf("%s has no webhook target %q yet. Who runs it makes one, once, and starts it anew:\n\n%s\nThen run this again. Where \"recto bucket test %s\" says that the server tells by itself, none of it is needed.\n", a.host, target, targetCommands(b.eventsURL(name)), name)}, nil
+		return doc.BucketEvents{Text: fmt.Sprintf("%s has no webhook target %q yet. Who runs it makes one, once, and starts it anew:\n\n%s\nThen run this again. Where \"recto bucket test %s\" says that the server tells by itself, none of it is needed.\n", a.host, webhookTarget, targetCommands(b.eventsURL(name)), name)}, nil
 	}
 	return doc.BucketEvents{Text: fmt.Sprintf("Nothing was set: %s.\n\n%s", messageOf(err), by)}, nil
 }
 
-// eventsURL is where notifications of a bucket go.
+// eventsURL returns the API endpoint that receives a bucket's notifications.
 func (b *Buckets) eventsURL(name string) string {
 	return b.cfg.URL() + "/api/v1/buckets/" + name + "/events"
 }
 
+// targetCommands returns the mc commands that create a MinIO webhook target for the URL to.
 func targetCommands(to string) string {
 	return fmt.Sprintf(`  mc admin config set SERVER notify_webhook:%s endpoint=%q auth_token="Bearer KEY"
   mc admin service restart SERVER
-`, target, to)
+`, webhookTarget, to)
 }
 
-// Events says how the server of a bucket is set up to tell the API of new objects.
+// Events returns instructions for configuring the bucket's server to notify the API of new objects.
 func (b *Buckets) Events(name string) (string, error) {
-	s, _, err := b.stored(name)
+	s, _, err := b.loadSetting(name)
 	if err != nil {
 		return "", err
 	}
-	a, err := parse(s.BucketSetting)
+	a, err := parseAddress(s.BucketSetting)
 	if err != nil {
 		return "", err
 	}
@@ -94,5 +95,5 @@ What the message says does not matter.
 MinIO tells Recto by itself; "recto bucket test %s" says whether it does. Where that is not allowed, with mc:
 
 %s  mc event add SERVER/%s %s --event put --prefix %q
-`, name, targetCommands(b.eventsURL(name)), a.bucket, arn(s.Region), a.prefix), nil
+`, name, targetCommands(b.eventsURL(name)), a.bucket, webhookARN(s.Region), a.prefix), nil
 }

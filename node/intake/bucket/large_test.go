@@ -70,7 +70,7 @@ func TestBucket_ManyObjectsAreReadOnce(t *testing.T) {
 	<-time.After(time.Duration(looks) * time.Second)
 	asked, used = listings.Load()-asked, processor(t)-used
 	t.Logf("%d objects cost %d listing requests and at most %v of processor time in what is %d minutes else", n, asked, used.Round(time.Millisecond), looks)
-	if most := int64(looks*(pagesALook+cheapLooks) + n/pageSize + 1); asked > most {
+	if most := int64(looks*(pagesPerInterval+freeListingsPerInterval) + n/pageSize + 1); asked > most {
 		t.Errorf("more than %d", most)
 	}
 	srv.Put("inbox", "scans/zz.pdf", "the last name")
@@ -79,13 +79,13 @@ func TestBucket_ManyObjectsAreReadOnce(t *testing.T) {
 	w := m.open["scans"]
 	m.mu.Unlock()
 	w.stop() // and look once, by hand
-	took, err := w.look(t.Context())
+	took, err := w.scanBucket(t.Context())
 	t.Logf("%d objects listed in %v", n, took)
 	if err != nil {
 		t.Error(err)
 	}
 	w.src = brokenOff{w.src, n/pageSize/3 + 1}
-	if _, err := w.look(t.Context()); err != nil || w.status.Objects != n+1 || w.status.Waiting != 0 {
+	if _, err := w.scanBucket(t.Context()); err != nil || w.status.Objects != n+1 || w.status.Waiting != 0 {
 		t.Errorf("from a server that breaks off three times: %v, %+v", err, w.status)
 	}
 	for key, times := range s.taken() {
@@ -138,8 +138,8 @@ func TestWatcher_LooksAsOftenAsItIsCheap(t *testing.T) {
 		{"storage.googleapis.com", 1, time.Minute},
 		{"site.blob.core.windows.net", 1, time.Minute},
 	} {
-		w := &watcher{b: &Buckets{cfg: Config{Look: time.Minute}}, at: address{host: c.host}, pages: c.pages}
-		if got := w.untilNext(); got != c.want {
+		w := &watcher{b: &Buckets{cfg: Config{Look: time.Minute}}, addr: address{host: c.host}, pages: c.pages}
+		if got := w.nextListingDelay(); got != c.want {
 			t.Errorf("%s with %d pages is listed every %v, want %v", c.host, c.pages, got, c.want)
 		}
 	}

@@ -9,136 +9,139 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// listing is what one look into the bucket finds.
+// listing is the state of one scan of a bucket.
 type listing struct {
-	w        *watcher
-	at       time.Time
-	takers   []string
-	troubled map[string]trouble
-	now      doc.Bucket
-	chosen   []Object // that this member is to take
-	there    map[string]bool
-	pages    int
-	last     string
-	taking   time.Duration // what it spent on taking objects
-	stopped  error         // why it does not go on, which is not the server's fault
+	w          *watcher
+	at         time.Time
+	nodes      []string
+	backedOff  map[string]readFailure
+	status     doc.Bucket
+	chosen     []Object // objects that this node is to import
+	existing   map[string]bool
+	pages      int
+	last       string
+	importTime time.Duration // time spent importing objects
+	stopped    error         // a local error, not the server's, that ended the listing
 }
 
 func (w *watcher) newListing() *listing {
 	at := time.Now().UTC()
-	return &listing{w: w, at: at, takers: w.b.cfg.Members.Takers(), troubled: w.lately(at)}
+	return &listing{w: w, at: at, nodes: w.b.cfg.Members.AcceptingNodes(), backedOff: w.objectsInBackoff(at)}
 }
 
-func (l *listing) refuse(key, why string) {
-	if l.now.Refused++; len(l.now.Unread) < mostListed {
-		l.now.Unread = append(l.now.Unread, doc.Unread{Key: key, Why: why, At: l.at})
+// recordRejected counts an object that can never be imported and lists it in the status with the reason.
+func (l *listing) recordRejected(key, why string) {
+	if l.status.Refused++; len(l.status.Unread) < maxListedFailures {
+		l.status.Unread = append(l.status.Unread, doc.Unread{Key: key, Why: why, At: l.at})
 	}
 }
 
-// page looks through a page of the server's answer. Many new objects are taken before the next
-// one is asked for: a listing that breaks off has not been in vain.
+// page processes one page of the listing. Once many new objects have accumulated it imports them before the next
+// page is requested, so that an interrupted listing still makes progress.
 func (l *listing) page(ctx context.Context, page []Object) error {
-	if l.stopped = l.sort(page); l.stopped == nil && len(l.chosen) >= mostChosen {
-		l.w.show(func(s *doc.Bucket) {
-			s.Objects, s.Waiting = max(s.Objects, l.now.Objects), l.now.Waiting
+	if l.stopped = l.classifyObjects(page); l.stopped == nil && len(l.chosen) >= importBatchSize {
+		l.w.updateStatus(func(s *doc.Bucket) {
+			s.Objects, s.Waiting = max(s.Objects, l.status.Objects), l.status.Waiting
 		})
-		l.stopped = l.take(ctx)
+		l.stopped = l.importChosen(ctx)
 	}
 	return l.stopped
 }
 
-// take takes what was chosen so far.
-func (l *listing) take(ctx context.Context) error {
+// importChosen imports the objects selected so far and updates the waiting count.
+func (l *listing) importChosen(ctx context.Context) error {
 	chosen, began := l.chosen, time.Now()
 	l.chosen = nil
-	err := l.w.takeAll(ctx, chosen)
-	l.taking += time.Since(began)
+	err := l.w.importObjects(ctx, chosen)
+	l.importTime += time.Since(began)
 	if err != nil {
 		return err
 	}
-	known, err := l.w.b.book.entries(l.w.at.place(), chosen)
+	known, err := l.w.b.index.getRecords(l.w.addr.bucketURL(), chosen)
 	for i, e := range known {
 		if e.Mark == chosen[i].Mark {
-			l.now.Waiting--
+			l.status.Waiting--
 		}
 	}
 	return err
 }
 
-// sort tells what is new on a page from what is known.
-func (l *listing) sort(page []Object) error {
+// classifyObjects sorts the objects of a page into rejected, already imported and new.
+func (l *listing) classifyObjects(page []Object) error {
 	l.pages++
 	for _, o := range page {
-		if l.last = o.Key; l.there != nil {
-			l.there[o.Key] = true
+		if l.last = o.Key; l.existing != nil {
+			l.existing[o.Key] = true
 		}
 	}
-	w, place := l.w, l.w.at.place()
-	page = w.documents(page)
-	known, err := w.b.book.entries(place, page)
+	w, place := l.w, l.w.addr.bucketURL()
+	page = w.filterObjects(page)
+	known, err := w.b.index.getRecords(place, page)
 	if err != nil {
 		return err
 	}
-	l.now.Objects += len(page)
+	l.status.Objects += len(page)
 	for i, o := range page {
 		switch e := known[i]; {
 		case o.Size == 0:
-			l.refuse(o.Key, "the object is empty")
+			l.recordRejected(o.Key, "the object is empty")
 		case w.b.cfg.MaxBytes > 0 && o.Size > w.b.cfg.MaxBytes:
-			l.refuse(o.Key, "the object is larger than limits.max_bytes allows")
+			l.recordRejected(o.Key, "the object is larger than limits.max_bytes allows")
 		case e.Mark == o.Mark && e.Why != "":
-			l.refuse(o.Key, e.Why)
+			l.recordRejected(o.Key, e.Why)
 		case e.Mark == o.Mark:
 		default:
-			l.choose(o)
+			l.selectForImport(o)
 		}
 	}
 	return nil
 }
 
-// choose has this member take an object, if it is for it to do so now.
-func (l *listing) choose(o Object) {
-	l.now.Waiting++
-	if t, ok := l.troubled[o.Key]; ok {
-		l.now.Stuck++
-		if len(l.now.Unread) < mostListed {
-			l.now.Unread = append(l.now.Unread, t.Unread)
+// selectForImport counts a new object as waiting and selects it for import, unless it is in backoff or assigned to
+// another node.
+func (l *listing) selectForImport(o Object) {
+	l.status.Waiting++
+	if t, ok := l.backedOff[o.Key]; ok {
+		l.status.Stuck++
+		if len(l.status.Unread) < maxListedFailures {
+			l.status.Unread = append(l.status.Unread, t.Unread)
 		}
-	} else if best(l.takers, l.w.at.place(), o.Key) == l.w.b.cfg.Self {
+	} else if assignedNode(l.nodes, l.w.addr.bucketURL(), o.Key) == l.w.b.cfg.Self {
 		l.chosen = append(l.chosen, o)
 	}
 }
 
-// look lists the bucket and takes what is new. It says how long the listing took.
-func (w *watcher) look(ctx context.Context) (took time.Duration, err error) {
+// scanBucket lists the bucket and imports its new objects. Once a day it also prunes old records. It returns the
+// time spent on listing alone.
+func (w *watcher) scanBucket(ctx context.Context) (took time.Duration, err error) {
 	l, began := w.newListing(), time.Now()
-	if l.at.Sub(w.forgot) > 24*time.Hour {
-		l.there = map[string]bool{}
+	if l.at.Sub(w.lastPruned) > 24*time.Hour {
+		l.existing = map[string]bool{}
 	}
-	if err = l.all(ctx); err == nil {
+	if err = l.listAll(ctx); err == nil {
 		w.pages, w.last = l.pages, l.last
-		w.show(func(s *doc.Bucket) {
-			s.Objects, s.Waiting, s.Stuck, s.Refused = l.now.Objects, l.now.Waiting, l.now.Stuck, l.now.Refused
-			s.Unread, s.ListedAt = l.now.Unread, &l.at
+		w.updateStatus(func(s *doc.Bucket) {
+			s.Objects, s.Waiting, s.Stuck, s.Refused = l.status.Objects, l.status.Waiting, l.status.Stuck, l.status.Refused
+			s.Unread, s.ListedAt = l.status.Unread, &l.at
 		})
 	}
-	if err == nil && l.there != nil {
-		w.forgot = l.at
-		err = w.b.book.forget(w.at.place(), w.at.prefix, func(key string) bool { return l.there[key] }, l.at.Add(-remembered))
+	if err == nil && l.existing != nil {
+		w.lastPruned = l.at
+		err = w.b.index.pruneRecords(w.addr.bucketURL(), w.addr.prefix, func(key string) bool { return l.existing[key] }, l.at.Add(-recordRetention))
 	}
 	if l.stopped == nil {
-		err = cmp.Or(l.take(ctx), err)
+		err = cmp.Or(l.importChosen(ctx), err)
 	}
-	return time.Since(began) - l.taking, err
+	return time.Since(began) - l.importTime, err
 }
 
-// all goes through the bucket to its end. Where the server breaks off on the way it is asked
-// to go on: a large bucket at a slow server would never be listed whole.
-func (l *listing) all(ctx context.Context) error {
+// listAll lists the bucket to its end. It resumes an interrupted listing, because a large bucket on a slow server
+// would otherwise never be listed completely.
+func (l *listing) listAll(ctx context.Context) error {
 	for broken := error(nil); ; {
 		from := l.last
-		err := l.w.src.List(ctx, l.w.at.prefix, from, func(page []Object) error { return l.page(ctx, page) })
-		if errors.Is(err, errCannot) && broken != nil {
+		err := l.w.src.List(ctx, l.w.addr.prefix, from, func(page []Object) error { return l.page(ctx, page) })
+		if errors.Is(err, errUnsupported) && broken != nil {
 			return broken
 		}
 		if err == nil || l.stopped != nil || l.last == from || ctx.Err() != nil {
@@ -148,20 +151,20 @@ func (l *listing) all(ctx context.Context) error {
 	}
 }
 
-// peek takes objects whose names come after all that the last listing had: where names
-// begin with a date or a number, these are the new ones, and a large bucket need not be
-// listed for them. What goes wrong is left to the next listing.
-func (w *watcher) peek(ctx context.Context) {
+// scanTail imports the objects whose keys sort after the last key of the previous listing. If keys start with a
+// date or number, these are the new objects, and a large bucket need not be listed in full. Errors are left to the
+// next full listing.
+func (w *watcher) scanTail(ctx context.Context) {
 	l := w.newListing()
 	page := func(page []Object) error { return l.page(ctx, page) }
-	if w.last == "" || !w.b.cfg.Ready() || w.src.List(ctx, w.at.prefix, w.last, page) != nil || l.last == "" {
+	if w.last == "" || !w.b.cfg.Ready() || w.src.List(ctx, w.addr.prefix, w.last, page) != nil || l.last == "" {
 		return
 	}
 	w.last = l.last
-	w.show(func(s *doc.Bucket) {
-		s.Objects, s.Waiting, s.Refused = s.Objects+l.now.Objects, s.Waiting+l.now.Waiting, s.Refused+l.now.Refused
+	w.updateStatus(func(s *doc.Bucket) {
+		s.Objects, s.Waiting, s.Refused = s.Objects+l.status.Objects, s.Waiting+l.status.Waiting, s.Refused+l.status.Refused
 	})
-	if l.take(ctx) != nil {
-		w.wake()
+	if l.importChosen(ctx) != nil {
+		w.triggerListing()
 	}
 }

@@ -150,7 +150,7 @@ func TestBucket_ResultsThatCannotBeWrittenStopNoOther(t *testing.T) {
 		}
 		return refuse(w, http.StatusBadRequest, "KMS.DisabledException", "The request was rejected because the specified KMS key is disabled.")
 	}, nil), 1)
-	for i := range 2 * mostFailures {
+	for i := range 2 * maxConsecutiveFailures {
 		srv.Put("inbox", fmt.Sprintf("a%02d.pdf", i), fmt.Sprint(i))
 	}
 	srv.Put("inbox", "b.pdf", "b")
@@ -162,7 +162,7 @@ func TestBucket_ResultsThatCannotBeWrittenStopNoOther(t *testing.T) {
 		})
 	})
 	mended.Store(true)
-	buckettest.Until(t, "all have results", func() bool { return len(srv.Keys("inbox")) == 2*(2*mostFailures+1) })
+	buckettest.Until(t, "all have results", func() bool { return len(srv.Keys("inbox")) == 2*(2*maxConsecutiveFailures+1) })
 	buckettest.Until(t, "nothing is wrong any more", func() bool { return len(s.members[0].shows("scans").Notes) == 0 })
 }
 
@@ -178,7 +178,7 @@ func TestBucket_ArchivedObjectsStopNoOther(t *testing.T) {
 		return refuse(w, http.StatusForbidden, "InvalidObjectState", "The operation is not valid for the object's storage class")
 	}, nil), 1)
 	set.Anyway = true // the trial reads the first object
-	for i := range 2 * mostFailures {
+	for i := range 2 * maxConsecutiveFailures {
 		srv.Put("inbox", fmt.Sprintf("cold%02d.pdf", i), fmt.Sprint(i))
 	}
 	srv.Put("inbox", "warm.pdf", "warm")
@@ -204,11 +204,11 @@ func TestBucket_AListingIsNoEvent(t *testing.T) {
 		fmt.Fprint(w, `<?xml version="1.0" encoding="UTF-8"?><ListBucketResult xmlns="http://s3.amazonaws.com/doc/2006-03-01/"><Name>inbox</Name><Prefix></Prefix><MaxKeys>1000</MaxKeys><IsTruncated>false</IsTruncated><Contents><Key>a.pdf</Key><Size>1</Size></Contents></ListBucketResult>`)
 		return true
 	}, nil), 1)
-	src, _, err := open(set)
+	src, _, err := newSource(set)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := src.Listen(t.Context(), func(string) {}); !errors.Is(err, errCannot) {
+	if err := src.Listen(t.Context(), func(string) {}); !errors.Is(err, errUnsupported) {
 		t.Errorf("got %v: it is asked again soon, and the bucket is listed each time", err)
 	}
 }

@@ -22,8 +22,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// s3 is a bucket on a server that speaks S3. Only listing, reading and, for results,
-// writing are expected of it; all else is tried.
+// s3 is a Source backed by a bucket on an S3-compatible server. The server must support listing, reading and, for
+// results, writing; all other features are optional.
 type s3 struct {
 	c       *minio.Client
 	a       address
@@ -31,21 +31,21 @@ type s3 struct {
 }
 
 const (
-	dialTimeout = 5 * time.Second
-	headTimeout = 30 * time.Second // from the end of a request to the answer's header
-	tries       = 3
-	pageSize    = 1000
-	mostTags    = 10      // that an object may have
-	mostCopied  = 5 << 30 // bytes that are copied in one request
+	dialTimeout  = 5 * time.Second
+	headTimeout  = 30 * time.Second // from the end of a request to the response header
+	maxAttempts  = 3
+	pageSize     = 1000
+	maxTags      = 10      // limit per object
+	maxCopyBytes = 5 << 30 // limit of a single copy request
 )
 
 func newS3(a address, s doc.BucketSetting) (*s3, error) {
-	tr, err := transport(a, s)
+	tr, err := newTransport(a, s)
 	if err != nil {
 		return nil, err
 	}
 	c, err := minio.New(a.host, &minio.Options{
-		Creds: credentials.NewStaticV4(s.Key, s.Secret, ""), Secure: a.scheme == "https", Region: s.Region, Transport: answers.Through(tr), MaxRetries: tries,
+		Creds: credentials.NewStaticV4(s.Key, s.Secret, ""), Secure: a.scheme == "https", Region: s.Region, Transport: answers.WrapTransport(tr), MaxRetries: maxAttempts,
 	})
 	if err != nil {
 		return nil, doc.Errorf(doc.Invalid, "this is not the address of a bucket: %w", err)
@@ -53,8 +53,9 @@ func newS3(a address, s doc.BucketSetting) (*s3, error) {
 	return &s3{c, a, s}, nil
 }
 
-// transport gives up on a server that does not answer, and trusts its own authority.
-func transport(a address, s doc.BucketSetting) (*http.Transport, error) {
+// newTransport returns an HTTP transport with dial and response timeouts that also trusts the certificate
+// authority in the setting.
+func newTransport(a address, s doc.BucketSetting) (*http.Transport, error) {
 	tr, err := minio.DefaultTransport(a.scheme == "https")
 	if err != nil {
 		return nil, err
@@ -81,11 +82,11 @@ func transport(a address, s doc.BucketSetting) (*http.Transport, error) {
 // List implements Source.
 func (s *s3) List(ctx context.Context, prefix, after string, fn func([]Object) error) error {
 	ctx, cancel := context.WithCancel(ctx)
-	defer cancel() // ends the client's listing when fn does
+	defer cancel() // stops the client's listing if fn fails
 	page := make([]Object, 0, pageSize)
 	for o := range s.c.ListObjectsIter(ctx, s.a.bucket, minio.ListObjectsOptions{Prefix: prefix, StartAfter: after, Recursive: true}) {
 		if o.Err != nil {
-			return s.explain("list", o.Err)
+			return s.translateError("list", o.Err)
 		}
 		page = append(page, Object{Key: o.Key, Mark: o.ETag, Size: o.Size})
 		if len(page) < pageSize {
@@ -114,16 +115,16 @@ func (s *s3) Open(ctx context.Context, o Object) (io.ReadCloser, string, error) 
 	body, info, _, err := (&minio.Core{Client: s.c}).GetObject(ctx, s.a.bucket, o.Key, opts)
 	if err != nil {
 		cancel()
-		return nil, "", s.explain("read", err)
+		return nil, "", s.translateError("read", err)
 	}
-	return moving(body, cancel), info.VersionID, nil
+	return withStallTimeout(body, cancel), info.VersionID, nil
 }
 
 // Write implements Source.
 func (s *s3) Write(ctx context.Context, key string, body []byte) error {
-	// Buckets with a lock ask for a checksum.
+	// Buckets with Object Lock require a checksum.
 	_, err := s.c.PutObject(ctx, s.a.bucket, key, bytes.NewReader(body), int64(len(body)), minio.PutObjectOptions{ContentType: "application/json", SendContentMd5: true})
-	return s.explain("write", err)
+	return s.translateError("write", err)
 }
 
 // Tag implements Source.
@@ -133,9 +134,9 @@ func (s *s3) Tag(ctx context.Context, o Object, version string, more map[string]
 	if err == nil {
 		before = now.ToMap()
 	} else if minio.ToErrorResponse(err).Code != "NoSuchTagSet" {
-		return s.explain("tag", err)
+		return s.translateError("tag", err)
 	}
-	all, err := merge(before, more)
+	all, err := mergeTags(before, more)
 	if err != nil || maps.Equal(before, all) {
 		return err
 	}
@@ -143,11 +144,12 @@ func (s *s3) Tag(ctx context.Context, o Object, version string, more map[string]
 	if err != nil {
 		return fmt.Errorf("tag object: %w", err)
 	}
-	return s.explain("tag", s.c.PutObjectTagging(ctx, s.a.bucket, o.Key, set, minio.PutObjectTaggingOptions{VersionID: version}))
+	return s.translateError("tag", s.c.PutObjectTagging(ctx, s.a.bucket, o.Key, set, minio.PutObjectTaggingOptions{VersionID: version}))
 }
 
-// merge gives the tags that an object has with more of them; those without a value go.
-func merge(before, more map[string]string) (map[string]string, error) {
+// mergeTags returns the tags before updated with more. An empty value in more removes that tag. It fails if the
+// result exceeds maxTags.
+func mergeTags(before, more map[string]string) (map[string]string, error) {
 	all := maps.Clone(before)
 	maps.Copy(all, more)
 	for k := range more {
@@ -155,51 +157,51 @@ func merge(before, more map[string]string) (map[string]string, error) {
 			delete(all, k)
 		}
 	}
-	if len(all) > mostTags {
-		return nil, doc.Errorf(doc.Conflict, "the object has %d tags already, and may have %d", len(before), mostTags)
+	if len(all) > maxTags {
+		return nil, doc.Errorf(doc.Conflict, "the object has %d tags already, and may have %d", len(before), maxTags)
 	}
 	return all, nil
 }
 
-// Copy implements Source. Tags and content type are copied as well, but not those of an object
-// that has to be copied in parts.
+// Copy implements Source. It also copies the tags and content type, except for an object that needs a multipart
+// copy.
 func (s *s3) Copy(ctx context.Context, o Object, version, to string) error {
 	now, err := s.c.StatObject(ctx, s.a.bucket, o.Key, minio.StatObjectOptions{VersionID: version})
 	if err != nil {
-		return s.explain("copy", err)
+		return s.translateError("copy", err)
 	}
 	dest := minio.CopyDestOptions{Bucket: s.a.bucket, Object: to}
 	src := minio.CopySrcOptions{Bucket: s.a.bucket, Object: o.Key, VersionID: version, MatchETag: o.Mark}
-	if now.Size > mostCopied {
+	if now.Size > maxCopyBytes {
 		_, err = s.c.ComposeObject(ctx, dest, src)
-		return s.explain("copy", err)
+		return s.translateError("copy", err)
 	}
 	_, err = s.c.CopyObject(ctx, dest, src)
 	if code := minio.ToErrorResponse(err).Code; code == minio.AccessDenied || code == minio.NotImplemented {
-		dest.ReplaceTags = true // the key may copy objects, and not read their tags
+		dest.ReplaceTags = true // the key may be allowed to copy objects but not to read tags
 		_, err = s.c.CopyObject(ctx, dest, src)
 	}
-	return s.explain("copy", err)
+	return s.translateError("copy", err)
 }
 
-// Remove implements Source. Without a version the server puts a delete marker over the
-// versions it keeps, which a lock allows.
+// Remove implements Source. It names no version, so a versioned bucket gets a delete marker, which Object Lock
+// allows.
 func (s *s3) Remove(ctx context.Context, o Object) error {
 	if o.Mark != "" {
 		now, err := s.c.StatObject(ctx, s.a.bucket, o.Key, minio.StatObjectOptions{})
 		if err != nil {
-			return s.explain("remove", err)
+			return s.translateError("remove", err)
 		}
 		if now.ETag != o.Mark {
 			return errGone
 		}
 	}
-	return s.explain("remove", s.c.RemoveObject(ctx, s.a.bucket, o.Key, minio.RemoveObjectOptions{}))
+	return s.translateError("remove", s.c.RemoveObject(ctx, s.a.bucket, o.Key, minio.RemoveObjectOptions{}))
 }
 
-// explain says what an error of the server or of the network means for who set the
-// bucket. It never shows the secret.
-func (s *s3) explain(doing string, err error) error {
+// translateError converts a server or network error from the operation doing into a sentinel error or a message
+// for the administrator. The result never contains the secret.
+func (s *s3) translateError(doing string, err error) error {
 	var coded *doc.Error
 	if err == nil || errors.As(err, &coded) || errors.Is(err, context.Canceled) {
 		return err
@@ -209,9 +211,9 @@ func (s *s3) explain(doing string, err error) error {
 	}
 	resp := minio.ErrorResponse{}
 	if !errors.As(err, &resp) || resp.StatusCode == 0 {
-		return away(s.a, err)
+		return unreachableError(s.a, err)
 	}
-	if refused(resp.StatusCode) {
+	if isPermanentStatus(resp.StatusCode) {
 		err = fmt.Errorf("%w: %w", errRefused, err)
 	}
 	switch resp.Code {
@@ -231,28 +233,29 @@ func (s *s3) explain(doing string, err error) error {
 	case minio.RequestTimeTooSkewed:
 		return say("the clocks of this machine and of %s differ too much: set them", s.a.host)
 	case minio.NotImplemented, minio.MethodNotAllowed, "UnsupportedOperation":
-		return fmt.Errorf("%w: %w", errCannot, err)
+		return fmt.Errorf("%w: %w", errUnsupported, err)
 	}
 	switch {
-	case resp.StatusCode == http.StatusBadGateway: // of a proxy before it
-		return away(s.a, err)
+	case resp.StatusCode == http.StatusBadGateway: // from a proxy in front of the server
+		return unreachableError(s.a, err)
 	case resp.StatusCode == http.StatusPreconditionFailed:
 		return errGone
 	case resp.StatusCode == http.StatusNotImplemented, resp.StatusCode == http.StatusMethodNotAllowed:
-		return fmt.Errorf("%w: %w", errCannot, err)
+		return fmt.Errorf("%w: %w", errUnsupported, err)
 	case resp.StatusCode == http.StatusForbidden:
 		return say("%s refuses key %q: check its rights on bucket %q", s.a.host, s.setting.Key, s.a.bucket)
 	}
 	return say("%s cannot %s an object right now (%s)", s.a.host, doing, strings.TrimSpace(resp.Code+" "+resp.Message))
 }
 
-// refused says whether a server that answers with a status will do so again.
-func refused(status int) bool {
+// isPermanentStatus reports whether an HTTP status is an error that retrying will not fix.
+func isPermanentStatus(status int) bool {
 	return status/100 == 4 && status != http.StatusRequestTimeout && status != http.StatusTooManyRequests || status == http.StatusNotImplemented
 }
 
-// away is the error of a server that does not answer as one of its kind does.
-func away(a address, err error) error {
+// unreachableError returns the error for a server that does not respond properly or whose certificate is not
+// trusted.
+func unreachableError(a address, err error) error {
 	var unknown x509.UnknownAuthorityError
 	var host x509.HostnameError
 	var invalid x509.CertificateInvalidError

@@ -14,24 +14,24 @@ import (
 )
 
 const (
-	created      = "s3:ObjectCreated:*"
-	textNoEvents = "the server does not tell by itself: new objects are found by looking, at least once a minute, or see recto bucket events"
+	objectCreatedEvent = "s3:ObjectCreated:*"
+	textNoEvents       = "the server does not tell by itself: new objects are found by looking, at least once a minute, or see recto bucket events"
 )
 
-// Listen implements Source: MinIO, and servers that follow it, tell whoever asks.
+// Listen implements Source using the notification stream of MinIO and compatible servers.
 func (s *s3) Listen(ctx context.Context, fn func(key string)) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	for e := range s.c.ListenBucketNotification(ctx, s.a.bucket, s.a.prefix, "", []string{created}) {
+	for e := range s.c.ListenBucketNotification(ctx, s.a.bucket, s.a.prefix, "", []string{objectCreatedEvent}) {
 		if syntax := (*json.SyntaxError)(nil); errors.As(e.Err, &syntax) && syntax.Offset == 1 {
-			return errCannot // servers that do not know the question answer with a listing
+			return errUnsupported // servers without this API respond with a listing
 		}
 		if e.Err != nil {
-			err := s.explain("tell of", e.Err)
+			err := s.translateError("tell of", e.Err)
 			if doc.CodeOf(err) == doc.Unavailable && minio.ToErrorResponse(e.Err).StatusCode == 0 {
 				return err
 			}
-			return errors.Join(errCannot, err)
+			return errors.Join(errUnsupported, err)
 		}
 		for _, r := range e.Records {
 			fn(r.S3.Object.Key)
@@ -40,7 +40,7 @@ func (s *s3) Listen(ctx context.Context, fn func(key string)) error {
 	return ctx.Err()
 }
 
-// firstObject gives one object that is not empty.
+// firstObject returns the first non-empty object under the prefix, or a zero Object if there is none.
 func firstObject(ctx context.Context, s Source, a address) (o Object, err error) {
 	found := errors.New("found")
 	err = s.List(ctx, a.prefix, "", func(page []Object) error {
@@ -58,11 +58,10 @@ func firstObject(ctx context.Context, s Source, a address) (o Object, err error)
 	return o, err
 }
 
-// tryReading looks whether objects can be listed and read: without that a bucket is of
-// no use.
-func tryReading(ctx context.Context, s Source, a address) []doc.Ability {
+// probeReadAccess tests whether objects can be listed and read. Both are required.
+func probeReadAccess(ctx context.Context, s Source, a address) []doc.Ability {
 	o, err := firstObject(ctx, s, a)
-	list := able("list", "Recto sees which objects are there", err)
+	list := probeResult("list", "Recto sees which objects are there", err)
 	list.Need = true
 	out := []doc.Ability{list}
 	if err != nil || o.Key == "" {
@@ -76,43 +75,45 @@ func tryReading(ctx context.Context, s Source, a address) []doc.Ability {
 	if errors.Is(err, errGone) {
 		return out
 	}
-	read := able("read", "Recto can read objects", err)
+	read := probeResult("read", "Recto can read objects", err)
 	read.Need = true
 	return append(out, read)
 }
 
-// able is an ability that was tried.
-func able(name, good string, err error) doc.Ability {
+// probeResult returns the result of the probe called name: the text good if err is nil, and otherwise the error's
+// message.
+func probeResult(name, good string, err error) doc.Ability {
 	if err == nil {
 		return doc.Ability{Name: name, OK: true, Text: good}
 	}
 	text := err.Error()
 	if e := (*doc.Error)(nil); errors.As(err, &e) {
 		text = e.Message
-	} else if errors.Is(err, errCannot) {
-		text = errCannot.Error()
+	} else if errors.Is(err, errUnsupported) {
+		text = errUnsupported.Error()
 	}
 	return doc.Ability{Name: name, Text: text}
 }
 
 // Abilities implements Source.
 func (s *s3) Abilities(ctx context.Context, set doc.BucketSetting) []doc.Ability {
-	out := tryReading(ctx, s, s.a)
+	out := probeReadAccess(ctx, s, s.a)
 	if !out[0].OK {
 		return out
 	}
-	out = append(out, tryWriting(ctx, s, s.a, set)...)
-	return append(out, s.versions(ctx), s.locks(ctx), s.events(ctx))
+	out = append(out, probeWriteAccess(ctx, s, s.a, set)...)
+	return append(out, s.probeVersioning(ctx), s.probeObjectLock(ctx), s.probeEvents(ctx))
 }
 
-// tryWriting writes one small object, where results go, and removes it again.
-func tryWriting(ctx context.Context, s Source, a address, set doc.BucketSetting) []doc.Ability {
+// probeWriteAccess tests writing, tagging and deleting with one small object in the place where results go. It
+// does nothing if the setting needs no write access.
+func probeWriteAccess(ctx context.Context, s Source, a address, set doc.BucketSetting) []doc.Ability {
 	if set.Results == doc.ResultsNone && (set.After == "" || set.After == doc.ObjectStays) {
 		return nil
 	}
 	probe := Object{Key: resultKey(a, set, a.prefix+"recto-test")}
 	err := s.Write(ctx, probe.Key, []byte("{}\n"))
-	write := able("write", "results are written beside the objects", err)
+	write := probeResult("write", "results are written beside the objects", err)
 	write.Need = set.Results != doc.ResultsNone
 	if write.OK && set.Results != "" && set.Results != doc.ResultsBeside {
 		write.Text = "results are written to " + set.Results
@@ -122,9 +123,9 @@ func tryWriting(ctx context.Context, s Source, a address, set doc.BucketSetting)
 	}
 	out := []doc.Ability{write}
 	if !set.NoTags {
-		out = append(out, able("tags", "objects are tagged with document, state and type", s.Tag(ctx, probe, "", map[string]string{tagState: "test"})))
+		out = append(out, probeResult("tags", "objects are tagged with document, state and type", s.Tag(ctx, probe, "", map[string]string{tagState: "test"})))
 	}
-	remove := able("delete", "objects can be removed", s.Remove(ctx, probe))
+	remove := probeResult("delete", "objects can be removed", s.Remove(ctx, probe))
 	remove.Need = set.After == doc.ObjectMoves || set.After == doc.ObjectDeleted
 	if !remove.OK {
 		remove.Text += "; " + probe.Key + " stays in the bucket"
@@ -132,19 +133,21 @@ func tryWriting(ctx context.Context, s Source, a address, set doc.BucketSetting)
 	return append(out, remove)
 }
 
-func (s *s3) versions(ctx context.Context) doc.Ability {
+// probeVersioning tests whether the bucket has versioning enabled.
+func (s *s3) probeVersioning(ctx context.Context) doc.Ability {
 	v, err := s.c.GetBucketVersioning(ctx, s.a.bucket)
 	out := doc.Ability{Name: "versions", OK: err == nil && v.Enabled(), Text: "earlier versions are kept: what Recto replaces or removes can be brought back"}
 	if !out.OK {
-		out.Text = unlessUnknown(err, "earlier versions are not kept: what is replaced or removed is gone")
+		out.Text = absentOrUnknownText(err, "earlier versions are not kept: what is replaced or removed is gone")
 	}
 	return out
 }
 
-func (s *s3) locks(ctx context.Context) doc.Ability {
+// probeObjectLock tests whether the bucket has Object Lock enabled.
+func (s *s3) probeObjectLock(ctx context.Context) doc.Ability {
 	state, mode, _, _, err := s.c.GetObjectLockConfig(ctx, s.a.bucket)
 	if err != nil || state != "Enabled" {
-		return doc.Ability{Name: "locks", Text: unlessUnknown(err, "objects are not locked")}
+		return doc.Ability{Name: "locks", Text: absentOrUnknownText(err, "objects are not locked")}
 	}
 	text := "objects may be locked one by one"
 	if mode != nil {
@@ -153,9 +156,9 @@ func (s *s3) locks(ctx context.Context) doc.Ability {
 	return doc.Ability{Name: "locks", OK: true, Text: text}
 }
 
-// unlessUnknown is text when the server has answered that there is no such thing. A key
-// that may not ask proves nothing.
-func unlessUnknown(err error, text string) string {
+// absentOrUnknownText returns text if err shows that the feature is absent. Otherwise, as when the key lacks
+// permission to check, it returns a message that the state is unknown.
+func absentOrUnknownText(err error, text string) string {
 	switch code := minio.ToErrorResponse(err).Code; {
 	case err == nil, code == minio.NotImplemented, code == minio.MethodNotAllowed, code == "ObjectLockConfigurationNotFoundError":
 		return text
@@ -165,15 +168,15 @@ func unlessUnknown(err error, text string) string {
 	return "not known: the server did not say; Recto works without"
 }
 
-// events finds out whether the server tells of new objects by itself.
-func (s *s3) events(ctx context.Context) doc.Ability {
+// probeEvents tests whether the server streams notifications of new objects.
+func (s *s3) probeEvents(ctx context.Context) doc.Ability {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	err := s.Listen(ctx, func(string) {})
-	if ctx.Err() != nil { // it goes on telling
+	if ctx.Err() != nil { // the stream stayed open
 		return doc.Ability{Name: "events", OK: true, Text: "the server tells Recto of new objects; nothing is to be set up"}
 	}
-	out := able("events", "", err)
+	out := probeResult("events", "", err)
 	out.OK, out.Text = false, textNoEvents
 	return out
 }

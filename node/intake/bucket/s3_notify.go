@@ -10,24 +10,24 @@ import (
 	"github.com/minio/minio-go/v7/pkg/notification"
 )
 
-// errNoTarget says that the server knows no receiver of notifications called target.
+// errNoTarget means that the server has no notification target named webhookTarget.
 var errNoTarget = errors.New("the server has no such webhook target")
 
-// arn names the target as MinIO does.
-func arn(region string) notification.Arn {
-	return notification.NewArn("minio", "sqs", region, target, "webhook")
+// webhookARN returns MinIO's ARN for webhookTarget.
+func webhookARN(region string) notification.Arn {
+	return notification.NewArn("minio", "sqs", region, webhookTarget, "webhook")
 }
 
-// notify has the server send a message to target for each new object, beside the
-// notifications that it has; it says whether that is new.
-func (s *s3) notify(ctx context.Context) (changed bool, err error) {
+// enableNotifications adds a rule, next to any existing ones, that sends an event to webhookTarget for each new
+// object. It reports whether the rule is new.
+func (s *s3) enableNotifications(ctx context.Context) (changed bool, err error) {
 	all, err := s.c.GetBucketNotification(ctx, s.a.bucket)
 	if err != nil {
-		return false, s.explain("set notifications of", err)
+		return false, s.translateError("set notifications of", err)
 	}
-	to := arn(s.setting.Region)
+	to := webhookARN(s.setting.Region)
 	own := notification.NewConfig(to)
-	own.AddEvents(created)
+	own.AddEvents(objectCreatedEvent)
 	if s.a.prefix != "" {
 		own.AddFilterPrefix(s.a.prefix)
 	}
@@ -41,5 +41,5 @@ func (s *s3) notify(ctx context.Context) (changed bool, err error) {
 	if res := minio.ToErrorResponse(err); err != nil && res.StatusCode == http.StatusBadRequest && strings.Contains(res.Message, "ARN") {
 		return false, errors.Join(errNoTarget, err)
 	}
-	return err == nil, s.explain("set notifications of", err)
+	return err == nil, s.translateError("set notifications of", err)
 }

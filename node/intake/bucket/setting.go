@@ -13,10 +13,11 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// settingKind is where the settings stand; their keys are the buckets' names.
+// settingKind is the kind under which bucket settings are stored in State, keyed by bucket name.
 const settingKind = "bucket"
 
-type stored struct {
+// storedSetting is a bucket's setting as stored, with who set it and when.
+type storedSetting struct {
 	doc.BucketSetting
 	By string    `json:"by"`
 	At time.Time `json:"at"`
@@ -24,29 +25,29 @@ type stored struct {
 
 var validName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,39}$`)
 
-func noBucket(name string) error {
+func bucketNotFoundError(name string) error {
 	return doc.Errorf(doc.NotFound, "no bucket is called %q: see recto bucket ls", name)
 }
 
-// shown is a setting as it may be shown.
-func shown(s doc.BucketSetting) doc.BucketSetting {
+// redactSetting returns s without its secret and the Anyway flag, for display.
+func redactSetting(s doc.BucketSetting) doc.BucketSetting {
 	s.Secret, s.Anyway = "", false
 	return s
 }
 
-// check gives a setting with its gaps filled, or says what is wrong with it.
-func (b *Buckets) check(s doc.BucketSetting) (doc.BucketSetting, error) {
-	a, err := parse(s)
+// validateSetting validates s and returns it with defaults filled in.
+func (b *Buckets) validateSetting(s doc.BucketSetting) (doc.BucketSetting, error) {
+	a, err := parseAddress(s)
 	if err != nil {
 		return s, err
 	}
-	if _, err := patternsOf(s); err != nil {
+	if _, err := parseNamePatterns(s); err != nil {
 		return s, err
 	}
 	s.After, s.Results = cmp.Or(s.After, doc.ObjectStays), cmp.Or(s.Results, doc.ResultsBeside)
-	s.MoveTo = folder(s.MoveTo)
+	s.MoveTo = normalisePrefix(s.MoveTo)
 	if s.Results != doc.ResultsBeside && s.Results != doc.ResultsNone {
-		s.Results = folder(s.Results)
+		s.Results = normalisePrefix(s.Results)
 	}
 	switch {
 	case !slices.Contains([]string{doc.ObjectStays, doc.ObjectMoves, doc.ObjectDeleted}, s.After):
@@ -61,8 +62,8 @@ func (b *Buckets) check(s doc.BucketSetting) (doc.BucketSetting, error) {
 	return s, nil
 }
 
-// folder is a prefix as a person means it.
-func folder(s string) string {
+// normalisePrefix returns the folder name s as a key prefix, with a trailing slash and no leading slash.
+func normalisePrefix(s string) string {
 	s = strings.TrimLeft(s, "/")
 	if s != "" && !strings.HasSuffix(s, "/") {
 		s += "/"
@@ -70,63 +71,65 @@ func folder(s string) string {
 	return s
 }
 
-// Set has documents taken from a bucket, once it was tried; anyway also from one that
-// cannot be used now. Without a secret that of the same server and key stays.
+// Set tests the connection to a bucket and stores its setting, which starts the import. With s.Anyway it also
+// stores a bucket that is currently unusable. If s has no secret, the stored secret for the same server and key is
+// kept.
 func (b *Buckets) Set(ctx context.Context, name string, s doc.BucketSetting, by string) (doc.BucketTrial, error) {
 	var out doc.BucketTrial
 	if !validName.MatchString(name) {
 		return out, doc.Errorf(doc.Invalid, "a bucket cannot be called %q: use small letters, digits and hyphens", name)
 	}
 	raw, version, ok := b.cfg.State.Get(settingKind, name)
-	var old stored
-	if ok && s.Secret == "" && json.Unmarshal(raw, &old) == nil && sameDoor(old.BucketSetting, s) {
+	var old storedSetting
+	if ok && s.Secret == "" && json.Unmarshal(raw, &old) == nil && sameServerAndKey(old.BucketSetting, s) {
 		s.Secret = old.Secret
 	}
-	s, err := b.check(s)
+	s, err := b.validateSetting(s)
 	if err != nil {
 		return out, err
 	}
 	anyway := s.Anyway
 	s.Anyway = false
-	if out, err = b.try(ctx, name, s); err != nil && (!anyway || doc.CodeOf(err) == doc.Invalid) {
+	if out, err = b.testConnection(ctx, name, s); err != nil && (!anyway || doc.CodeOf(err) == doc.Invalid) {
 		return out, err
 	}
-	if raw, err = json.Marshal(stored{s, by, time.Now().UTC()}); err != nil {
+	if raw, err = json.Marshal(storedSetting{s, by, time.Now().UTC()}); err != nil {
 		return out, fmt.Errorf("set bucket: %w", err)
 	}
 	return out, b.cfg.State.Put(ctx, settingKind, name, raw, version)
 }
 
-// sameDoor says whether a secret was given for the same server and key.
-func sameDoor(a, b doc.BucketSetting) bool {
-	x, errA := parse(a)
-	y, errB := parse(b)
+// sameServerAndKey reports whether a and b have the same scheme, host and access key, so that a secret may be
+// reused.
+func sameServerAndKey(a, b doc.BucketSetting) bool {
+	x, errA := parseAddress(a)
+	y, errB := parseAddress(b)
 	return errA == nil && errB == nil && x.scheme == y.scheme && x.host == y.host && a.Key == b.Key
 }
 
-// Test says what the server of a bucket that is set can do.
+// Test runs a connection test on a configured bucket and returns the server's capabilities.
 func (b *Buckets) Test(ctx context.Context, name string) (doc.BucketTrial, error) {
-	s, _, err := b.stored(name)
+	s, _, err := b.loadSetting(name)
 	if err != nil {
 		return doc.BucketTrial{}, err
 	}
-	out, err := b.try(ctx, name, s.BucketSetting)
+	out, err := b.testConnection(ctx, name, s.BucketSetting)
 	if len(out.Abilities) > 0 {
-		err = nil // they say it better
+		err = nil // the abilities describe the failure better
 	}
 	return out, err
 }
 
-const trialPatience = 30 * time.Second
+const connectionTestTimeout = 30 * time.Second
 
-// try gives what the server can do, and an error when that is not enough.
-func (b *Buckets) try(ctx context.Context, name string, s doc.BucketSetting) (doc.BucketTrial, error) {
-	out := doc.BucketTrial{Name: name, Setting: shown(s)}
-	src, _, err := open(s)
+// testConnection probes the server's capabilities. It also returns an error if a required capability is missing.
+func (b *Buckets) testConnection(ctx context.Context, name string, s doc.BucketSetting) (doc.BucketTrial, error) {
+	out := doc.BucketTrial{Name: name, Setting: redactSetting(s)}
+	src, _, err := newSource(s)
 	if err != nil {
 		return out, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, trialPatience)
+	ctx, cancel := context.WithTimeout(ctx, connectionTestTimeout)
 	defer cancel()
 	out.Abilities = src.Abilities(ctx, s)
 	for _, a := range out.Abilities {
@@ -137,9 +140,9 @@ func (b *Buckets) try(ctx context.Context, name string, s doc.BucketSetting) (do
 	return out, nil
 }
 
-// Pause has nothing taken from a bucket until that ends; results are still written.
+// Pause pauses or resumes the import from a bucket. Results are still written while it is paused.
 func (b *Buckets) Pause(ctx context.Context, name string, paused bool) error {
-	s, version, err := b.stored(name)
+	s, version, err := b.loadSetting(name)
 	if err != nil {
 		return err
 	}
@@ -151,13 +154,12 @@ func (b *Buckets) Pause(ctx context.Context, name string, paused bool) error {
 	return b.cfg.State.Put(ctx, settingKind, name, raw, version)
 }
 
-// Figures gives, by name of figure and of bucket, how the buckets are as this member sees
-// them.
+// Figures returns this node's metrics for the buckets, by metric name and then bucket name.
 func (b *Buckets) Figures() map[string]map[string]float64 {
 	out := map[string]map[string]float64{"waiting": {}, "taken": {}, "refused": {}, "listed_seconds": {}}
 	for _, s := range b.List(context.Background()) {
 		if s.ListedAt == nil {
-			continue // nothing is known of it
+			continue // not listed yet
 		}
 		out["waiting"][s.Name], out["refused"][s.Name] = float64(s.Waiting), float64(s.Refused)
 		out["taken"][s.Name], out["listed_seconds"][s.Name] = float64(s.Objects-s.Waiting-s.Refused), time.Since(*s.ListedAt).Seconds()
@@ -165,15 +167,15 @@ func (b *Buckets) Figures() map[string]map[string]float64 {
 	return out
 }
 
-// Remove has no documents taken from a bucket any more. What stands there stays.
+// Remove stops importing from a bucket and deletes its setting. It deletes no objects.
 func (b *Buckets) Remove(ctx context.Context, name string) error {
 	if _, _, ok := b.cfg.State.Get(settingKind, name); !ok {
-		return noBucket(name)
+		return bucketNotFoundError(name)
 	}
 	return b.cfg.State.Delete(ctx, settingKind, name)
 }
 
-// List says how all buckets are, as this member sees them.
+// List returns the status of all buckets as seen by this node, sorted by name.
 func (b *Buckets) List(context.Context) []doc.Bucket {
 	b.mu.Lock()
 	defer b.mu.Unlock()

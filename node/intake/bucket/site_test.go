@@ -81,7 +81,7 @@ func (m *member) shows(name string) doc.Bucket {
 	return m.last[name]
 }
 
-func (m *member) Takers() []string {
+func (m *member) AcceptingNodes() []string {
 	m.site.mu.Lock()
 	defer m.site.mu.Unlock()
 	var out []string
@@ -93,10 +93,10 @@ func (m *member) Takers() []string {
 	return out
 }
 
-func (m *member) Tell(ctx context.Context, n News) {
+func (m *member) Broadcast(ctx context.Context, n PeerMessage) {
 	for _, o := range m.site.members {
 		if o != m && !o.down {
-			_, _ = o.Hear(ctx, n) // as between machines: who is away finds out by itself
+			_, _ = o.HandlePeerMessage(ctx, n) // as between machines: who is away finds out by itself
 		}
 	}
 }
@@ -223,7 +223,7 @@ func (s *settings) Put(_ context.Context, _, key string, value []byte, _ uint64)
 	s.version++
 	s.values[key] = value
 	for _, w := range s.watchers {
-		poke(w)
+		signalNonBlocking(w)
 	}
 	return nil
 }
@@ -233,7 +233,7 @@ func (s *settings) Delete(_ context.Context, _, key string) error {
 	defer s.mu.Unlock()
 	delete(s.values, key)
 	for _, w := range s.watchers {
-		poke(w)
+		signalNonBlocking(w)
 	}
 	return nil
 }

@@ -12,42 +12,40 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Object is one object as a listing shows it.
+// Object is an entry of a bucket listing.
 type Object struct {
-	Key  string // whole, as the server has it
-	Mark string // ETag: another one is another content
+	Key  string // full key, including the prefix
+	Mark string // ETag; changes with the content
 	Size int64
 }
 
-// Source is a place where other systems put documents.
+// Source is an object store from which documents are imported.
 type Source interface {
-	// List calls fn with the newest version of each object whose name begins with prefix and
-	// comes after another, some at a time and in their order. errCannot: this server gives
-	// no part of them.
+	// List calls fn with pages, in key order, of the latest version of each object whose key has the prefix and
+	// sorts after the key after. It returns errUnsupported if the server cannot start in the middle.
 	List(ctx context.Context, prefix, after string, fn func([]Object) error) error
-	// Open gives the bytes of an object as it was listed, and names its version where the
-	// bucket keeps versions. errGone: it is not there any more, or another one is.
+	// Open returns the content of o as it was listed, and its version if the bucket is versioned. It returns
+	// errGone if the object was deleted or replaced.
 	Open(ctx context.Context, o Object) (body io.ReadCloser, version string, err error)
-	// Write puts a small object there, in place of one of the same name.
+	// Write creates or replaces a small object.
 	Write(ctx context.Context, key string, body []byte) error
-	// Tag adds tags to an object that was read, beside those it has; those without a value are
-	// taken from it.
+	// Tag adds tags to an object's existing tags. An empty value removes that tag.
 	Tag(ctx context.Context, o Object, version string, tags map[string]string) error
 	// Copy copies an object within the bucket.
 	Copy(ctx context.Context, o Object, version, to string) error
-	// Remove removes what stands under a key now, if it is still o. Older versions stay.
+	// Remove deletes the current object under o's key if it is still o. Older versions are kept.
 	Remove(ctx context.Context, o Object) error
-	// Listen calls fn with the names of objects that were put there, until ctx ends or the
-	// server ends it. errCannot: this server does not tell.
+	// Listen calls fn with the key of each new object until ctx ends or the server closes the stream. It returns
+	// errUnsupported if the server does not stream notifications.
 	Listen(ctx context.Context, fn func(key string)) error
-	// Abilities tries what the server can do.
+	// Abilities tests which features the server and the key support.
 	Abilities(ctx context.Context, s doc.BucketSetting) []doc.Ability
 }
 
 var (
-	errGone   = errors.New("the object is not there any more, or was replaced")
-	errCannot = errors.New("this server cannot do that")
-	// errRefused says that the server answered, and that asking again gives the same answer.
+	errGone        = errors.New("the object is not there any more, or was replaced")
+	errUnsupported = errors.New("this server cannot do that")
+	// errRefused marks an error response that retrying will not change.
 	errRefused = errors.New("the server refuses that")
 	errDenied  = fmt.Errorf("the key may not do that: %w", errRefused)
 )
@@ -57,22 +55,22 @@ const (
 	kindAzure = "azure"
 )
 
-// address is the address of a bucket, taken apart.
+// address is the parsed URL of a bucket.
 type address struct {
 	kind           string
 	scheme, host   string
-	account        string // of Azure
+	account        string // Azure storage account
 	bucket, prefix string
 }
 
-// charges says whether each look has its price there.
-func (a address) charges() bool {
+// billsPerRequest reports whether the host is a public cloud that charges for each listing.
+func (a address) billsPerRequest() bool {
 	host, _, _ := strings.Cut(a.host, ":")
 	return strings.Contains(host, ".amazonaws.com") || strings.HasSuffix(host, ".googleapis.com") || strings.HasSuffix(host, ".windows.net")
 }
 
-// parse takes apart the address of a bucket, or says what is wrong with it.
-func parse(s doc.BucketSetting) (address, error) {
+// parseAddress parses and validates the bucket URL in s.
+func parseAddress(s doc.BucketSetting) (address, error) {
 	wrong := func(why string) (address, error) {
 		return address{}, doc.Errorf(doc.Invalid, "%s: name a bucket like https://minio.example:9000/inbox/scans/", why)
 	}
@@ -97,7 +95,7 @@ func parse(s doc.BucketSetting) (address, error) {
 		a.account = s.Key
 		if name, _, ok := strings.Cut(u.Hostname(), ".blob."); ok {
 			a.account = name
-		} else { // Azurite and private clouds: the account begins the path
+		} else { // Azurite and private clouds: the path starts with the account
 			a.account, path, _ = strings.Cut(path, "/")
 		}
 	}
@@ -111,9 +109,9 @@ func parse(s doc.BucketSetting) (address, error) {
 	return a, nil
 }
 
-// place names the bucket without the prefix: two settings of one bucket read each object
-// once.
-func (a address) place() string {
+// bucketURL returns the URL of the bucket without the prefix. It identifies the bucket, so that two settings for
+// the same bucket import each object only once.
+func (a address) bucketURL() string {
 	u := url.URL{Scheme: a.scheme, Host: a.host, Path: "/" + a.bucket}
 	if a.kind == kindAzure && !strings.Contains(a.host, ".blob.") {
 		u.Path = "/" + a.account + "/" + a.bucket
@@ -121,9 +119,9 @@ func (a address) place() string {
 	return u.String()
 }
 
-// open makes the source that a setting names, without asking the server anything.
-func open(s doc.BucketSetting) (Source, address, error) {
-	a, err := parse(s)
+// newSource returns the Source and parsed address for a setting, without contacting the server.
+func newSource(s doc.BucketSetting) (Source, address, error) {
+	a, err := parseAddress(s)
 	if err != nil {
 		return nil, a, err
 	}
@@ -135,29 +133,30 @@ func open(s doc.BucketSetting) (Source, address, error) {
 	return src, a, err
 }
 
-// still ends a transfer that does not move: a server that hangs must not hold up the
-// objects behind.
-type still struct {
+// stallTimeoutReader cancels a download that makes no progress, so that a hanging server does not block other
+// objects.
+type stallTimeoutReader struct {
 	io.ReadCloser
 	end   context.CancelFunc
 	timer *time.Timer
 }
 
-const mostStill = time.Minute
+const stallTimeout = time.Minute
 
-func moving(body io.ReadCloser, end context.CancelFunc) io.ReadCloser {
-	return &still{body, end, time.AfterFunc(mostStill, end)}
+// withStallTimeout wraps body so that end is called on Close or if no read completes for stallTimeout.
+func withStallTimeout(body io.ReadCloser, end context.CancelFunc) io.ReadCloser {
+	return &stallTimeoutReader{body, end, time.AfterFunc(stallTimeout, end)}
 }
 
 // Read implements io.Reader.
-func (s *still) Read(b []byte) (int, error) {
+func (s *stallTimeoutReader) Read(b []byte) (int, error) {
 	n, err := s.ReadCloser.Read(b)
-	s.timer.Reset(mostStill)
+	s.timer.Reset(stallTimeout)
 	return n, err
 }
 
 // Close implements io.Closer.
-func (s *still) Close() error {
+func (s *stallTimeoutReader) Close() error {
 	s.timer.Stop()
 	defer s.end()
 	return s.ReadCloser.Close()

@@ -12,14 +12,14 @@ import (
 )
 
 const (
-	mostFailures = 10 // in a row: then it is not the objects
-	mostTrouble  = time.Hour
-	mostTold     = 500 // in one message
+	maxConsecutiveFailures = 10 // beyond this, the server or key is at fault, not the objects
+	maxObjectBackoff       = time.Hour
+	maxObjectsPerMessage   = 500 // imported objects per peer message
 )
 
-// takeAll takes objects, some at the same time. An error means that none can be taken now. One
-// that the server refuses stops none behind it.
-func (w *watcher) takeAll(ctx context.Context, chosen []Object) error {
+// importObjects imports objects concurrently. It returns an error only if no objects can be imported at the
+// moment. An object that the server refuses does not block the others.
+func (w *watcher) importObjects(ctx context.Context, chosen []Object) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	next := make(chan Object)
@@ -27,10 +27,10 @@ func (w *watcher) takeAll(ctx context.Context, chosen []Object) error {
 	var mu sync.Mutex
 	silent, denials, taken := 0, 0, 0
 	var denied error
-	for range min(atOnce, len(chosen)) {
+	for range min(importConcurrency, len(chosen)) {
 		wg.Go(func() {
 			for o := range next {
-				err := w.take(ctx, o)
+				err := w.importObject(ctx, o)
 				if ctx.Err() != nil {
 					continue
 				}
@@ -45,7 +45,7 @@ func (w *watcher) takeAll(ctx context.Context, chosen []Object) error {
 				default:
 					silent++
 				}
-				if stop := errors.Is(err, errTakesNothing); stop || silent >= mostFailures {
+				if stop := errors.Is(err, errNotAccepting); stop || silent >= maxConsecutiveFailures {
 					cancel(err)
 				}
 				mu.Unlock()
@@ -60,28 +60,28 @@ func (w *watcher) takeAll(ctx context.Context, chosen []Object) error {
 	}
 	close(next)
 	wg.Wait()
-	w.tell(ctx, Taken{})
+	w.announceImport(ctx, ImportedObject{})
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	if taken == 0 && denials >= mostFailures {
-		return denied // then it is the key, not the objects
+	if taken == 0 && denials >= maxConsecutiveFailures {
+		return denied // the key lacks permission for all objects
 	}
 	return nil
 }
 
-// errTakesNothing says that Recto itself takes no documents now.
-var errTakesNothing = errors.New("no documents are taken now")
+// errNotAccepting means that Recto itself cannot accept documents at the moment.
+var errNotAccepting = errors.New("no documents are taken now")
 
-// heardReader remembers the error of what it reads: an object that breaks off is not the
-// fault of Recto.
-type heardReader struct {
+// errorRecordingReader records the error of the underlying reader, to distinguish a failed download from a failure
+// in Recto.
+type errorRecordingReader struct {
 	io.Reader
 	err error
 }
 
 // Read implements io.Reader.
-func (r *heardReader) Read(b []byte) (int, error) {
+func (r *errorRecordingReader) Read(b []byte) (int, error) {
 	n, err := r.Reader.Read(b)
 	if err != nil && !errors.Is(err, io.EOF) {
 		r.err = err
@@ -89,107 +89,109 @@ func (r *heardReader) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// take brings one object through the door. An error is shown with the object, and it is
-// tried again later.
-func (w *watcher) take(ctx context.Context, o Object) error {
-	if !w.claim(o.Key) {
-		return nil // the server told of it, and the listing has it, too
+// importObject downloads one object, submits it as a document and records the import. A download error is shown
+// with the object, which is retried later.
+func (w *watcher) importObject(ctx context.Context, o Object) error {
+	if !w.claimKey(o.Key) {
+		return nil // already being imported, via both an event and the listing
 	}
-	defer w.release(o.Key)
-	if e, err := w.b.book.entry(w.at.place(), o.Key); err == nil && e.Mark == o.Mark {
+	defer w.releaseKey(o.Key)
+	if e, err := w.b.index.getRecord(w.addr.bucketURL(), o.Key); err == nil && e.Mark == o.Mark {
 		return nil
 	}
 	body, version, err := w.src.Open(ctx, o)
 	if errors.Is(err, errGone) {
-		return nil // the next listing tells
+		return nil // left to the next listing
 	}
 	if err != nil {
-		return w.stumble(ctx, o, err)
+		return w.recordReadFailure(ctx, o, err)
 	}
 	defer body.Close()
-	in := &heardReader{Reader: body}
+	in := &errorRecordingReader{Reader: body}
 	d := doc.Delivery{
-		Name: label(o.Key), Channel: "bucket", Sender: doc.BucketSender(w.name), Type: w.setting.Type,
-		Origin: &doc.Origin{Bucket: w.at.place(), Key: o.Key, Mark: o.Mark, Version: version},
+		Name: baseName(o.Key), Channel: "bucket", Sender: doc.BucketSender(w.name), Type: w.setting.Type,
+		Origin: &doc.Origin{Bucket: w.addr.bucketURL(), Key: o.Key, Mark: o.Mark, Version: version},
 	}
 	if w.setting.Batch {
 		d.Priority = doc.Batch
 	}
 	receipt, err := w.b.cfg.Documents.Submit(ctx, in, d)
-	e := entry{Mark: o.Mark, Version: version, Doc: receipt.ID, At: time.Now().UTC()}
+	e := objectRecord{Mark: o.Mark, Version: version, Doc: receipt.ID, At: time.Now().UTC()}
 	switch code := doc.CodeOf(err); {
 	case err == nil:
 	case in.err != nil:
-		return w.stumble(ctx, o, in.err)
+		return w.recordReadFailure(ctx, o, in.err)
 	case doc.DetailOf(err) == doc.DetailUnknownType:
-		return errors.Join(errTakesNothing, err) // the type was deleted
+		return errors.Join(errNotAccepting, err) // the type was deleted
 	case code == doc.Invalid, code == doc.TooLarge:
 		e.Why = messageOf(err)
 		w.b.cfg.Logger.Warn("an object cannot be taken", "bucket", w.name, "error", err)
 	default:
-		return errors.Join(errTakesNothing, err)
+		return errors.Join(errNotAccepting, err)
 	}
-	if err := w.b.book.taken(w.at.place(), o.Key, e, true); err != nil {
-		return errors.Join(errTakesNothing, err)
+	if err := w.b.index.recordImport(w.addr.bucketURL(), o.Key, e, true); err != nil {
+		return errors.Join(errNotAccepting, err)
 	}
 	w.mu.Lock()
-	delete(w.troubles, o.Key)
+	delete(w.readFailures, o.Key)
 	w.status.Waiting = max(0, w.status.Waiting-1)
 	w.mu.Unlock()
 	if receipt.Duplicate || e.Doc == "" {
-		w.tell(ctx, Taken{w.at.place(), o.Key, e})
-		w.settleSoon()
+		w.announceImport(ctx, ImportedObject{w.addr.bucketURL(), o.Key, e})
+		w.triggerWriteBack()
 	}
 	return nil
 }
 
-// tell tells other members what the log does not; the zero value has the rest sent.
-func (w *watcher) tell(ctx context.Context, t Taken) {
+// announceImport queues t, an import that the log does not show, for broadcast to the other nodes. It sends the
+// queue when that is full or t is the zero value.
+func (w *watcher) announceImport(ctx context.Context, t ImportedObject) {
 	w.mu.Lock()
 	if t.Key != "" {
-		w.untold = append(w.untold, t)
+		w.unannounced = append(w.unannounced, t)
 	}
-	var now []Taken
-	if len(w.untold) >= mostTold || t.Key == "" {
-		now, w.untold = w.untold, nil
+	var now []ImportedObject
+	if len(w.unannounced) >= maxObjectsPerMessage || t.Key == "" {
+		now, w.unannounced = w.unannounced, nil
 	}
 	w.mu.Unlock()
 	if len(now) > 0 {
-		w.b.cfg.Members.Tell(ctx, News{Name: w.name, Taken: now})
+		w.b.cfg.Members.Broadcast(ctx, PeerMessage{Name: w.name, Taken: now})
 	}
 }
 
-// label is what people call an object: the last part of its key.
-func label(key string) string {
+// baseName returns the last path element of an object key.
+func baseName(key string) string {
 	key = strings.TrimRight(key, "/")
 	return key[strings.LastIndexByte(key, '/')+1:]
 }
 
-// stumble notes an object that cannot be read now.
-func (w *watcher) stumble(ctx context.Context, o Object, err error) error {
+// recordReadFailure records that o could not be downloaded, doubles its backoff and returns err.
+func (w *watcher) recordReadFailure(ctx context.Context, o Object, err error) error {
 	if ctx.Err() != nil {
 		return err
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	t := w.troubles[o.Key]
-	t.wait = min(max(2*t.wait, firstPause), mostTrouble) // at first the server may have been away
+	t := w.readFailures[o.Key]
+	t.wait = min(max(2*t.wait, initialBackoff), maxObjectBackoff) // start short, as the server may have been down briefly
 	t.Unread = doc.Unread{Key: o.Key, Why: messageOf(err), At: time.Now().UTC()}
 	t.until = t.At.Add(t.wait)
-	w.troubles[o.Key] = t
+	w.readFailures[o.Key] = t
 	return err
 }
 
-// lately gives the objects that could not be read and are not to be tried yet.
-func (w *watcher) lately(now time.Time) map[string]trouble {
+// objectsInBackoff returns the objects that failed to download and are not yet due for a retry. It also discards
+// stale entries.
+func (w *watcher) objectsInBackoff(now time.Time) map[string]readFailure {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	out := map[string]trouble{}
-	for key, t := range w.troubles {
+	out := map[string]readFailure{}
+	for key, t := range w.readFailures {
 		if t.until.After(now) {
 			out[key] = t
-		} else if now.Sub(t.until) > mostTrouble {
-			delete(w.troubles, key) // it is gone
+		} else if now.Sub(t.until) > maxObjectBackoff {
+			delete(w.readFailures, key) // the object no longer exists
 		}
 	}
 	return out

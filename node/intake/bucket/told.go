@@ -10,13 +10,13 @@ import (
 	"github.com/recto-edge/recto/node/background"
 )
 
-// mostHeard is how many objects that the server told of may wait to be looked up: beyond,
-// the bucket is listed.
-const mostHeard = 5_000
+// eventQueueSize is the number of notified keys that may wait for lookup. If the queue is full, the bucket is
+// listed instead.
+const eventQueueSize = 5_000
 
-// best gives the member with the highest score for an object. All members compute the
-// same, and one more or less changes few.
-func best(members []string, place, key string) string {
+// assignedNode returns the node responsible for an object, by rendezvous hashing. All nodes compute the same
+// result, and adding or removing a node reassigns few objects.
+func assignedNode(members []string, place, key string) string {
 	var who string
 	var most [sha256.Size]byte
 	for _, m := range members {
@@ -27,70 +27,71 @@ func best(members []string, place, key string) string {
 	return who
 }
 
-// listen hears of new objects from servers that tell.
-func (w *watcher) listen(ctx context.Context) {
+// listenForEvents receives the server's notifications of new objects, reconnecting until ctx ends.
+func (w *watcher) listenForEvents(ctx context.Context) {
 	for {
-		err := w.src.Listen(ctx, w.hear)
+		err := w.src.Listen(ctx, w.handleObjectEvent)
 		wait := 10 * time.Second
 		switch {
-		case errors.Is(err, errCannot):
-			wait = time.Hour // or it is another server by then
+		case errors.Is(err, errUnsupported):
+			wait = time.Hour // the server may have been replaced by then
 		case err != nil:
-			w.wake() // it may be away: whoever looks after it should hear of that soon
+			w.triggerListing() // a listing reports an unreachable server promptly
 		}
 		if !background.Pause(ctx, wait) {
 			return
 		}
-		w.wake() // what it would have told meanwhile
+		w.triggerListing() // catch up on missed events
 	}
 }
 
-// hear is told of an object that was put there.
-func (w *watcher) hear(key string) {
-	if !w.wanted(key) || best(w.b.cfg.Members.Takers(), w.at.place(), key) != w.b.cfg.Self {
+// handleObjectEvent queues a newly created object for import if it matches the filter and is assigned to this
+// node.
+func (w *watcher) handleObjectEvent(key string) {
+	if !w.isImportable(key) || assignedNode(w.b.cfg.Members.AcceptingNodes(), w.addr.bucketURL(), key) != w.b.cfg.Self {
 		return
 	}
 	select {
-	case w.told <- key:
+	case w.notified <- key:
 	default:
-		w.wake()
+		w.triggerListing()
 	}
 }
 
-// takeTold takes objects that the server told of, until ctx ends. A large bucket need not
-// be listed for each of them. What goes wrong is left to the next listing.
-func (w *watcher) takeTold(ctx context.Context) {
+// importNotifiedObjects imports the objects queued by notifications until ctx ends, which avoids listing a large
+// bucket for each of them. Errors are left to the next listing.
+func (w *watcher) importNotifiedObjects(ctx context.Context) {
 	for {
 		var chosen []Object
 		select {
 		case <-ctx.Done():
 			return
-		case key := <-w.told:
+		case key := <-w.notified:
 			for more := true; more; {
-				o, err := w.find(ctx, key)
+				o, err := w.lookUpObject(ctx, key)
 				if err != nil {
-					w.wake()
+					w.triggerListing()
 				} else if o.Size > 0 && (w.b.cfg.MaxBytes == 0 || o.Size <= w.b.cfg.MaxBytes) {
 					chosen = append(chosen, o)
 				}
 				select {
-				case key = <-w.told:
+				case key = <-w.notified:
 				default:
 					more = false
 				}
 			}
 		}
-		if !w.b.cfg.Ready() || w.takeAll(ctx, chosen) != nil {
-			w.wake()
+		if !w.b.cfg.Ready() || w.importObjects(ctx, chosen) != nil {
+			w.triggerListing()
 		}
 	}
 }
 
 var errFound = errors.New("found")
 
-// find lists one object. errGone: there is none of that name, or the server writes it
-// differently when it tells.
-func (w *watcher) find(ctx context.Context, key string) (o Object, err error) {
+// lookUpObject returns the listing entry for key. It returns errGone if there is no such object, or if the server
+// encodes the key differently in notifications.
+func (w *watcher) lookUpObject(ctx context.Context, key string) (o Object, err error) {
 	err = w.src.List(ctx, key, "", func(page []Object) error {
 		for _, x := range page {
 			if x.Key == key {
@@ -98,7 +99,7 @@ func (w *watcher) find(ctx context.Context, key string) (o Object, err error) {
 				return errFound
 			}
 		}
-		return errGone // it would be the first
+		return errGone // an exact match would sort first
 	})
 	if errors.Is(err, errFound) {
 		return o, nil
@@ -109,8 +110,8 @@ func (w *watcher) find(ctx context.Context, key string) (o Object, err error) {
 	return o, err
 }
 
-// claim says whether nobody else takes an object on this member.
-func (w *watcher) claim(key string) bool {
+// claimKey marks an object as being imported on this node. It returns false if the object is already claimed.
+func (w *watcher) claimKey(key string) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.busy[key] {
@@ -120,7 +121,8 @@ func (w *watcher) claim(key string) bool {
 	return true
 }
 
-func (w *watcher) release(key string) {
+// releaseKey undoes claimKey.
+func (w *watcher) releaseKey(key string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	delete(w.busy, key)

@@ -13,97 +13,102 @@ import (
 )
 
 const (
-	atOnce     = 4    // objects that are taken at the same time
-	mostChosen = 2000 // that a listing gathers before they are taken
-	pagesALook = 10   // a bucket of more pages than that is listed less often
-	cheapLooks = 10   // for one that is a page long, where a look costs nothing
-	share      = 20   // a listing is repeated after this many times what it took ...
-	wokenShare = 5    // ... and after this many when somebody tells of new objects
-	firstPause = 2 * time.Second
-	mostListed = 50                  // objects that cannot be taken, by name
-	remembered = 30 * 24 * time.Hour // that an object was taken which is gone: its document may still be corrected
+	importConcurrency       = 4    // objects imported concurrently
+	importBatchSize         = 2000 // new objects that a listing collects before importing them
+	pagesPerInterval        = 10   // a bucket with more pages is listed less often
+	freeListingsPerInterval = 10   // listings per interval of a one-page bucket, if requests are free
+	listingWaitFactor       = 20   // wait at least this multiple of a listing's duration ...
+	notifiedWaitFactor      = 5    // ... or this multiple after a notification
+	initialBackoff          = 2 * time.Second
+	maxListedFailures       = 50                  // failed objects named in the status
+	recordRetention         = 30 * 24 * time.Hour // for records of deleted objects, whose documents may still be corrected
 )
 
-// watcher watches one bucket.
+// watcher imports from one bucket and writes the results back.
 type watcher struct {
 	b       *Buckets
 	name    string
 	raw     string
 	setting doc.BucketSetting
-	at      address
-	only    []string // patterns
+	addr    address
+	only    []string // file name patterns
 	src     Source
 	readers *background.Group
 
-	woken, settling chan struct{} // hold one when there is reason to look
-	told            chan string   // objects that the server told of
+	woken, writeBackDue chan struct{} // capacity 1; trigger a listing and a write-back round
+	notified            chan string   // keys from server notifications
 
-	mu        sync.Mutex
-	status    doc.Bucket
-	troubles  map[string]trouble   // objects that could not be read, by key
-	unsettled map[string]unsettled // objects with which something is still to be done, by key; of settleAll alone
-	busy      map[string]bool      // objects that are being taken, by key
-	untold    []Taken              // that other members have not heard of
-	forgot    time.Time            // when notes were last looked through; of run alone
-	pages     int                  // that the last listing had; of run alone
-	last      string               // the last name of it; of run alone
+	mu               sync.Mutex
+	status           doc.Bucket
+	readFailures     map[string]readFailure      // objects that could not be downloaded, by key
+	failedWriteBacks map[string]writeBackFailure // by key; used only by runWriteBack
+	busy             map[string]bool             // objects being imported, by key
+	unannounced      []ImportedObject            // imports not yet broadcast to other nodes
+	lastPruned       time.Time                   // when records were last pruned; used only by runScans
+	pages            int                         // pages of the last listing; used only by runScans
+	last             string                      // last key of that listing; used only by runScans
 }
 
-// trouble is an object that could not be read a moment ago.
-type trouble struct {
+// readFailure is the backoff state of an object that recently failed to download.
+type readFailure struct {
 	doc.Unread
 	wait  time.Duration
 	until time.Time
 }
 
-// watch begins to watch a bucket. What is wrong with its setting is shown.
-func (b *Buckets) watch(name string, raw []byte) *watcher {
+// startWatcher starts a watcher for the stored setting raw. If the setting is invalid, the watcher only reports
+// the error in its status.
+func (b *Buckets) startWatcher(name string, raw []byte) *watcher {
 	w := &watcher{
-		b: b, name: name, raw: string(raw), readers: background.New(), woken: make(chan struct{}, 1), settling: make(chan struct{}, 1),
-		told: make(chan string, mostHeard), busy: map[string]bool{},
-		status: doc.Bucket{Name: name}, troubles: map[string]trouble{}, unsettled: map[string]unsettled{},
+		b: b, name: name, raw: string(raw), readers: background.New(), woken: make(chan struct{}, 1), writeBackDue: make(chan struct{}, 1),
+		notified: make(chan string, eventQueueSize), busy: map[string]bool{},
+		status: doc.Bucket{Name: name}, readFailures: map[string]readFailure{}, failedWriteBacks: map[string]writeBackFailure{},
 	}
-	var s stored
+	var s storedSetting
 	err := json.Unmarshal(raw, &s)
 	if err != nil {
 		err = doc.Errorf(doc.Unavailable, "its setting cannot be opened on this member: set the bucket again, with its secret")
 	} else {
-		w.setting, w.status.Setting = s.BucketSetting, shown(s.BucketSetting)
-		w.src, w.at, err = open(s.BucketSetting)
+		w.setting, w.status.Setting = s.BucketSetting, redactSetting(s.BucketSetting)
+		w.src, w.addr, err = newSource(s.BucketSetting)
 	}
 	if err == nil {
-		w.only, err = patternsOf(s.BucketSetting)
+		w.only, err = parseNamePatterns(s.BucketSetting)
 	}
 	if err != nil {
-		w.show(func(s *doc.Bucket) { s.Away = messageOf(err) })
+		w.updateStatus(func(s *doc.Bucket) { s.Away = messageOf(err) })
 		return w
 	}
-	w.show(func(*doc.Bucket) {})
-	w.readers.Go(w.settleAll)
+	w.updateStatus(func(*doc.Bucket) {})
+	w.readers.Go(w.runWriteBack)
 	if s.Paused {
 		return w
 	}
-	w.readers.Go(w.run)
-	w.readers.Go(w.listen)
-	w.readers.Go(w.takeTold)
+	w.readers.Go(w.runScans)
+	w.readers.Go(w.listenForEvents)
+	w.readers.Go(w.importNotifiedObjects)
 	b.cfg.Logger.Info("documents are taken from a bucket", "bucket", name, "set_by", s.By)
 	return w
 }
 
 func (w *watcher) stop() { w.readers.Stop() }
 
-func (w *watcher) wake()       { poke(w.woken) }
-func (w *watcher) settleSoon() { poke(w.settling) }
+// triggerListing requests an early listing of the bucket.
+func (w *watcher) triggerListing() { signalNonBlocking(w.woken) }
 
-func poke(c chan struct{}) {
+// triggerWriteBack requests an immediate write-back round.
+func (w *watcher) triggerWriteBack() { signalNonBlocking(w.writeBackDue) }
+
+// signalNonBlocking sends on c unless a signal is already pending.
+func signalNonBlocking(c chan struct{}) {
 	select {
 	case c <- struct{}{}:
 	default:
 	}
 }
 
-// show changes what is said of the bucket, and reports it.
-func (w *watcher) show(change func(*doc.Bucket)) {
+// updateStatus applies change to the bucket's status and reports the new status.
+func (w *watcher) updateStatus(change func(*doc.Bucket)) {
 	w.mu.Lock()
 	change(&w.status)
 	s := w.status
@@ -111,61 +116,61 @@ func (w *watcher) show(change func(*doc.Bucket)) {
 	w.b.cfg.Report(s, false)
 }
 
-// run lists the bucket and takes what is new, again and again until ctx ends.
-func (w *watcher) run(ctx context.Context) {
-	pause, said := firstPause, ""
+// runScans repeatedly lists the bucket and imports new objects until ctx ends, backing off after errors.
+func (w *watcher) runScans(ctx context.Context) {
+	pause, said := initialBackoff, ""
 	for {
-		for !w.b.cfg.Ready() { // it would take what was taken long ago
+		for !w.b.cfg.Ready() { // otherwise old objects would be imported again
 			if !background.Pause(ctx, time.Second) {
 				return
 			}
 		}
-		took, err := w.look(ctx)
+		took, err := w.scanBucket(ctx)
 		if ctx.Err() != nil {
 			return
 		}
-		wait, woken := max(w.untilNext(), share*took), max(firstPause/2, wokenShare*took)
+		wait, woken := max(w.nextListingDelay(), listingWaitFactor*took), max(initialBackoff/2, notifiedWaitFactor*took)
 		text := ""
 		if err != nil {
 			text = messageOf(err)
-			wait, pause = pause, min(2*pause, w.often())
+			wait, pause = pause, min(2*pause, w.pollInterval())
 			woken = wait
 		} else {
-			pause = firstPause
+			pause = initialBackoff
 		}
-		w.show(func(s *doc.Bucket) { s.Away = text })
+		w.updateStatus(func(s *doc.Bucket) { s.Away = text })
 		if text != said && text != "" {
 			w.b.cfg.Logger.Warn("a bucket cannot be used now; nothing is lost, and it is tried again", "bucket", w.name, "error", err)
 		}
 		said = text
-		if !w.rest(ctx, wait, woken) {
+		if !w.waitForNextScan(ctx, wait, woken) {
 			return
 		}
 	}
 }
 
-// often is how long to wait between looks that are one request each.
-func (w *watcher) often() time.Duration {
-	if w.at.charges() {
+// pollInterval returns the interval between listings that take a single request.
+func (w *watcher) pollInterval() time.Duration {
+	if w.addr.billsPerRequest() {
 		return w.b.cfg.Look
 	}
-	return w.b.cfg.Look / cheapLooks
+	return w.b.cfg.Look / freeListingsPerInterval
 }
 
-// untilNext is how long to wait before the next listing, by how many requests the last one
-// took. Servers that tell of new objects may keep it to themselves until there are more.
-func (w *watcher) untilNext() time.Duration {
+// nextListingDelay returns the wait before the next listing, based on the number of pages of the last one. Listing
+// is needed even with notifications, because servers may delay them until more accumulate.
+func (w *watcher) nextListingDelay() time.Duration {
 	pages := time.Duration(w.pages)
-	return max(min(pages*w.often(), w.b.cfg.Look), pages*w.b.cfg.Look/pagesALook)
+	return max(min(pages*w.pollInterval(), w.b.cfg.Look), pages*w.b.cfg.Look/pagesPerInterval)
 }
 
-// rest waits, for less when somebody tells of new objects, and says whether ctx is alive.
-// While it waits long, it looks at the end of the bucket.
-func (w *watcher) rest(ctx context.Context, wait, woken time.Duration) bool {
+// waitForNextScan waits for the duration wait, or only for woken if a listing is triggered, and reports whether
+// ctx is still active. During a long wait it polls the end of the bucket with scanTail.
+func (w *watcher) waitForNextScan(ctx context.Context, wait, woken time.Duration) bool {
 	if !background.Pause(ctx, min(wait, woken)) {
 		return false
 	}
-	end, tick := time.NewTimer(wait-min(wait, woken)), time.NewTicker(w.often())
+	end, tick := time.NewTimer(wait-min(wait, woken)), time.NewTicker(w.pollInterval())
 	defer end.Stop()
 	defer tick.Stop()
 	for {
@@ -177,24 +182,24 @@ func (w *watcher) rest(ctx context.Context, wait, woken time.Duration) bool {
 		case <-w.woken:
 			return true
 		case <-tick.C:
-			w.peek(ctx)
+			w.scanTail(ctx)
 		}
 	}
 }
 
-// documents leaves out what is not wanted, and what only stands for a folder.
-func (w *watcher) documents(page []Object) []Object {
+// filterObjects returns the objects of page that are importable and are not folder placeholders.
+func (w *watcher) filterObjects(page []Object) []Object {
 	out := make([]Object, 0, len(page))
 	for _, o := range page {
 		folder := o.Size == 0 && strings.HasSuffix(o.Key, "/")
-		if !folder && w.wanted(o.Key) {
+		if !folder && w.isImportable(o.Key) {
 			out = append(out, o)
 		}
 	}
 	return out
 }
 
-// messageOf is the text of an error for people; "" for none.
+// messageOf returns the user-facing message of err, or "" if err is nil.
 func messageOf(err error) string {
 	if err == nil {
 		return ""

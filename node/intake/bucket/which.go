@@ -7,8 +7,9 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// patternsOf gives the patterns of which an object's name has to match one; none: all do.
-func patternsOf(s doc.BucketSetting) ([]string, error) {
+// parseNamePatterns parses the comma-separated glob patterns in s.Only, one of which an object's name must match.
+// No patterns means that all names match.
+func parseNamePatterns(s doc.BucketSetting) ([]string, error) {
 	var out []string
 	for p := range strings.SplitSeq(s.Only, ",") {
 		if p = strings.ToLower(strings.TrimSpace(p)); p == "" {
@@ -22,17 +23,16 @@ func patternsOf(s doc.BucketSetting) ([]string, error) {
 	return out, nil
 }
 
-// wanted says whether an object may become a document: Recto did not put it there itself, and
-// its name matches a pattern. One with a slash is about all that comes after the prefix, others
-// are about the last part of the name.
-func (w *watcher) wanted(key string) bool {
+// isImportable reports whether the object key was not written by Recto and matches a name pattern. A pattern with
+// a slash applies to the key after the prefix; other patterns apply to the last path element.
+func (w *watcher) isImportable(key string) bool {
 	if strings.HasSuffix(key, resultSuffix) || w.setting.After == doc.ObjectMoves && strings.HasPrefix(key, w.setting.MoveTo) {
 		return false
 	}
 	for _, p := range w.only {
-		name := label(key)
+		name := baseName(key)
 		if strings.Contains(p, "/") {
-			name = strings.TrimPrefix(key, w.at.prefix)
+			name = strings.TrimPrefix(key, w.addr.prefix)
 		}
 		if ok, err := path.Match(p, strings.ToLower(name)); ok && err == nil {
 			return true

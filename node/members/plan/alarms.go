@@ -77,7 +77,7 @@ func copying(all []doc.Member, rest time.Duration) string {
 	}
 	text := fmt.Sprintf("%s must not fail yet: %s still being copied to the other members.", strings.Join(names, " and "), what)
 	if rest > 0 {
-		text += " That takes " + about(rest) + " more."
+		text += " That takes " + approxDuration(rest) + " more."
 	}
 	return text
 }
@@ -113,7 +113,7 @@ func Alarms(v doc.ClusterView) []doc.Alarm {
 	case stay >= 3 && (up-1)*2 <= stay:
 		add(critical, "no_margin", "", "%d of %s answer: one more failure stops the cluster. Start the missing one, or replace it.", up, count(stay, "member"))
 	}
-	if v.Leader != "" && up*2 > stay && up < stay && v.Log.Away > electionPatience.Seconds() {
+	if v.Leader != "" && up*2 > stay && up < stay && v.Log.Away > logElectionTimeout.Seconds() {
 		add(critical, "no_log", "", "The members that answer do not have the document log. Documents are taken and wait to be read. Start the missing members; if they stay away, a new log is made from the files in a few minutes.")
 	}
 	if stay >= 3 && v.Log.Replicas > 0 && v.Log.Replicas < v.Log.Want {

@@ -149,19 +149,19 @@ func TestAlarmsOfAMemberThatIsDown(t *testing.T) {
 func TestFiles(t *testing.T) {
 	t.Parallel()
 	v := doc.ClusterView{Members: []doc.Member{{State: doc.MemberActive, Up: true}, {State: doc.MemberActive, Up: true}}}
-	if s := plan.Files(v, 0); len(s) != 1 || s[0].Done >= 0 {
+	if s := plan.FileReplicationSteps(v, 0); len(s) != 1 || s[0].Done >= 0 {
 		t.Errorf("not known: %+v", s)
 	}
 	v.Copies = doc.CopiesView{Bytes: 461e6, Copied: 131e6, Due: 40}
-	if s := plan.Files(v, 3*time.Minute); len(s) != 1 || !strings.Contains(s[0].Text, "131 of 461 MB, about 3 minutes more") || s[0].Done < 0.28 || s[0].Done > 0.29 {
+	if s := plan.FileReplicationSteps(v, 3*time.Minute); len(s) != 1 || !strings.Contains(s[0].Text, "131 of 461 MB, about 3 minutes more") || s[0].Done < 0.28 || s[0].Done > 0.29 {
 		t.Errorf("under way: %+v", s)
 	}
 	v.Members[1].Up = false
-	if s := plan.Files(v, 0); len(s) != 0 {
+	if s := plan.FileReplicationSteps(v, 0); len(s) != 0 {
 		t.Errorf("with one away: %+v", s)
 	}
 	v.Members[1].Up, v.Copies = true, doc.CopiesView{Whole: true}
-	if s := plan.Files(v, 0); len(s) != 0 {
+	if s := plan.FileReplicationSteps(v, 0); len(s) != 0 {
 		t.Errorf("whole: %+v", s)
 	}
 }

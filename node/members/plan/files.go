@@ -6,10 +6,10 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Files gives the step that files get their copies, if some lack them or that is not known.
-// rest is for how long that goes on; 0: not known. While a member is away nothing can be done
-// about it, and an alarm says so.
-func Files(v doc.ClusterView, rest time.Duration) []doc.ClusterStep {
+// FileReplicationSteps returns a progress step for file replication if it is incomplete or its state is unknown.
+// rest is the estimated time remaining, or 0 if unknown. It returns nil while a node is unreachable, because
+// replication cannot finish then and an alarm reports that.
+func FileReplicationSteps(v doc.ClusterView, rest time.Duration) []doc.ClusterStep {
 	if v.Copies.Whole {
 		return nil
 	}
@@ -23,7 +23,7 @@ func Files(v doc.ClusterView, rest time.Duration) []doc.ClusterStep {
 		step.Done = float64(v.Copies.Copied) / float64(v.Copies.Bytes)
 	}
 	if rest > 0 {
-		step.Text += ", " + about(rest) + " more"
+		step.Text += ", " + approxDuration(rest) + " more"
 	}
 	return []doc.ClusterStep{step}
 }

@@ -9,7 +9,7 @@ import (
 
 func TestPace(t *testing.T) {
 	t.Parallel()
-	var p plan.Pace
+	var p plan.ETA
 	start := time.Date(2026, 12, 20, 12, 0, 0, 0, time.UTC)
 	for _, c := range []struct {
 		after time.Duration
@@ -20,7 +20,7 @@ func TestPace(t *testing.T) {
 		{25 * time.Second, 0, 0}, {30 * time.Second, 50, 0}, {40 * time.Second, 25, 10 * time.Second},
 		{50 * time.Second, 1000, 0}, {51 * time.Second, 990, 0}, {60 * time.Second, 900, 90 * time.Second},
 	} {
-		if got := p.Rest(start.Add(c.after), c.left); got != c.want {
+		if got := p.Remaining(start.Add(c.after), c.left); got != c.want {
 			t.Errorf("after %s with %d left: %s, want %s", c.after, c.left, got, c.want)
 		}
 	}

@@ -129,7 +129,7 @@ func Make(f Facts) Plan {
 		}
 	}
 	m.plan.Goal = m.goal()
-	for _, rule := range []func() bool{m.quorum, m.renew, m.clear, m.join, m.heal, m.replicate, m.leave} {
+	for _, rule := range []func() bool{m.quorum, m.planLogRecreation, m.clear, m.join, m.heal, m.replicate, m.leave} {
 		if rule() {
 			break
 		}
@@ -301,7 +301,7 @@ func (m *maker) leaves(x Fact) bool {
 // drop takes a member out of broker and control plane.
 func (m *maker) drop(x Fact) bool {
 	switch {
-	case x.Broker != NoBroker && m.f.Replicas == 0 && m.outdated() == "":
+	case x.Broker != NoBroker && m.f.Replicas == 0 && m.outdatedNode() == "":
 		// The brokers would replace a log that only this one has by an empty one, and not say so.
 		return m.say(nil, unknown, "", "%s leaves: the document log needs a leader first", x.Name)
 	case x.Broker != NoBroker:

@@ -9,22 +9,22 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Until the log has its copies, one member alone has it. If that member goes away, the
-// others can take documents, but not read them. They wait for it, because it may only be
-// starting again, and then make a new log from the files.
+// Until the log is replicated, only one node holds it. If that node becomes unreachable, the other nodes can
+// accept documents but not process them. They wait in case the node is only restarting, and then rebuild the log
+// from the files.
 const (
-	// holderPatience is how long the members that have the log may be away.
-	holderPatience = 3 * time.Minute
-	// electionPatience is how long a log may take to find a leader among members that
-	// answer: nine seconds were measured.
-	electionPatience = 30 * time.Second
+	// defaultHolderTimeout is how long the nodes that hold the log may be unreachable.
+	defaultHolderTimeout = 3 * time.Minute
+	// logElectionTimeout is how long a log may take to elect a leader among reachable nodes. Nine seconds have
+	// been measured.
+	logElectionTimeout = 30 * time.Second
 )
 
-// renew makes a new log when those who have the old one stay away or leave. Once that
-// has begun, it is finished, whoever comes back.
-func (m *maker) renew() bool {
+// planLogRecreation plans a new log when the nodes that hold the old log stay unreachable or are leaving. Once
+// begun, recreation is completed even if a node returns. It reports whether the plan ends with this step.
+func (m *maker) planLogRecreation() bool {
 	var away, out []string
-	leaving := true // all that are away
+	leaving := true // every unreachable node is leaving
 	for _, x := range m.f.Members {
 		if x.Out {
 			out = append(out, x.ID)
@@ -34,10 +34,10 @@ func (m *maker) renew() bool {
 			leaving = leaving && x.State == doc.MemberLeaving
 		}
 	}
-	if m.f.Unled == 0 && m.f.Replicas > 0 && m.f.Unnoted >= electionPatience {
+	if m.f.Unled == 0 && m.f.Replicas > 0 && m.f.Unnoted >= logElectionTimeout {
 		return m.say(&Action{Kind: Renew}, unknown, "", "the notes of the document log's readers are made anew")
 	}
-	if m.f.Unled == 0 && m.f.Replicas > 0 && m.f.Unread >= electionPatience {
+	if m.f.Unled == 0 && m.f.Replicas > 0 && m.f.Unread >= logElectionTimeout {
 		return m.say(&Action{Kind: Renew}, unknown, "", "the positions of the document log's readers are made anew")
 	}
 	if m.f.Unled == 0 {
@@ -52,32 +52,33 @@ func (m *maker) renew() bool {
 	return m.awaitHolders(away, leaving)
 }
 
-// awaitHolders waits for the members that have the log, as long as that makes sense.
+// awaitHolders plans a wait for the unreachable nodes that hold the log, and plans a new log once the wait times
+// out. It reports whether the plan ends with this step.
 func (m *maker) awaitHolders(away []string, leaving bool) bool {
-	patience := cmp.Or(m.f.HolderPatience, holderPatience)
+	patience := cmp.Or(m.f.HolderPatience, defaultHolderTimeout)
 	for _, x := range m.f.Members {
 		if x.Up && x.HoldsLog && len(away) == 0 {
-			return false // all are there: it elects a leader, or needs another cure
+			return false // all nodes are up: the log elects a leader or needs a different fix
 		}
 	}
 	if leaving {
-		patience = min(patience, electionPatience)
+		patience = min(patience, logElectionTimeout)
 	}
 	names := cmp.Or(strings.Join(away, ", "), "a member that has it")
-	if old := m.outdated(); old != "" {
+	if old := m.outdatedNode(); old != "" {
 		m.say(nil, unknown, old+" has a version that cannot go on with a new one", "the document log waits for %s", names)
 		return false
 	}
 	if m.f.Unled < patience {
 		done := float64(m.f.Unled) / float64(patience)
-		m.say(nil, done, "", "the document log waits for %s; without it, a new one is made from the files in %s", names, about(patience-m.f.Unled))
-		return true // whoever leaves keeps its broker until then
+		m.say(nil, done, "", "the document log waits for %s; without it, a new one is made from the files in %s", names, approxDuration(patience-m.f.Unled))
+		return true // a leaving node keeps its broker until then
 	}
 	return m.say(&Action{Kind: Renew}, unknown, "", "the document log is made anew from the files")
 }
 
-// outdated names a member whose version could not go on with a new log, or "".
-func (m *maker) outdated() string {
+// outdatedNode returns the name of a node whose version cannot continue with a recreated log, or "".
+func (m *maker) outdatedNode() string {
 	for _, x := range m.f.Members {
 		if !x.Renews && x.State != doc.MemberRemoved {
 			return x.Name
@@ -86,8 +87,8 @@ func (m *maker) outdated() string {
 	return ""
 }
 
-// about says a duration as people do.
-func about(d time.Duration) string {
+// approxDuration formats d in rounded minutes, such as "about 3 minutes".
+func approxDuration(d time.Duration) string {
 	if d <= 90*time.Second {
 		return "about a minute"
 	}

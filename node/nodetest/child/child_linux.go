@@ -1,5 +1,5 @@
-// Package child starts processes for tests. It guarantees that none outlives the test's own
-// process, even when that ends without cleaning up: a test that runs into its timeout does.
+// Package child starts subprocesses for tests. It guarantees that no subprocess outlives the test process, even if
+// that exits without cleanup, as it does on a test timeout.
 package child
 
 import (
@@ -14,8 +14,8 @@ var (
 	starts = make(chan func())
 )
 
-// Start starts cmd. The kernel kills it when the thread that started it ends, so all are
-// started by one that lives as long as this process.
+// Start starts cmd so that it is killed when this process exits. The kernel kills a child when the thread that
+// started it ends, so all commands are started from one thread that lives as long as the process.
 func Start(cmd *exec.Cmd) error {
 	once.Do(func() {
 		go func() {

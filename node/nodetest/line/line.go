@@ -1,5 +1,5 @@
-// Package line is a way from one program to another that a test can cut: then all
-// connections end, whatever they carry, and nobody is let through until it is mended.
+// Package line implements a TCP proxy with which tests simulate network partitions. Cutting the proxy closes all
+// connections and drops new ones until it is restored.
 package line
 
 import (
@@ -9,42 +9,43 @@ import (
 	"testing"
 )
 
-// Line carries connections to one address.
-type Line struct {
+// Proxy forwards TCP connections to one address and can be cut to simulate a network partition.
+type Proxy struct {
 	ln net.Listener
 	to string
 
-	mu    sync.Mutex
-	away  bool
-	conns map[net.Conn]bool
-	done  sync.WaitGroup
+	mu          sync.Mutex
+	partitioned bool
+	conns       map[net.Conn]bool
+	done        sync.WaitGroup
 }
 
-// Open makes a way to an address. It ends with the test.
-func Open(t testing.TB, to string) *Line {
+// Open starts a proxy to the address to. It is closed when the test ends.
+func Open(t testing.TB, to string) *Proxy {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := &Line{ln: ln, to: to, conns: map[net.Conn]bool{}}
+	l := &Proxy{ln: ln, to: to, conns: map[net.Conn]bool{}}
 	l.done.Go(func() {
 		for {
 			c, err := ln.Accept()
 			if err != nil {
 				return
 			}
-			l.done.Go(func() { l.carry(c) })
+			l.done.Go(func() { l.forward(c) })
 		}
 	})
 	t.Cleanup(func() { _ = ln.Close(); l.Cut(); l.done.Wait() })
 	return l
 }
 
-// Addr is where the way begins: host:port.
-func (l *Line) Addr() string { return l.ln.Addr().String() }
+// Addr returns the proxy's listen address as host:port.
+func (l *Proxy) Addr() string { return l.ln.Addr().String() }
 
-func (l *Line) carry(c net.Conn) {
+// forward copies data in both directions between c and the target until either side closes.
+func (l *Proxy) forward(c net.Conn) {
 	defer c.Close()
 	far, err := net.Dial("tcp", l.to)
 	if err != nil {
@@ -52,7 +53,7 @@ func (l *Line) carry(c net.Conn) {
 	}
 	defer far.Close()
 	l.mu.Lock()
-	if l.away {
+	if l.partitioned {
 		l.mu.Unlock()
 		return
 	}
@@ -73,19 +74,19 @@ func (l *Line) carry(c net.Conn) {
 	delete(l.conns, far)
 }
 
-// Cut ends all connections and lets none through.
-func (l *Line) Cut() {
+// Cut closes all connections and drops new ones until Restore is called.
+func (l *Proxy) Cut() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.away = true
+	l.partitioned = true
 	for c := range l.conns {
 		_ = c.Close()
 	}
 }
 
-// Mend lets connections through again.
-func (l *Line) Mend() {
+// Mend lets connections through again after Cut.
+func (l *Proxy) Mend() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.away = false
+	l.partitioned = false
 }

@@ -9,12 +9,12 @@ import (
 	"testing"
 )
 
-// Cutter passes connections on to a server and cuts each one after some bytes, wherever
-// that is in a message.
+// Cutter is a TCP proxy for a Server that closes each connection after a random number of bytes, even in the
+// middle of a message.
 type Cutter struct {
 	listener    net.Listener
 	server      *Server
-	least, most float64 // bytes of a connection
+	least, most float64 // range of the byte limit per connection
 	rand        *rand.Rand
 	wg          sync.WaitGroup
 
@@ -23,7 +23,8 @@ type Cutter struct {
 	off  bool
 }
 
-// NewCutter starts one on loopback, until the test ends.
+// NewCutter starts a Cutter on loopback that cuts connections after least to most bytes. It is closed when the
+// test ends.
 func NewCutter(t testing.TB, s *Server, least, most float64) *Cutter {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -37,42 +38,42 @@ func NewCutter(t testing.TB, s *Server, least, most float64) *Cutter {
 			if err != nil {
 				return
 			}
-			c.wg.Go(func() { c.pass(conn) })
+			c.wg.Go(func() { c.forward(conn) })
 		}
 	})
 	t.Cleanup(func() { l.Close(); c.wg.Wait() })
 	return c
 }
 
-// DSN is the address of a database behind it.
+// DSN returns the connection string for a database through the proxy.
 func (c *Cutter) DSN(database string) string {
 	a := c.listener.Addr().(*net.TCPAddr)
 	return fmt.Sprintf("host=%s port=%d sslmode=disable user=postgres dbname=%s", a.IP, a.Port, database)
 }
 
-// Cuts is how many connections were cut.
+// Cuts returns the number of connections that were cut.
 func (c *Cutter) Cuts() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.cuts
 }
 
-// Stop has it cut no more.
+// Stop disables cutting. Connections are still forwarded.
 func (c *Cutter) Stop() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.off = true
 }
 
-// budget is how many bytes a connection may pass: as often a few as many.
-func (c *Cutter) budget() int {
+// randomByteLimit returns a log-uniformly distributed byte limit for a connection.
+func (c *Cutter) randomByteLimit() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return int(c.least * math.Pow(c.most/c.least, c.rand.Float64()))
 }
 
-// spent says whether a connection that has used up its bytes is cut.
-func (c *Cutter) spent() bool {
+// shouldCut reports whether a connection that has reached its byte limit is to be cut, and counts the cut.
+func (c *Cutter) shouldCut() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if !c.off {
@@ -81,16 +82,17 @@ func (c *Cutter) spent() bool {
 	return !c.off
 }
 
-func (c *Cutter) pass(client net.Conn) {
+// forward copies data between client and the server until either side closes or the byte limit is reached.
+func (c *Cutter) forward(client net.Conn) {
 	defer client.Close()
 	server, err := net.Dial("unix", c.server.Socket())
 	if err != nil {
 		return
 	}
 	defer server.Close()
-	left, cut := c.budget(), false
+	left, cut := c.randomByteLimit(), false
 	var both sync.Mutex
-	// take says how many of n bytes may pass, and whether the connection ends then.
+	// take returns how many of n bytes may pass, and whether the connection is then cut.
 	take := func(n int) (int, bool) {
 		both.Lock()
 		defer both.Unlock()
@@ -100,7 +102,7 @@ func (c *Cutter) pass(client net.Conn) {
 		if left -= n; left >= 0 {
 			return n, false
 		}
-		if cut = c.spent(); !cut {
+		if cut = c.shouldCut(); !cut {
 			return n, false
 		}
 		return max(n+left, 0), true

@@ -15,10 +15,10 @@ import (
 	"github.com/recto-edge/recto/node/background"
 )
 
-// Pooler is a PgBouncer that gives each transaction, or each statement, another connection.
+// Pooler is a PgBouncer process that assigns a different server connection to each transaction or statement.
 type Pooler struct{ dir string }
 
-// NewPooler starts one before a server, until the test ends. Its mode is transaction or statement.
+// NewPooler starts a Pooler in front of s, which stops when the test ends. mode is "transaction" or "statement".
 func NewPooler(t testing.TB, s *Server, mode string) *Pooler {
 	t.Helper()
 	p := &Pooler{dir: filepath.Join(s.Dir, "pooler-"+mode)}
@@ -34,7 +34,7 @@ server_round_robin = 1
 `, s.Dir, p.dir, mode)
 	err := os.Mkdir(p.dir, 0o777)
 	if err == nil {
-		err = os.Chmod(p.dir, 0o777) // as the server's user sees it, whatever the mask
+		err = os.Chmod(p.dir, 0o777) // the server's user needs access, whatever the umask
 	}
 	file, ferr := os.CreateTemp(p.dir, "*.ini")
 	if err == nil && ferr == nil {
@@ -44,7 +44,7 @@ server_round_robin = 1
 		t.Fatal(err, ferr)
 	}
 	cmd := exec.Command("pgbouncer", "-q", file.Name())
-	cmd.SysProcAttr = s.as
+	cmd.SysProcAttr = s.procAttr
 	if err := cmd.Start(); err != nil {
 		t.Fatalf("PgBouncer for tests (make test-deps installs it): %v", err)
 	}
@@ -66,7 +66,7 @@ server_round_robin = 1
 	}
 }
 
-// DSN is the address of a database behind it.
+// DSN returns the connection string for a database through the pooler.
 func (p *Pooler) DSN(database string) string {
 	return fmt.Sprintf("host=%s port=6432 user=postgres dbname=%s", p.dir, database)
 }

@@ -1,5 +1,5 @@
-// Package postgrestest starts PostgreSQL 15 for tests: servers in temporary folders that
-// nobody reaches but by a socket there.
+// Package postgrestest starts PostgreSQL 15 servers for tests. Each server lives in a temporary directory and
+// listens only on a Unix socket there.
 package postgrestest
 
 import (
@@ -23,38 +23,38 @@ import (
 	"github.com/recto-edge/recto/node/background"
 )
 
-const programs = "/usr/lib/postgresql/15/bin/"
+const binDir = "/usr/lib/postgresql/15/bin/"
 
-// Server is one PostgreSQL. Dir holds its socket.
+// Server is a PostgreSQL server for tests. Dir contains its socket.
 type Server struct {
 	Dir      string
 	settings []string
-	as       *syscall.SysProcAttr // it refuses to run as root
+	procAttr *syscall.SysProcAttr // Postgres refuses to run as root
 	cmd      *exec.Cmd
-	down     chan struct{} // closed when cmd has ended
-	made     atomic.Int32  // databases
+	down     chan struct{} // closed when cmd has exited
+	made     atomic.Int32  // number of databases created
 }
 
-// New makes a server and starts it; settings are name=value, as in postgresql.conf.
+// New initialises and starts a server. Each setting has the form name=value, as in postgresql.conf.
 func New(settings ...string) (*Server, error) {
-	s, err := prepare(settings)
+	s, err := newServerDir(settings)
 	if err != nil {
 		return nil, err
 	}
-	initdb := s.command("initdb", "-D", s.data(), "-U", "postgres", "--auth=trust", "-E", "UTF8", "--locale=C", "--no-sync")
+	initdb := s.command("initdb", "-D", s.dataDir(), "-U", "postgres", "--auth=trust", "-E", "UTF8", "--locale=C", "--no-sync")
 	if out, err := initdb.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("%w: %s", err, out)
 	}
 	return s, s.Start()
 }
 
-// prepare makes a folder that the server may write to.
-func prepare(settings []string) (*Server, error) {
+// newServerDir returns an uninitialised Server with a temporary directory that the server's user can write to.
+func newServerDir(settings []string) (*Server, error) {
 	dir, err := os.MkdirTemp("", "recto-pg-")
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{Dir: dir, settings: settings, as: &syscall.SysProcAttr{}}
+	s := &Server{Dir: dir, settings: settings, procAttr: &syscall.SysProcAttr{}}
 	if os.Getuid() != 0 {
 		return s, nil
 	}
@@ -67,45 +67,46 @@ func prepare(settings []string) (*Server, error) {
 	if err := errors.Join(err1, err2, os.Chown(dir, uid, gid)); err != nil {
 		return nil, err
 	}
-	s.as.Credential = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
+	s.procAttr.Credential = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
 	return s, nil
 }
 
-// Standby makes a server that follows s, and starts it.
+// Standby creates and starts a streaming replica of s.
 func (s *Server) Standby() (*Server, error) {
-	out, err := prepare(s.settings)
+	out, err := newServerDir(s.settings)
 	if err != nil {
 		return nil, err
 	}
-	backup := s.command("pg_basebackup", "-D", out.data(), "-R", "-X", "stream", "-c", "fast", "--no-sync", "-d", s.DSN("postgres"))
+	backup := s.command("pg_basebackup", "-D", out.dataDir(), "-R", "-X", "stream", "-c", "fast", "--no-sync", "-d", s.DSN("postgres"))
 	if text, err := backup.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("%w: %s", err, text)
 	}
 	return out, out.Start()
 }
 
-// Own gives a file to the server's user.
+// Own makes the server's user the owner of a file.
 func (s *Server) Own(path string) error {
-	if s.as.Credential == nil {
+	if s.procAttr.Credential == nil {
 		return nil
 	}
-	return os.Chown(path, int(s.as.Credential.Uid), int(s.as.Credential.Gid))
+	return os.Chown(path, int(s.procAttr.Credential.Uid), int(s.procAttr.Credential.Gid))
 }
 
-func (s *Server) data() string { return filepath.Join(s.Dir, "data") }
+func (s *Server) dataDir() string { return filepath.Join(s.Dir, "data") }
 
+// command returns a command that runs the named PostgreSQL program as the server's user.
 func (s *Server) command(name string, args ...string) *exec.Cmd {
-	cmd := exec.Command(programs+name, args...)
-	cmd.Dir, cmd.SysProcAttr = s.Dir, s.as
+	cmd := exec.Command(binDir+name, args...)
+	cmd.Dir, cmd.SysProcAttr = s.Dir, s.procAttr
 	return cmd
 }
 
-// Start starts the server and waits until it answers. After a kill its children may take
-// a moment to end; until then it does not start.
+// Start starts the server and waits until it accepts connections. It retries because, after Kill, the server
+// cannot start until its child processes have exited.
 func (s *Server) Start() error {
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
 	defer cancel()
-	args := []string{"-D", s.data(), "-k", s.Dir, "-c", "listen_addresses=", "-c", "fsync=off", "-c", "log_min_messages=fatal", "-c", "max_connections=60"}
+	args := []string{"-D", s.dataDir(), "-k", s.Dir, "-c", "listen_addresses=", "-c", "fsync=off", "-c", "log_min_messages=fatal", "-c", "max_connections=60"}
 	for _, c := range s.settings {
 		args = append(args, "-c", c)
 	}
@@ -119,7 +120,7 @@ func (s *Server) Start() error {
 		ended := make(chan struct{})
 		s.down = ended
 		go func(cmd *exec.Cmd) {
-			_ = cmd.Wait() // how it ended is in its log
+			_ = cmd.Wait() // the cause is in the server's log
 			close(ended)
 		}(s.cmd)
 		for down := false; !down; {
@@ -142,11 +143,11 @@ func (s *Server) Start() error {
 	}
 }
 
-// Kill ends the server as a power cut does.
+// Kill kills the server, simulating a power failure.
 func (s *Server) Kill() error { return s.cmd.Process.Kill() }
 
-// Shut ends the server at once, without a word to its clients' work: an immediate shutdown.
-func (s *Server) Shut() error {
+// Shutdown performs an immediate shutdown, aborting all clients, and waits for the server to exit.
+func (s *Server) Shutdown() error {
 	if err := s.cmd.Process.Signal(syscall.SIGQUIT); err != nil {
 		return err
 	}
@@ -154,23 +155,23 @@ func (s *Server) Shut() error {
 	return nil
 }
 
-// Remove ends the server and removes all that it wrote.
+// Remove stops the server and deletes its directory.
 func (s *Server) Remove() error {
-	if err := s.cmd.Process.Signal(syscall.SIGINT); err == nil { // does not wait for its clients
+	if err := s.cmd.Process.Signal(syscall.SIGINT); err == nil { // fast shutdown: does not wait for clients
 		<-s.down
 	}
 	return os.RemoveAll(s.Dir)
 }
 
-// DSN is the address of one of its databases.
+// DSN returns the connection string for one of the server's databases.
 func (s *Server) DSN(database string) string {
 	return fmt.Sprintf("host=%s user=postgres dbname=%s", s.Dir, database)
 }
 
-// Socket is the file that it listens on.
+// Socket returns the path of the server's Unix socket.
 func (s *Server) Socket() string { return filepath.Join(s.Dir, ".s.PGSQL.5432") }
 
-// Database makes an empty one and gives its name.
+// Database creates an empty database and returns its name.
 func (s *Server) Database(t testing.TB) string {
 	t.Helper()
 	name := fmt.Sprintf("t%d", s.made.Add(1))
@@ -178,10 +179,10 @@ func (s *Server) Database(t testing.TB) string {
 	return name
 }
 
-// Do runs statements as the server's owner.
+// Do runs SQL statements as the superuser and fails the test on error.
 func (s *Server) Do(t testing.TB, database, sql string) {
 	t.Helper()
-	ctx := context.WithoutCancel(t.Context()) // a test cleans up with it, too
+	ctx := context.WithoutCancel(t.Context()) // also called during test cleanup
 	c, err := pgx.Connect(ctx, s.DSN(database))
 	if err != nil {
 		t.Fatal(err)
@@ -192,18 +193,19 @@ func (s *Server) Do(t testing.TB, database, sql string) {
 	}
 }
 
-// Ask gives what a query answers: cells with blanks between, a line a row.
+// Ask runs a query and returns one line per row, with cells separated by spaces and NULL shown as "-". It fails
+// the test on error.
 func (s *Server) Ask(t testing.TB, database, sql string) string {
 	t.Helper()
-	out, err := s.Try(t.Context(), database, sql)
+	out, err := s.TryQuery(t.Context(), database, sql)
 	if err != nil {
 		t.Fatalf("%s: %v", sql, err)
 	}
 	return out
 }
 
-// Try is Ask for a server that may be away.
-func (s *Server) Try(ctx context.Context, database, sql string) (string, error) {
+// TryQuery is like Query but returns the error, for a server that may be unreachable.
+func (s *Server) TryQuery(ctx context.Context, database, sql string) (string, error) {
 	c, err := pgx.Connect(ctx, s.DSN(database))
 	if err != nil {
 		return "", err

@@ -10,66 +10,66 @@ import (
 	"github.com/recto-edge/recto/node/search"
 )
 
-// Found are the documents on whose pages all terms of a query stand. A nil Found has none.
+// Found is the set of documents whose pages contain all terms of a query. A nil *Matches is empty.
 type Found struct {
-	store *Store
-	query search.Query
-	asked []asked
-	exact bool // a document of a part has what is asked for if the part says so
-	terms *bbolt.Bucket
-	marks *bbolt.Bucket
-	texts *bbolt.Bucket
-	parts []*part // that with the newest document first
+	store      *Store
+	query      search.Query
+	queryTerms []queryTerm
+	exact      bool // a hit in a segment's index needs no check against the text
+	terms      *bbolt.Bucket
+	marks      *bbolt.Bucket
+	texts      *bbolt.Bucket
+	parts      []*segment // the segment with the newest document first
 
 	begun  bool
-	left   []*part // those that Next has not come to the end of
+	left   []*segment // segments that Next has not exhausted
 	cursor *bbolt.Cursor
-	single []byte // the next document that is in no part
+	single []byte // the next candidate that is in no segment
 
-	unpacked, folded []byte // room for the text that is looked at
+	unpacked, folded []byte // buffers for the text being checked
 }
 
-// asked is a term of a query, in each of its forms: the words of it, and the letters.
-type asked struct {
-	words   [][]wanted
-	letters [][]uint32
+// queryTerm holds the index words and the n-grams of each variant of a search term.
+type queryTerm struct {
+	words  [][]termLookup
+	ngrams [][]uint32
 }
 
-// Find calls fn with the documents that a query finds, which stay as they are until it returns. Words of less than two
-// letters alone find nothing on pages.
+// Find calls fn with the documents that match q, as a snapshot that is valid until fn returns. A query with only
+// words of fewer than two characters matches no pages.
 func (s *Store) Find(q search.Query, fn func(*Found) error) error {
 	f := &Found{store: s, query: q, exact: true}
 	for _, t := range q {
-		var a asked
+		var a queryTerm
 		for _, form := range t.Pages {
-			if len(form) < letters {
-				a = asked{}
+			if len(form) < gramSize {
+				a = queryTerm{}
 				break
 			}
-			var words []wanted
-			terms(form, func(term []byte, whole bool) { words = append(words, wanted{term, whole}) })
-			slices.SortFunc(words, func(a, b wanted) int { return len(b.term) - len(a.term) }) // the rarest first
+			var words []termLookup
+			forEachTerm(form, func(term []byte, whole bool) { words = append(words, termLookup{term, whole}) })
+			slices.SortFunc(words, func(a, b termLookup) int { return len(b.term) - len(a.term) }) // the rarest first
 			a.words = append(a.words, words)
-			f.exact = f.exact && len(words) == 1 && len(words[0].term) < longest
+			f.exact = f.exact && len(words) == 1 && len(words[0].term) < maxTermBytes
 			var grams []uint32
-			for i := range len(form) - letters + 1 {
-				grams = append(grams, gram(form[i:]))
+			for i := range len(form) - gramSize + 1 {
+				grams = append(grams, trigramHash(form[i:]))
 			}
-			a.letters = append(a.letters, grams)
+			a.ngrams = append(a.ngrams, grams)
 		}
 		if a.words != nil {
-			f.asked = append(f.asked, a)
+			f.queryTerms = append(f.queryTerms, a)
 		} else if len(t.Pages) > 0 {
 			f.exact = false
 		}
 	}
-	if s == nil || len(f.asked) == 0 {
+	if s == nil || len(f.queryTerms) == 0 {
 		return fn(nil)
 	}
-	return s.use(func(db *bbolt.DB) error {
+	return s.withDB(func(db *bbolt.DB) error {
 		return db.View(func(tx *bbolt.Tx) (err error) {
 			f.terms, f.marks, f.texts = tx.Bucket(bucketTerms), tx.Bucket(bucketBits), tx.Bucket(bucketTexts)
-			if f.parts, err = partsOf(tx); err != nil {
+			if f.parts, err = loadSegments(tx); err != nil {
 				return err
 			}
 			return fn(f)
@@ -77,38 +77,39 @@ func (s *Store) Find(q search.Query, fn func(*Found) error) error {
 	})
 }
 
-// in gives the documents of a part that may be found.
-func (f *Found) in(p *part) *set {
+// candidatesIn returns the documents of a segment that may match, caching the result in p.
+func (f *Found) candidatesIn(p *segment) *docSet {
 	if p.found != nil {
 		return p.found
 	}
-	p.found = new(set)
+	p.found = new(docSet)
 	c := f.terms.Cursor()
-	for i, a := range f.asked {
-		var some set // that have one of the forms
+	for i, a := range f.queryTerms {
+		var some docSet // documents with any of the variants
 		for _, form := range a.words {
-			all := form[0].in(c, p.number)
+			all := form[0].docsInSegment(c, p.number)
 			for _, w := range form[1:] {
-				if all == (set{}) {
+				if all == (docSet{}) {
 					break
 				}
-				all.keep(w.in(c, p.number))
+				all.intersect(w.docsInSegment(c, p.number))
 			}
-			some.join(all)
+			some.union(all)
 		}
 		if i == 0 {
 			*p.found = some
 		} else {
-			p.found.keep(some)
+			p.found.intersect(some)
 		}
-		if *p.found == (set{}) {
+		if *p.found == (docSet{}) {
 			break
 		}
 	}
 	return p.found
 }
 
-// Next gives the key of the next document that may be found, newest first, and nil at the end: Has is certain.
+// Next returns the key of the next candidate document, newest first, or nil at the end. Use Has to confirm a
+// match.
 func (f *Found) Next() []byte {
 	if f == nil {
 		return nil
@@ -118,12 +119,12 @@ func (f *Found) Next() []byte {
 		for _, p := range f.left {
 			p.next = p.size()
 		}
-		f.nextSingle(f.cursor.Last())
+		f.nextUnmerged(f.cursor.Last())
 	}
 	best := f.single
 	for i := 0; i < len(f.left) && bytes.Compare(f.left[i].last(), best) > 0; {
 		p := f.left[i]
-		at := f.in(p).below(p.next)
+		at := f.candidatesIn(p).lastBefore(p.next)
 		if at < 0 {
 			f.left = slices.Delete(f.left, i, i+1)
 			continue
@@ -136,65 +137,67 @@ func (f *Found) Next() []byte {
 	if best == nil {
 		return nil
 	}
-	for _, p := range f.left { // a document whose text changed may be in several
+	for _, p := range f.left { // a document whose text changed may be in several segments
 		if p.next > 0 && bytes.Equal(p.key(p.next-1), best) {
 			p.next--
 		}
 	}
 	if bytes.Equal(f.single, best) {
-		f.nextSingle(f.cursor.Prev())
+		f.nextUnmerged(f.cursor.Prev())
 	}
 	return best
 }
 
-// nextSingle goes on from a document that is in no part to one that may be found.
-func (f *Found) nextSingle(key, marks []byte) {
-	for key != nil && !f.may(marks) {
+// nextUnmerged moves backwards from key to the next candidate among the documents that are in no segment.
+func (f *Found) nextUnmerged(key, marks []byte) {
+	for key != nil && !f.bitmapMayMatch(marks) {
 		key, marks = f.cursor.Prev()
 	}
 	f.single = key
 }
 
-// Has says whether the document of a key is found.
+// Has reports whether the document with the given key matches.
 func (f *Found) Has(key []byte) bool {
 	if f == nil {
 		return false
 	}
-	may, sure := f.mayHave(key)
+	may, sure := f.checkIndex(key)
 	if !may || sure {
 		return may && f.texts.Get(key) != nil
 	}
-	if !f.unpack(key) {
+	if !f.loadText(key) {
 		return false
 	}
 	f.folded = search.AppendFold(f.folded[:0], f.unpacked)
 	return f.query.OnPages(f.folded)
 }
 
-// mayHave says whether the text of a document has to be looked at, or has what is asked for without a doubt.
-func (f *Found) mayHave(key []byte) (may, sure bool) {
+// checkIndex reports whether the index allows a document to match, and whether the match is certain without
+// checking its text.
+func (f *Found) checkIndex(key []byte) (may, sure bool) {
 	if marks := f.marks.Get(key); marks != nil {
-		return f.may(marks), false
+		return f.bitmapMayMatch(marks), false
 	}
-	var in *part // the last one that was made: its text is in an earlier one as it was then
+	var in *segment // the newest segment; earlier ones index outdated text
 	at := 0
 	for _, p := range f.parts {
-		if i, there := p.place(key); there && (in == nil || bytes.Compare(p.number, in.number) > 0) {
+		if i, there := p.indexOf(key); there && (in == nil || bytes.Compare(p.number, in.number) > 0) {
 			in, at = p, i
 		}
 	}
-	return in != nil && f.in(in).has(at), f.exact
+	return in != nil && f.candidatesIn(in).has(at), f.exact
 }
 
-// Excerpt gives the place at which a document was found; nil: it was not found by its pages.
+// Excerpt returns the excerpt in which a document matches, or nil if its pages do not match.
 func (f *Found) Excerpt(key []byte) *doc.Excerpt {
-	if !f.Has(key) || !f.unpack(key) {
+	if !f.Has(key) || !f.loadText(key) {
 		return nil
 	}
 	return f.query.Excerpt(f.unpacked)
 }
 
-func (f *Found) unpack(key []byte) bool {
+// loadText decompresses a document's page text into f.unpacked and reports whether there is any.
+func (f *Found) loadText(key []byte) bool {
 	text, err := f.store.dec.DecodeAll(f.texts.Get(key), f.unpacked[:0])
 	if err != nil {
 		f.store.log.Warn("the words of a document cannot be searched", "error", err)

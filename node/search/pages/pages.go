@@ -1,13 +1,13 @@
-// Package pages keeps the words on the pages of all documents, so that they can be searched on every member. It
-// guarantees that nothing is found of a document that was erased, or that a password opened, and that a damaged file is
-// begun anew. What it holds can be found again: from other members, or by reading.
+// Package pages implements the full-text index of all documents' pages on each node. It guarantees that erased and
+// password-protected documents are never found, and that a corrupt file is recreated. Its contents can be rebuilt
+// from other nodes or by reading the documents again.
 //
-// Documents are kept in parts of some thousands, and of each part it is noted which of them have which word. So a search
-// costs a look at each part, and at the texts of the documents that have all of what is asked for.
+// Documents are grouped into segments of a few thousand, each with an inverted index from words to documents. A
+// search costs one lookup per segment, plus a check of the texts of the documents that contain all terms.
 //
-// Documents that came since the last part was made have bits instead, one for each three letters that occur together in
-// their text, several of them sharing one. A search looks at the bits of all of them. So did earlier versions with all
-// documents there are: their files are put in parts when there is time.
+// Documents added since the last segment was built have a trigram bitmap instead, with one hashed bit for each
+// trigram of their text. A search scans all these bitmaps. Files written by earlier versions have only bitmaps,
+// and are converted to segments in the background.
 package pages
 
 import (
@@ -35,26 +35,26 @@ import (
 
 var (
 	bucketTexts = []byte("texts") // search.Key → compressed text
-	bucketBits  = []byte("bits")  // search.Key → bits, of documents that are in no part
+	bucketBits  = []byte("bits")  // search.Key → trigram bitmap, for documents in no segment
 	bucketMeta  = []byte("meta")
-	keyWhole    = []byte("whole") // is there while the file is closed and no document lacked its text
+	keyComplete = []byte("whole") // present while the file is closed and no document lacks its text
 )
 
-// Store is the open file. Its methods may be called from many goroutines; a nil Store has no documents.
+// Store is the full-text index file. It is safe for concurrent use. A nil Store has no documents.
 type Store struct {
-	path string
-	log  *slog.Logger
-	enc  *zstd.Encoder
-	dec  *zstd.Decoder
-	work *work
+	path    string
+	log     *slog.Logger
+	enc     *zstd.Encoder
+	dec     *zstd.Decoder
+	backlog *backlog
 
 	wiper *wipe.Wiper
 
-	mu   sync.RWMutex // of bolt: a damaged file is replaced
+	mu   sync.RWMutex // guards bolt, which is replaced if the file is corrupt
 	bolt *bbolt.DB    // nil after Close
 }
 
-// Open opens or makes the file path, whose folder must exist.
+// Open opens or creates the index file at path. Its directory must exist.
 func Open(path string, log *slog.Logger) (*Store, error) {
 	enc, err := zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1), zstd.WithLowerEncoderMem(true), zstd.WithEncoderCRC(true))
 	if err != nil {
@@ -64,8 +64,8 @@ func Open(path string, log *slog.Logger) (*Store, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the words of pages: %w", err)
 	}
-	s := &Store{path: path, log: log, enc: enc, dec: dec, work: newWork()}
-	if err := s.open(); err != nil {
+	s := &Store{path: path, log: log, enc: enc, dec: dec, backlog: newBacklog()}
+	if err := s.openOrRecreate(); err != nil {
 		dec.Close()
 		return nil, err
 	}
@@ -73,7 +73,9 @@ func Open(path string, log *slog.Logger) (*Store, error) {
 	return s, nil
 }
 
-func (s *Store) open() error {
+// openOrRecreate opens the index file, recreating it if it is unreadable, and requests a full scan unless the file
+// was complete when it was closed.
+func (s *Store) openOrRecreate() error {
 	db, err := openFile(s.path)
 	if err != nil && !errors.Is(err, bolterrors.ErrTimeout) {
 		s.log.Warn("the words of pages are collected anew", "path", s.path, "error", err)
@@ -87,15 +89,16 @@ func (s *Store) open() error {
 	s.bolt = db
 	return db.Update(func(tx *bbolt.Tx) error {
 		meta := tx.Bucket(bucketMeta)
-		if meta.Get(keyWhole) == nil {
-			s.work.again()
+		if meta.Get(keyComplete) == nil {
+			s.backlog.requestFullScan()
 		}
-		return meta.Delete(keyWhole)
+		return meta.Delete(keyComplete)
 	})
 }
 
+// openFile opens the bbolt database at path and creates any missing buckets.
 func openFile(path string) (db *bbolt.DB, err error) {
-	err = guarded(func() error {
+	err = catchCorruption(func() error {
 		db, err = bbolt.Open(path, 0o600, &bbolt.Options{Timeout: 2 * time.Second, FreelistType: bbolt.FreelistMapType, NoFreelistSync: true})
 		if err != nil {
 			return err
@@ -116,7 +119,7 @@ func openFile(path string) (db *bbolt.DB, err error) {
 	return db, err
 }
 
-// Close closes the file. Closing again does nothing.
+// Close closes the file. It is idempotent.
 func (s *Store) Close() error {
 	ctx, cancel := context.WithTimeout(context.Background(), closeWipeTimeout)
 	defer cancel()
@@ -127,8 +130,8 @@ func (s *Store) Close() error {
 		return nil
 	}
 	var err error
-	if s.work.done() {
-		err = s.bolt.Update(func(tx *bbolt.Tx) error { return tx.Bucket(bucketMeta).Put(keyWhole, []byte{1}) })
+	if s.backlog.isEmpty() {
+		err = s.bolt.Update(func(tx *bbolt.Tx) error { return tx.Bucket(bucketMeta).Put(keyComplete, []byte{1}) })
 	}
 	err = errors.Join(err, s.bolt.Close())
 	s.bolt = nil
@@ -141,15 +144,15 @@ var (
 	errDamaged = errors.New("the file with the words of pages is damaged")
 )
 
-// use runs fn on the file, and begins a new one where that is damaged.
-func (s *Store) use(fn func(*bbolt.DB) error) error {
+// withDB runs fn on the database. If the file turns out to be corrupt, withDB recreates it and returns the error.
+func (s *Store) withDB(fn func(*bbolt.DB) error) error {
 	s.mu.RLock()
 	db := s.bolt
 	if db == nil {
 		s.mu.RUnlock()
 		return errClosed
 	}
-	err := guarded(func() error { return fn(db) })
+	err := catchCorruption(func() error { return fn(db) })
 	s.mu.RUnlock()
 	if !errors.Is(err, errDamaged) {
 		return err
@@ -157,11 +160,11 @@ func (s *Store) use(fn func(*bbolt.DB) error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.bolt != db {
-		return err // somebody else did
+		return err // another goroutine has already recreated it
 	}
 	s.bolt = nil
 	s.log.Error("the file with the words of pages is damaged; they are collected anew", "path", s.path, "error", err)
-	return errors.Join(err, db.Close(), os.Remove(s.path), s.open())
+	return errors.Join(err, db.Close(), os.Remove(s.path), s.openOrRecreate())
 }
 
 // closeWipeTimeout bounds the wipe in Close. The next Open completes it.
@@ -176,11 +179,11 @@ func (s *Store) exclusive(ctx context.Context, fn func(*bbolt.DB) error) error {
 	if s.bolt == nil {
 		return errClosed
 	}
-	return guarded(func() error { return fn(s.bolt) })
+	return catchCorruption(func() error { return fn(s.bolt) })
 }
 
-// guarded runs fn and turns a panic of bbolt, or a fault on its memory-mapped file, into errDamaged.
-func guarded(fn func() error) (err error) {
+// catchCorruption runs fn and converts a bbolt panic, or a fault on its memory-mapped file, to errDamaged.
+func catchCorruption(fn func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		if v := recover(); v != nil {
@@ -190,27 +193,28 @@ func guarded(fn func() error) (err error) {
 	return fn()
 }
 
-// full is how much of a page of the file is filled: keys come in their order, and a half of each would stay empty.
-const full = 0.95
+// fillPercent is the bbolt page fill ratio. Keys arrive in order, so the default would leave half of each page
+// empty.
+const fillPercent = 0.95
 
-// put keeps texts by their documents' keys and drops those of others, all or nothing.
-func (s *Store) put(texts map[string]string, gone []string) error {
+// updateTexts atomically stores texts by document key and deletes the documents in gone.
+func (s *Store) updateTexts(texts map[string]string, gone []string) error {
 	if len(texts)+len(gone) == 0 {
 		return nil
 	}
 	type entry struct{ key, text, marks []byte }
 	entries := make([]entry, 0, len(texts))
-	for _, key := range slices.Sorted(maps.Keys(texts)) { // before the file is taken: it is the most of the work
+	for _, key := range slices.Sorted(maps.Keys(texts)) { // most of the work, so done before locking the file
 		text := []byte(texts[key])
-		entries = append(entries, entry{[]byte(key), s.enc.EncodeAll(text, nil), bitsOf(search.Fold(text))})
+		entries = append(entries, entry{[]byte(key), s.enc.EncodeAll(text, nil), trigramBitmap(search.Fold(text))})
 	}
-	return s.use(func(db *bbolt.DB) error {
+	return s.withDB(func(db *bbolt.DB) error {
 		return db.Update(func(tx *bbolt.Tx) error {
 			all, marks := tx.Bucket(bucketTexts), tx.Bucket(bucketBits)
-			all.FillPercent, marks.FillPercent = full, full
+			all.FillPercent, marks.FillPercent = fillPercent, fillPercent
 			for _, e := range entries {
 				if old := all.Get(e.key); old != nil && bytes.Equal(old, e.text) {
-					continue // it was read again
+					continue // read again with the same result
 				}
 				if err := errors.Join(all.Put(e.key, e.text), marks.Put(e.key, e.marks)); err != nil {
 					return err
@@ -219,15 +223,15 @@ func (s *Store) put(texts map[string]string, gone []string) error {
 			if len(gone) > 0 {
 				tx.OnCommit(s.wiper.Request)
 			}
-			return drop(tx, gone)
+			return deleteDocuments(tx, gone)
 		})
 	})
 }
 
-// have says of which keys there is a text.
-func (s *Store) have(keys []string) ([]bool, error) {
+// hasTexts reports for each key whether its text is stored.
+func (s *Store) hasTexts(keys []string) ([]bool, error) {
 	out := make([]bool, len(keys))
-	err := s.use(func(db *bbolt.DB) error {
+	err := s.withDB(func(db *bbolt.DB) error {
 		return db.View(func(tx *bbolt.Tx) error {
 			for i, key := range keys {
 				out[i] = tx.Bucket(bucketTexts).Get([]byte(key)) != nil
@@ -238,58 +242,58 @@ func (s *Store) have(keys []string) ([]bool, error) {
 	return out, err
 }
 
-// text gives that of a document.
-func (s *Store) text(key string) (text string, found bool) {
-	err := s.use(func(db *bbolt.DB) error {
+// getText returns the stored text of the document with the given key.
+func (s *Store) getText(key string) (getText string, found bool) {
+	err := s.withDB(func(db *bbolt.DB) error {
 		return db.View(func(tx *bbolt.Tx) error {
 			packed := tx.Bucket(bucketTexts).Get([]byte(key))
 			if packed == nil {
 				return nil
 			}
 			b, err := s.dec.DecodeAll(packed, nil)
-			text, found = string(b), err == nil
+			getText, found = string(b), err == nil
 			return err
 		})
 	})
-	return text, found && err == nil
+	return getText, found && err == nil
 }
 
-// letters is how many of them make a bit. Others in the folded text are digits and blanks.
-const letters = 3
+// gramSize is the number of bytes of folded text, including digits and spaces, that hash to one bit.
+const gramSize = 3
 
-// leastBits is how many a document has at least, a power of two.
-const leastBits = 512
+// minBitmapBits is the minimum size of a document's bitmap. It is a power of two.
+const minBitmapBits = 512
 
-// gram gives the place of three letters among 1<<32 bits.
-func gram(three []byte) uint32 {
+// trigramHash returns a 32-bit hash of the first three bytes of three.
+func trigramHash(three []byte) uint32 {
 	return (uint32(three[0])<<16 | uint32(three[1])<<8 | uint32(three[2])) * 2654435761
 }
 
-// bitsOf gives the bits of a folded text: as many that every fourth is set, or fewer.
-func bitsOf(folded []byte) []byte {
-	size := sizeFor(len(folded))
-	out, set := mark(folded, size)
-	if least := sizeFor(set); least < size { // it says the same again and again
-		out, _ = mark(folded, least)
+// trigramBitmap returns the trigram bitmap of a folded text, sized so that at most a quarter of its bits are set.
+func trigramBitmap(folded []byte) []byte {
+	size := bitmapSize(len(folded))
+	out, set := fillBitmap(folded, size)
+	if least := bitmapSize(set); least < size { // repetitive text needs a smaller bitmap
+		out, _ = fillBitmap(folded, least)
 	}
 	return out
 }
 
-// sizeFor gives how many bits a text of so many different threes has.
-func sizeFor(threes int) int {
-	size := leastBits
+// bitmapSize returns the size in bits of the bitmap for the given number of distinct trigrams.
+func bitmapSize(threes int) int {
+	size := minBitmapBits
 	for size < 4*threes {
 		size *= 2
 	}
 	return size
 }
 
-// mark sets the bits of a folded text among size of them, and counts them.
-func mark(folded []byte, size int) (out []byte, set int) {
+// fillBitmap returns a bitmap of size bits for the trigrams of a folded text, and the number of bits set.
+func fillBitmap(folded []byte, size int) (out []byte, set int) {
 	out = make([]byte, size/8)
 	shift := 32 - bits.TrailingZeros(uint(size))
-	for at := range max(len(folded)-letters+1, 0) {
-		i := gram(folded[at:]) >> shift
+	for at := range max(len(folded)-gramSize+1, 0) {
+		i := trigramHash(folded[at:]) >> shift
 		if bit := byte(1) << (i % 8); out[i/8]&bit == 0 {
 			out[i/8] |= bit
 			set++
@@ -298,14 +302,14 @@ func mark(folded []byte, size int) (out []byte, set int) {
 	return out, set
 }
 
-// may says whether a document with these bits may have a form of each term.
-func (f *Found) may(marks []byte) bool {
+// bitmapMayMatch reports whether a document with the given trigram bitmap may contain a variant of every term.
+func (f *Found) bitmapMayMatch(marks []byte) bool {
 	if len(marks) == 0 {
 		return false
 	}
 	shift := 32 - bits.TrailingZeros(uint(8*len(marks)))
-	for _, a := range f.asked {
-		if !slices.ContainsFunc(a.letters, func(form []uint32) bool {
+	for _, a := range f.queryTerms {
+		if !slices.ContainsFunc(a.ngrams, func(form []uint32) bool {
 			for _, g := range form {
 				if i := g >> shift; marks[i/8]&(1<<(i%8)) == 0 {
 					return false

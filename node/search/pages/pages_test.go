@@ -77,7 +77,7 @@ func TestFindsNewestFirst(t *testing.T) {
 	for i, text := range []string{"Müller Dach", "Commerzbank AG", "Dachdeckerei Müller, Commerzbank", ""} {
 		texts[keyOf(record(i))] = text
 	}
-	if err := s.put(texts, nil); err != nil {
+	if err := s.updateTexts(texts, nil); err != nil {
 		t.Fatal(err)
 	}
 	for typed, want := range map[string]string{"commerzbank": "[2 1]", "müller dach": "[2 0]", `"müller dach"`: "[0]", "x": "[]", "&": "[]", "": "[]"} {
@@ -85,7 +85,7 @@ func TestFindsNewestFirst(t *testing.T) {
 			t.Errorf("%s: %s, want %s", typed, got, want)
 		}
 	}
-	if err := s.put(nil, []string{keyOf(record(2))}); err != nil {
+	if err := s.updateTexts(nil, []string{keyOf(record(2))}); err != nil {
 		t.Fatal(err)
 	}
 	if err := s.Close(); err != nil {
@@ -100,7 +100,7 @@ func arrange(t testing.TB, s *Store) {
 	t.Helper()
 	for more := true; more; {
 		var err error
-		if more, err = s.arrange(); err != nil {
+		if more, err = s.maintainSegments(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -123,7 +123,7 @@ func TestParts(t *testing.T) {
 			some[keyOf(record(i))] = strings.Join(text, " ")
 		}
 		maps.Copy(texts, some)
-		if err := s.put(some, nil); err != nil {
+		if err := s.updateTexts(some, nil); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -154,13 +154,13 @@ func TestParts(t *testing.T) {
 			}
 		}
 	}
-	put(2000, 2000+inPart+300)
+	put(2000, 2000+maxSegmentDocs+300)
 	check("as earlier versions kept them")
 	arrange(t, s)
 	check("in a part")
 	put(0, 2500) // that came earlier, or changed
 	check("in a part and beside it")
-	put(9000, 9000+inPart)
+	put(9000, 9000+maxSegmentDocs)
 	arrange(t, s)
 	check("in several parts")
 	var gone []string
@@ -168,18 +168,18 @@ func TestParts(t *testing.T) {
 		gone = append(gone, keyOf(record(i)))
 		delete(texts, gone[len(gone)-1])
 	}
-	if err := s.put(nil, gone); err != nil {
+	if err := s.updateTexts(nil, gone); err != nil {
 		t.Fatal(err)
 	}
 	check("without some")
 	arrange(t, s)
 	check("without some, in new parts")
-	err := s.use(func(db *bbolt.DB) error {
+	err := s.withDB(func(db *bbolt.DB) error {
 		return db.View(func(tx *bbolt.Tx) error {
-			parts, err := partsOf(tx)
+			parts, err := loadSegments(tx)
 			for _, p := range parts {
 				for _, key := range gone {
-					if _, in := p.place([]byte(key)); in {
+					if _, in := p.indexOf([]byte(key)); in {
 						return errors.New("a part still knows a document that is gone")
 					}
 				}
@@ -200,7 +200,7 @@ func TestDamagedFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := open(t, path)
-	if err := s.put(map[string]string{keyOf(record(1)): "Commerzbank"}, nil); err != nil {
+	if err := s.updateTexts(map[string]string{keyOf(record(1)): "Commerzbank"}, nil); err != nil {
 		t.Fatal(err)
 	}
 	if got := fmt.Sprint(find(t, s, "commerz")); got != "[1]" {
@@ -254,7 +254,7 @@ func (s site) Up() []string { return nil }
 
 func (s site) Post(_ context.Context, _, _ string, body any, _ int64, into any) error {
 	a := into.(*Answer)
-	a.Text, a.Found = s.elsewhere[body.(Ask).ID]
+	a.Text, a.Found = s.elsewhere[body.(TextRequest).ID]
 	return nil
 }
 
@@ -273,13 +273,13 @@ func TestKeep(t *testing.T) {
 	at.records[3].State = doc.StateErased
 	at.remembered[at.records[0].ID] = "Commerzbank here"
 	at.elsewhere[at.records[1].ID] = "Commerzbank there"
-	if err := s.put(map[string]string{keyOf(at.records[3]): "Commerzbank erased"}, nil); err != nil {
+	if err := s.updateTexts(map[string]string{keyOf(at.records[3]): "Commerzbank erased"}, nil); err != nil {
 		t.Fatal(err)
 	}
-	stop := s.Keep(Config{Documents: at, Reader: at, Members: withOther{at}, Self: "self"})
+	stop := s.StartIndexer(Config{Documents: at, Reader: at, Members: withOther{at}, Self: "self"})
 	defer stop()
 	want := "[1 0]"
-	if (&keeper{s, Config{Members: withOther{at}, Self: "self"}}).mine(at.records[2].ID) {
+	if (&indexer{s, Config{Members: withOther{at}, Self: "self"}}).isAssignedHere(at.records[2].ID) {
 		want = "[2 1 0]"
 		if id := <-at.again; id != at.records[2].ID {
 			t.Errorf("%s was read again", id)
@@ -330,7 +330,7 @@ func BenchmarkFind(b *testing.B) {
 			}
 			texts[keyOf(record(i))] = text.String()
 		}
-		if err := s.put(texts, nil); err != nil {
+		if err := s.updateTexts(texts, nil); err != nil {
 			b.Fatal(err)
 		}
 		arrange(b, s)

@@ -14,54 +14,54 @@ import (
 )
 
 var (
-	bucketParts = []byte("parts") // number → the keys of its documents, in their order
-	bucketTerms = []byte("terms") // number and a term → which of them have it, and the terms that follow
-	bucketStale = []byte("stale") // numbers of parts of which a document was dropped
+	bucketParts = []byte("parts") // segment number → the sorted keys of its documents
+	bucketTerms = []byte("terms") // segment number and term → posting lists of that term and the next ones
+	bucketStale = []byte("stale") // numbers of segments from which a document was deleted
 )
 
 const (
-	inPart  = 4096    // documents, at most
-	sizePut = 4 << 20 // bytes of their compressed texts with which a part is complete, too
-	keySize = 8 + 26  // of search.Key: time, ID
+	maxSegmentDocs  = 4096    // maximum number of documents
+	maxSegmentBytes = 4 << 20 // bytes of compressed text that also complete a segment
+	keySize         = 8 + 26  // length of a search.Key: time and ID
 )
 
-// part is documents of which it is known which terms they have.
-type part struct {
+// segment is a group of documents with an inverted index of their terms.
+type segment struct {
 	number []byte
-	keys   []byte // one behind the other
-	found  *set   // those that a query may find; nil: not looked up yet
-	next   int    // place behind the next one that is given
+	keys   []byte  // concatenated document keys
+	found  *docSet // candidates for the current query; nil: not looked up yet
+	next   int     // one past the position of the next candidate to return
 }
 
-func (p *part) key(i int) []byte { return p.keys[i*keySize : (i+1)*keySize] }
-func (p *part) size() int        { return len(p.keys) / keySize }
-func (p *part) last() []byte     { return p.key(p.size() - 1) }
+func (p *segment) key(i int) []byte { return p.keys[i*keySize : (i+1)*keySize] }
+func (p *segment) size() int        { return len(p.keys) / keySize }
+func (p *segment) last() []byte     { return p.key(p.size() - 1) }
 
-// place says where a document stands in the part.
-func (p *part) place(key []byte) (int, bool) {
+// indexOf returns the position of a document in the segment, and whether it is present.
+func (p *segment) indexOf(key []byte) (int, bool) {
 	if bytes.Compare(key, p.key(0)) < 0 || bytes.Compare(key, p.last()) > 0 {
 		return 0, false
 	}
 	return sort.Find(p.size(), func(i int) int { return bytes.Compare(key, p.key(i)) })
 }
 
-// partsOf gives all parts, that with the newest document first.
-func partsOf(tx *bbolt.Tx) (out []*part, err error) {
+// loadSegments returns all segments, the one with the newest document first.
+func loadSegments(tx *bbolt.Tx) (out []*segment, err error) {
 	err = tx.Bucket(bucketParts).ForEach(func(number, keys []byte) error {
-		out = append(out, &part{number: number, keys: keys})
+		out = append(out, &segment{number: number, keys: keys})
 		return nil
 	})
-	slices.SortFunc(out, func(a, b *part) int { return bytes.Compare(b.last(), a.last()) })
+	slices.SortFunc(out, func(a, b *segment) int { return bytes.Compare(b.last(), a.last()) })
 	return out, err
 }
 
-// arrange makes a part of documents that are in none, once there are enough, or makes one anew of which a document
-// was dropped. It says whether it did something: there may be more to do.
-func (s *Store) arrange() (did bool, err error) {
-	err = s.use(func(db *bbolt.DB) error {
-		err := db.View(func(tx *bbolt.Tx) error { // which costs no write
+// maintainSegments rebuilds one segment from which a document was deleted, or else builds a new segment once
+// enough documents are in none. It reports whether it did anything, in which case there may be more to do.
+func (s *Store) maintainSegments() (did bool, err error) {
+	err = s.withDB(func(db *bbolt.DB) error {
+		err := db.View(func(tx *bbolt.Tx) error { // check first, to avoid a write
 			number, _ := tx.Bucket(bucketStale).Cursor().First()
-			did = number != nil || complete(tx) != nil
+			did = number != nil || nextSegmentKeys(tx) != nil
 			return nil
 		})
 		if err != nil || !did {
@@ -71,21 +71,21 @@ func (s *Store) arrange() (did bool, err error) {
 			parts, stale := tx.Bucket(bucketParts), tx.Bucket(bucketStale)
 			if number, _ := stale.Cursor().First(); number != nil {
 				number = bytes.Clone(number)
-				tx.OnCommit(s.wiper.Request) // the old part has the terms of erased documents
+				tx.OnCommit(s.wiper.Request) // the old segment has the terms of erased documents
 				var keys [][]byte
-				for p := (&part{keys: parts.Get(number)}); len(keys) < p.size(); {
+				for p := (&segment{keys: parts.Get(number)}); len(keys) < p.size(); {
 					keys = append(keys, bytes.Clone(p.key(len(keys))))
 				}
-				return errors.Join(forget(tx, number), stale.Delete(number), s.makePart(tx, keys))
+				return errors.Join(deleteSegment(tx, number), stale.Delete(number), s.buildSegment(tx, keys))
 			}
-			keys := complete(tx)
+			keys := nextSegmentKeys(tx)
 			marks := tx.Bucket(bucketBits)
 			for _, key := range keys {
 				if err := marks.Delete(key); err != nil {
 					return err
 				}
 			}
-			return s.makePart(tx, keys)
+			return s.buildSegment(tx, keys)
 		})
 	})
 	if err != nil {
@@ -94,23 +94,23 @@ func (s *Store) arrange() (did bool, err error) {
 	return did, nil
 }
 
-// complete gives the documents of the next part; nil: they are too few.
-func complete(tx *bbolt.Tx) (keys [][]byte) {
+// nextSegmentKeys returns the keys of the documents for the next segment, or nil if there are too few.
+func nextSegmentKeys(tx *bbolt.Tx) (keys [][]byte) {
 	texts, bytesOf := tx.Bucket(bucketTexts), 0
 	c := tx.Bucket(bucketBits).Cursor()
 	for k, _ := c.First(); k != nil; k, _ = c.Next() {
 		keys = append(keys, bytes.Clone(k))
-		if bytesOf += len(texts.Get(k)); len(keys) == inPart || bytesOf >= sizePut {
+		if bytesOf += len(texts.Get(k)); len(keys) == maxSegmentDocs || bytesOf >= maxSegmentBytes {
 			return keys
 		}
 	}
 	return nil
 }
 
-// makePart makes a part of those of some documents that have a text.
-func (s *Store) makePart(tx *bbolt.Tx, keys [][]byte) error {
+// buildSegment creates a segment from the documents in keys that have a text.
+func (s *Store) buildSegment(tx *bbolt.Tx, keys [][]byte) error {
 	texts, parts := tx.Bucket(bucketTexts), tx.Bucket(bucketParts)
-	all := lists{}
+	all := postingLists{}
 	var have, text, folded []byte
 	for _, key := range keys {
 		packed := texts.Get(key)
@@ -123,7 +123,7 @@ func (s *Store) makePart(tx *bbolt.Tx, keys [][]byte) error {
 		}
 		folded = search.AppendFold(folded[:0], text)
 		place := len(have) / keySize
-		terms(folded, func(term []byte, _ bool) { all.add(term, place) })
+		forEachTerm(folded, func(term []byte, _ bool) { all.add(term, place) })
 		have = append(have, key...)
 	}
 	if len(have) == 0 {
@@ -134,11 +134,11 @@ func (s *Store) makePart(tx *bbolt.Tx, keys [][]byte) error {
 		return err
 	}
 	number := binary.BigEndian.AppendUint32(nil, uint32(n))
-	return errors.Join(parts.Put(number, have), all.put(tx.Bucket(bucketTerms), number))
+	return errors.Join(parts.Put(number, have), all.writeTo(tx.Bucket(bucketTerms), number))
 }
 
-// forget drops a part.
-func forget(tx *bbolt.Tx, number []byte) error {
+// deleteSegment deletes a segment and its posting lists.
+func deleteSegment(tx *bbolt.Tx, number []byte) error {
 	b := tx.Bucket(bucketTerms)
 	var keys [][]byte
 	c := b.Cursor()
@@ -153,12 +153,13 @@ func forget(tx *bbolt.Tx, number []byte) error {
 	return tx.Bucket(bucketParts).Delete(number)
 }
 
-// drop drops documents. Which terms they had is forgotten when their parts are made anew.
-func drop(tx *bbolt.Tx, keys []string) error {
+// deleteDocuments deletes the texts and bitmaps of documents and marks their segments as stale. Their terms are
+// removed when the segments are rebuilt.
+func deleteDocuments(tx *bbolt.Tx, keys []string) error {
 	if len(keys) == 0 {
 		return nil
 	}
-	parts, err := partsOf(tx)
+	parts, err := loadSegments(tx)
 	if err != nil {
 		return err
 	}
@@ -168,7 +169,7 @@ func drop(tx *bbolt.Tx, keys []string) error {
 			return err
 		}
 		for _, p := range parts {
-			if _, in := p.place(key); !in {
+			if _, in := p.indexOf(key); !in {
 				continue
 			}
 			if err := tx.Bucket(bucketStale).Put(p.number, nil); err != nil {

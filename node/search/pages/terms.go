@@ -10,53 +10,57 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// longest is how many bytes of a term are noted. Of longer ones the text itself says whether they are the same.
-const longest = 24
+// maxTermBytes is the length to which terms are truncated in the index. Longer terms are confirmed against the
+// text.
+const maxTermBytes = 24
 
-// chunk is how many bytes of terms stand under one key, unless a single one has more.
-const chunk = 1000
+// postingChunkBytes is the approximate size of the posting lists stored under one key. A single term may exceed
+// it.
+const postingChunkBytes = 1000
 
 var blank = []byte{' '}
 
-// terms calls fn with what a folded text is found by: its words, and two numbers that follow each other, because
-// 1.693,37 is three words that many pages have. It says whether the term is whole, or a longer one may begin with it.
-func terms(folded []byte, fn func(term []byte, whole bool)) {
+// forEachTerm calls fn with each index term of a folded text: every word, and every pair of adjacent numbers,
+// because 1.693,37 folds to three words that are each common. whole is false if the term may be the prefix of a
+// longer one.
+func forEachTerm(folded []byte, fn func(term []byte, whole bool)) {
 	for len(folded) > 0 {
 		word, rest, whole := bytes.Cut(folded, blank)
 		if len(word) > 0 {
-			fn(word[:min(len(word), longest)], whole)
+			fn(word[:min(len(word), maxTermBytes)], whole)
 		}
 		if next, _, whole := bytes.Cut(rest, blank); isNumber(word) && isNumber(next) {
-			fn(folded[:min(len(word)+1+len(next), longest)], whole)
+			fn(folded[:min(len(word)+1+len(next), maxTermBytes)], whole)
 		}
 		folded = rest
 	}
 }
 
+// isNumber reports whether word begins with a digit.
 func isNumber(word []byte) bool { return len(word) > 0 && word[0] >= '0' && word[0] <= '9' }
 
-// set is documents of a part, by their place in it.
-type set [inPart / 64]uint64
+// docSet is a bit set of a segment's documents, by position.
+type docSet [maxSegmentDocs / 64]uint64
 
-func (s *set) add(i int)      { s[i/64] |= 1 << (i % 64) }
-func (s *set) has(i int) bool { return s[i/64]&(1<<(i%64)) != 0 }
+func (s *docSet) add(i int)      { s[i/64] |= 1 << (i % 64) }
+func (s *docSet) has(i int) bool { return s[i/64]&(1<<(i%64)) != 0 }
 
-// keep keeps those that are in another set, too.
-func (s *set) keep(other set) {
+// intersect removes from s the documents that are not in other.
+func (s *docSet) intersect(other docSet) {
 	for i, word := range other {
 		s[i] &= word
 	}
 }
 
-// join takes in those of another set.
-func (s *set) join(other set) {
+// union adds the documents of other to s.
+func (s *docSet) union(other docSet) {
 	for i, word := range other {
 		s[i] |= word
 	}
 }
 
-// below gives the last place before i that is in the set; -1: there is none.
-func (s *set) below(i int) int {
+// lastBefore returns the highest position below i that is in the set, or -1.
+func (s *docSet) lastBefore(i int) int {
 	for i > 0 {
 		word, rest := (i-1)/64, (i-1)%64
 		if some := s[word] << (63 - rest); some != 0 {
@@ -67,18 +71,20 @@ func (s *set) below(i int) int {
 	return -1
 }
 
-// lists are the documents of each term, as places of which each is noted by how far it is from the one before.
-type lists map[string]*list
+// postingLists maps each term to the documents that contain it.
+type postingLists map[string]*postingList
 
-type list struct {
+// postingList holds the positions of documents in a segment as delta-encoded varints.
+type postingList struct {
 	last   int
 	places []byte
 }
 
-func (l lists) add(term []byte, place int) {
+// add records that the document at place contains term. Positions must be added in ascending order.
+func (l postingLists) add(term []byte, place int) {
 	in := l[string(term)]
 	if in == nil {
-		in = &list{last: -1}
+		in = &postingList{last: -1}
 		l[string(term)] = in
 	}
 	if in.last != place {
@@ -87,16 +93,17 @@ func (l lists) add(term []byte, place int) {
 	}
 }
 
-// put keeps the lists of a part: its number and a term → that term and those that follow it, with their lists.
-func (l lists) put(b *bbolt.Bucket, number []byte) error {
-	b.FillPercent = full
+// writeTo stores the posting lists of the segment number in b, in chunks. Each chunk is keyed by the segment
+// number and its first term, and holds consecutive terms with their lists.
+func (l postingLists) writeTo(b *bbolt.Bucket, number []byte) error {
+	b.FillPercent = fillPercent
 	var key, value []byte
 	for _, term := range slices.Sorted(maps.Keys(l)) {
-		if len(value) > chunk {
+		if len(value) > postingChunkBytes {
 			if err := b.Put(key, value); err != nil {
 				return err
 			}
-			value = nil // bbolt keeps what it was given until the transaction ends
+			value = nil // bbolt retains the slice until the transaction ends
 		}
 		if value == nil {
 			key = append(slices.Clone(number), term...)
@@ -110,14 +117,14 @@ func (l lists) put(b *bbolt.Bucket, number []byte) error {
 	return b.Put(key, value)
 }
 
-// wanted is a term that is looked for.
-type wanted struct {
+// termLookup is a term to look up in the index.
+type termLookup struct {
 	term  []byte
-	whole bool // else others that begin with it will do
+	whole bool // exact match; otherwise prefix match
 }
 
-// in gives the documents of a part that have a term.
-func (w wanted) in(c *bbolt.Cursor, number []byte) (out set) {
+// docsInSegment returns the documents of the segment number that contain the term.
+func (w termLookup) docsInSegment(c *bbolt.Cursor, number []byte) (out docSet) {
 	from := append(slices.Clone(number), w.term...)
 	k, v := c.Seek(from)
 	if !bytes.Equal(k, from) {
@@ -126,15 +133,15 @@ func (w wanted) in(c *bbolt.Cursor, number []byte) (out set) {
 		} else {
 			k, v = c.Prev()
 		}
-		if !bytes.HasPrefix(k, number) { // the part begins behind the term
+		if !bytes.HasPrefix(k, number) { // the segment's first term sorts after this one
 			k, v = c.Seek(from)
 		}
 	}
 	for ; bytes.HasPrefix(k, number); k, v = c.Next() {
 		for len(v) > 0 {
 			var term, places []byte
-			term, v = cut(v)
-			places, v = cut(v)
+			term, v = cutLengthPrefixed(v)
+			places, v = cutLengthPrefixed(v)
 			switch order := bytes.Compare(term, w.term); {
 			case order < 0:
 				continue
@@ -152,8 +159,8 @@ func (w wanted) in(c *bbolt.Cursor, number []byte) (out set) {
 	return out
 }
 
-// cut takes a piece of bytes from the beginning of others, with its length before it.
-func cut(b []byte) (piece, rest []byte) {
+// cutLengthPrefixed splits b into its first varint-length-prefixed field and the rest.
+func cutLengthPrefixed(b []byte) (piece, rest []byte) {
 	n, size := binary.Uvarint(b)
 	return b[size : size+int(n)], b[size+int(n):]
 }

@@ -1,6 +1,5 @@
-// Command collect gathers the licence texts of everything inside the program and
-// writes them, compressed, to its standard output. `make licences` runs it from the
-// root of the repository; it never ships.
+// Command collect gathers the licence texts of all components of the program and writes them, compressed, to
+// standard output. `make licences` runs it from the root of the repository. It is not shipped.
 package main
 
 import (
@@ -28,8 +27,8 @@ func main() {
 	}
 }
 
-// own are the texts that no Go module brings.
-var own = []struct{ title, file string }{
+// nonModuleLicences lists the licence files that do not come from a Go module.
+var nonModuleLicences = []struct{ title, file string }{
 	{"Recto", "LICENSE"},
 	{"Models and what they were trained on", "embedded/onnx/models/NOTICE"},
 	{"PDFium", "embedded/pdfium/LICENCES.txt"},
@@ -38,18 +37,19 @@ var own = []struct{ title, file string }{
 	{"ONNX Runtime", "embedded/onnx/LICENCES.txt"},
 }
 
+// collect writes all licence texts to out, compressed with zstd.
 func collect(out io.Writer) error {
 	z, err := zstd.NewWriter(out, zstd.WithEncoderLevel(zstd.SpeedBestCompression))
 	if err != nil {
 		return err
 	}
 	w := bufio.NewWriter(z)
-	for _, o := range own {
+	for _, o := range nonModuleLicences {
 		text, err := os.ReadFile(o.file)
 		if err != nil {
 			return err
 		}
-		section(w, o.title, string(text))
+		writeSection(w, o.title, string(text))
 	}
 	root, err := exec.Command("go", "env", "GOROOT").Output()
 	if err != nil {
@@ -59,22 +59,24 @@ func collect(out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	section(w, "Go, its library and runtime", string(text))
-	if err := modules(w); err != nil {
+	writeSection(w, "Go, its library and runtime", string(text))
+	if err := writeModuleLicences(w); err != nil {
 		return err
 	}
 	return errors.Join(w.Flush(), z.Close())
 }
 
-func section(w io.Writer, title, text string) {
+// writeSection writes text under an underlined title.
+func writeSection(w io.Writer, title, text string) {
 	fmt.Fprintf(w, "%s\n%s\n\n%s\n\n\n", title, strings.Repeat("=", 72), strings.Trim(text, "\n"))
 }
 
-// modules writes each text once, with all modules that have it.
-func modules(w io.Writer) error {
+// writeModuleLicences writes each distinct licence text of the Go modules once, headed by all the modules that use
+// it.
+func writeModuleLicences(w io.Writer) error {
 	files := map[string][]string{} // module and version to the paths of its texts
 	for _, arch := range []string{"amd64", "arm64"} {
-		if err := find(arch, files); err != nil {
+		if err := findLicenceFiles(arch, files); err != nil {
 			return err
 		}
 	}
@@ -99,17 +101,17 @@ func modules(w io.Writer) error {
 		return cmp.Or(cmp.Compare(owners[a][0], owners[b][0]), cmp.Compare(a, b))
 	})
 	for _, text := range texts {
-		section(w, strings.Join(owners[text], "\n"), text)
+		writeSection(w, strings.Join(owners[text], "\n"), text)
 	}
 	return nil
 }
 
-// textName is how files are called that hold a licence or must go with it.
-var textName = regexp.MustCompile(`(?i)^(licen[cs]e|copying|copyright|notice|patents)([-_.].*)?$`)
+// licenceFilePattern matches the names of licence files and of notices that must accompany them.
+var licenceFilePattern = regexp.MustCompile(`(?i)^(licen[cs]e|copying|copyright|notice|patents)([-_.].*)?$`)
 
-// find adds the modules whose packages are in the program, each with the texts that
-// lie beside those packages and above them.
-func find(arch string, files map[string][]string) error {
+// findLicenceFiles adds to files the licence files of each module that the program uses on arch. It searches the
+// folder of each linked package and its parents within the module.
+func findLicenceFiles(arch string, files map[string][]string) error {
 	list := exec.Command("go", "list", "-deps", "-json=Dir,Module", "./cmd/recto")
 	list.Env = append(os.Environ(), "GOOS=linux", "GOARCH="+arch, "CGO_ENABLED=1")
 	list.Stderr = os.Stderr
@@ -140,7 +142,7 @@ func find(arch string, files map[string][]string) error {
 				return err
 			}
 			for _, e := range entries {
-				if textName.MatchString(e.Name()) && !e.IsDir() && filepath.Ext(e.Name()) != ".go" {
+				if licenceFilePattern.MatchString(e.Name()) && !e.IsDir() && filepath.Ext(e.Name()) != ".go" {
 					files[m] = append(files[m], filepath.Join(dir, e.Name()))
 				}
 			}

@@ -81,9 +81,9 @@ func run(ctx context.Context) error {
 	}
 	if *named != "" {
 		if *named == "safe" {
-			return safe(ctx, abs, *out, k, *mb<<20)
+			return runFirstNodeLoss(ctx, abs, *out, k, *mb<<20)
 		}
-		return scenario(ctx, *named, abs, *out, *kills, k.Config)
+		return runScenario(ctx, *named, abs, *out, *kills, k.Config)
 	}
 	if *out != "" {
 		f, err := os.OpenFile(filepath.Join(*out, *system+".jsonl"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)

@@ -15,8 +15,8 @@ import (
 	"github.com/recto-edge/recto/lab/chaos/volume"
 )
 
-// scenario runs one named scenario and prints what came of it as JSON.
-func scenario(ctx context.Context, name, bin, out string, kills int, cfg chaos.Config) error {
+// runScenario runs the named scenario and prints its result as JSON.
+func runScenario(ctx context.Context, name, bin, out string, kills int, cfg chaos.Config) error {
 	r := chaos.NewRecto(bin)
 	r.Trial = true
 	var result any
@@ -38,14 +38,15 @@ func scenario(ctx context.Context, name, bin, out string, kills int, cfg chaos.C
 	default:
 		return fmt.Errorf("there is no scenario %q: growth, rolling, failover or spread", name)
 	}
-	return errors.Join(err, report(result, name, out))
+	return errors.Join(err, writeReport(result, name, out))
 }
 
-// safe loses the first box of a growing cluster, once for each seed.
-func safe(ctx context.Context, bin, out string, k chaos.Campaign, size int64) error {
+// runFirstNodeLoss runs chaos.LoseFirst once for each seed of campaign k, and returns an error that lists the
+// seeds that failed.
+func runFirstNodeLoss(ctx context.Context, bin, out string, k chaos.Campaign, size int64) error {
 	cfg := k.Config
-	cfg.Volume, cfg.Size, cfg.Loopback = volume.Memory, 2<<30, true // what is lost is lost at once, however fast the disk is
-	var all []chaos.Safe
+	cfg.Volume, cfg.Size, cfg.Loopback = volume.Memory, 2<<30, true // in memory, so that data loss does not depend on disk speed
+	var all []chaos.FirstNodeLoss
 	var failed []uint64
 	for seed := k.First; seed < k.First+uint64(k.Seeds) && ctx.Err() == nil; seed++ {
 		s, err := chaos.LoseFirst(ctx, cfg, chaos.NewRecto(bin), seed, k.Config.Members, size)
@@ -53,7 +54,7 @@ func safe(ctx context.Context, bin, out string, k chaos.Campaign, size int64) er
 			failed = append(failed, seed)
 			fmt.Fprintln(os.Stderr, "seed", seed, "failed:", err)
 		}
-		if err := report(s, fmt.Sprintf("safe-%d-%d", s.Boxes, seed), out); err != nil {
+		if err := writeReport(s, fmt.Sprintf("safe-%d-%d", s.Boxes, seed), out); err != nil {
 			return err
 		}
 	}
@@ -63,8 +64,8 @@ func safe(ctx context.Context, bin, out string, k chaos.Campaign, size int64) er
 	return ctx.Err()
 }
 
-// report prints what came of a scenario as JSON, and keeps it in out.
-func report(result any, name, out string) error {
+// writeReport prints a scenario's result as JSON and, if out is not empty, saves it in that folder as name.json.
+func writeReport(result any, name, out string) error {
 	b, err := json.MarshalIndent(result, "", "  ")
 	if err != nil {
 		return err

@@ -10,40 +10,40 @@ import (
 )
 
 const (
-	headFrom = 40  // rows among which the headings are looked for
-	profiled = 500 // rows that tell what stands in a column
-	mostly   = 0.6 // share of its cells that does
-	some     = 0.2 // the same, where its heading says it too
+	headingSearchRows      = 40  // leading rows searched for the heading row
+	sampleRows             = 500 // rows sampled to classify a column
+	minFitShare            = 0.6 // fraction of a column's cells that must fit a field
+	minFitShareWithHeading = 0.2 // the same, if the heading is unambiguous
 )
 
-// columns says what stands in each column of a table.
+// columns maps the fields of a supplier to the columns of a table.
 type columns struct {
-	at      map[Field][]int // columns by field, the surest first
+	at      map[Field][]int // column indexes by field, most reliable first
 	heading []string
-	ledger  string      // first digits of suppliers among accounts of customers; "" where these stand apart
-	others  []string    // codes in the column of kinds for rows that are no suppliers
-	ends    map[int]int // by column of accounts, the column with their last valid day
+	ledger  string      // first digits of supplier numbers in a ledger shared with customers, or ""
+	others  []string    // codes in the Kind column for rows that are not suppliers
+	ends    map[int]int // maps an account column to the column with its last valid date
 }
 
-// forms are fields that are known by what stands in them, whatever the heading says.
-var forms = []struct {
+// contentDetectors lists the fields that are recognised by their cell values, whatever the heading.
+var contentDetectors = []struct {
 	field Field
 	is    func(string) bool
 }{
 	{Account, func(s string) bool { return value.IBANHolds(value.Compact(s)) }},
 	{Mail, func(s string) bool { return strings.Contains(s, "@") && value.EmailForm.MatchString(s) }},
 	{VAT, isVAT},
-	{Web, isWeb},
+	{Web, isWebAddress},
 }
 
 var phoneForm = regexp.MustCompile(`^(\+|00?)[\d ()/.\-]{7,}$`)
 
-func isWeb(s string) bool {
+func isWebAddress(s string) bool {
 	s = strings.ToLower(s)
 	return !strings.Contains(s, " ") && (strings.HasPrefix(s, "www.") || strings.HasPrefix(s, "http://") || strings.HasPrefix(s, "https://"))
 }
 
-// isVAT says whether a text is a VAT number with the letters of its country, whose check digits don't fail.
+// isVAT reports whether s is a VAT number with a country prefix whose check digits are valid or cannot be checked.
 func isVAT(s string) bool {
 	v, ok := value.Canonical(doc.VATID, s, value.Hints{})
 	if _, letters := value.Counts(s); !ok || letters < 2 || v != value.Compact(s) {
@@ -53,33 +53,33 @@ func isVAT(s string) bool {
 	return holds || !known
 }
 
-// headed finds the row of headings, gives the rows under it and says what stands where. ok is false for a table in which
-// nothing is known.
-func headed(t table) (columns, []row, bool) {
-	w, best, most := known(), -1, 1
-	for i, r := range t.rows[:min(len(t.rows), headFrom)] {
+// detectColumns finds the heading row of t and returns the column mapping and the data rows. It returns false if
+// the table has neither a name column nor supplier number and account columns.
+func detectColumns(t table) (columns, []row, bool) {
+	w, best, most := loadVocabulary(), -1, 1
+	for i, r := range t.rows[:min(len(t.rows), headingSearchRows)] {
 		n := 0
 		for _, c := range r.cells {
 			if c != "" && len(w.meanings(c)) > 0 {
 				n++
 			}
 		}
-		if n > most || n == most && r.filled() == 1 && best < 0 && len(t.rows) > 1 {
+		if n > most || n == most && r.countFilled() == 1 && best < 0 && len(t.rows) > 1 {
 			best, most = i, n
 		}
 	}
 	if best < 0 {
-		return bare(t.rows)
+		return detectColumnsWithoutHeadings(t.rows)
 	}
 	head := t.rows[best]
-	body := slices.DeleteFunc(slices.Clone(t.rows[best+1:]), func(r row) bool { return slices.Equal(r.cells, head.cells) }) // once a page
+	body := slices.DeleteFunc(slices.Clone(t.rows[best+1:]), func(r row) bool { return slices.Equal(r.cells, head.cells) }) // headings repeated on each page
 	if len(body) > 0 && isHeading(body[0]) {                                                                                // some programs write the names of their database columns below
 		body = body[1:]
 	}
 	c := columns{at: map[Field][]int{}, heading: head.cells}
 	ranks := map[int]int{}
 	for k, h := range head.cells {
-		field, rank := fieldOf(w.meanings(h), cellsOf(body, k))
+		field, rank := classifyColumn(w.meanings(h), sampleColumn(body, k))
 		if field != Nothing {
 			c.at[field], ranks[k] = append(c.at[field], k), rank
 		}
@@ -102,13 +102,13 @@ func headed(t table) (columns, []row, bool) {
 func isHeading(r row) bool {
 	const least = 3
 	cells := slices.DeleteFunc(slices.Clone(r.cells), func(c string) bool { return c == "" })
-	return len(cells) >= least && share(cells, func(c string) bool { return len(known().meanings(c)) > 0 }) > mostly
+	return len(cells) >= least && matchingShare(cells, func(c string) bool { return len(loadVocabulary().meanings(c)) > 0 }) > minFitShare
 }
 
-// cellsOf gives what stands in a column of the first rows.
-func cellsOf(rows []row, k int) []string {
+// sampleColumn returns the non-empty cells of column k in the first sampleRows rows.
+func sampleColumn(rows []row, k int) []string {
 	var out []string
-	for _, r := range rows[:min(len(rows), profiled)] {
+	for _, r := range rows[:min(len(rows), sampleRows)] {
 		if k < len(r.cells) && r.cells[k] != "" {
 			out = append(out, r.cells[k])
 		}
@@ -116,7 +116,8 @@ func cellsOf(rows []row, k int) []string {
 	return out
 }
 
-func share(cells []string, is func(string) bool) float64 {
+// matchingShare returns the fraction of cells that satisfy is.
+func matchingShare(cells []string, is func(string) bool) float64 {
 	n := 0
 	for _, c := range cells {
 		if is(c) {
@@ -126,62 +127,64 @@ func share(cells []string, is func(string) bool) float64 {
 	return float64(n) / float64(max(1, len(cells)))
 }
 
-// fieldOf says what a column holds. Check digits and an @ say more than its heading; else that decides.
-func fieldOf(ms []meaning, cells []string) (Field, int) {
-	for _, f := range forms {
-		if share(cells, f.is) >= mostly {
-			if i := slices.IndexFunc(ms, func(m meaning) bool { return m.field == f.field }); i >= 0 {
+// classifyColumn returns the field of a column and its rank, given the possible meanings of its heading and sample
+// cells. Distinctive values, such as valid check digits or an @, override the heading.
+func classifyColumn(ms []headingMeaning, cells []string) (Field, int) {
+	for _, f := range contentDetectors {
+		if matchingShare(cells, f.is) >= minFitShare {
+			if i := slices.IndexFunc(ms, func(m headingMeaning) bool { return m.field == f.field }); i >= 0 {
 				return f.field, ms[i].rank
 			}
 			return f.field, 0
 		}
 	}
 	for _, m := range ms {
-		least := mostly
+		least := minFitShare
 		if len(ms) == 1 {
-			least = some // the heading can mean nothing else
+			least = minFitShareWithHeading // the heading can mean nothing else
 		}
-		if fits := plausible[m.field]; fits == nil || len(cells) == 0 || share(cells, fits) >= least {
+		if fits := cellValidators[m.field]; fits == nil || len(cells) == 0 || matchingShare(cells, fits) >= least {
 			return m.field, m.rank
 		}
 	}
 	return Nothing, 0
 }
 
-// plausible says of fields that a heading alone doesn't make what stands in them.
-var plausible = map[Field]func(string) bool{
-	Account:    longNumber,
+// cellValidators holds the checks on cell values for fields that a heading alone does not establish.
+var cellValidators = map[Field]func(string) bool{
+	Account:    isLongNumber,
 	Country:    func(s string) bool { _, ok := value.CanonicalCountry(s); return ok },
 	Currency:   func(s string) bool { _, ok := value.Canonical(doc.Currency, s, value.Hints{}); return ok },
-	Phone:      longNumber,
+	Phone:      isLongNumber,
 	IsSupplier: isFlag,
 	Mail:       func(s string) bool { return strings.Contains(s, "@") },
 	Town:       func(s string) bool { return value.HasLetters(s, 2) },
 	Name:       func(s string) bool { return value.HasLetters(s, 2) },
 }
 
-// longNumber says whether a text has the digits of an account, a telephone or a tax number.
-func longNumber(s string) bool {
+// isLongNumber reports whether s has at least five digits, as account, telephone and tax numbers do.
+func isLongNumber(s string) bool {
 	digits, _ := value.Counts(s)
 	return digits >= 5
 }
 
-// bare says what stands in the columns of a list without headings: as a program that we know orders them, else by what
-// has a form of its own; the name is the first column of texts that are all different.
-func bare(rows []row) (columns, []row, bool) {
+// detectColumnsWithoutHeadings maps the columns of a table that has no heading row. It tries the known export
+// layouts first, then classifies columns by their values; the name is the first column of distinct texts. Its
+// results are those of detectColumns.
+func detectColumnsWithoutHeadings(rows []row) (columns, []row, bool) {
 	c := columns{at: map[Field][]int{}}
 	cells := 0
 	for _, r := range rows {
-		cells = max(cells, r.reach())
+		cells = max(cells, r.trimmedLen())
 	}
-	for _, l := range known().Layouts {
+	for _, l := range loadVocabulary().Layouts {
 		if l.Cells != cells {
 			continue
 		}
 		fits := true
 		for k, f := range l.Columns {
-			if is := plausible[f]; is != nil && len(cellsOf(rows, k)) > 0 {
-				fits = fits && share(cellsOf(rows, k), is) >= mostly
+			if is := cellValidators[f]; is != nil && len(sampleColumn(rows, k)) > 0 {
+				fits = fits && matchingShare(sampleColumn(rows, k), is) >= minFitShare
 			}
 			if f != Nothing {
 				c.at[f] = append(c.at[f], k)
@@ -193,15 +196,15 @@ func bare(rows []row) (columns, []row, bool) {
 		clear(c.at)
 	}
 	for k := range cells {
-		column := cellsOf(rows, k)
-		field, _ := fieldOf(nil, column)
+		column := sampleColumn(rows, k)
+		field, _ := classifyColumn(nil, column)
 		switch {
 		case field != Nothing:
-		case len(column) > 0 && share(column, phoneForm.MatchString) >= mostly:
+		case len(column) > 0 && matchingShare(column, phoneForm.MatchString) >= minFitShare:
 			field = Phone
-		case len(c.at[Name]) == 0 && len(column)*2 > len(rows) && distinct(column) && share(column, named) >= mostly:
+		case len(c.at[Name]) == 0 && len(column)*2 > len(rows) && mostlyDistinct(column) && matchingShare(column, looksLikeCompanyName) >= minFitShare:
 			field = Name
-		case len(c.at[Number])+len(c.at[Name]) == 0 && len(column) == min(len(rows), profiled) && distinct(column):
+		case len(c.at[Number])+len(c.at[Name]) == 0 && len(column) == min(len(rows), sampleRows) && mostlyDistinct(column):
 			field = Number
 		}
 		if field != Nothing {
@@ -211,10 +214,10 @@ func bare(rows []row) (columns, []row, bool) {
 	return c, rows, len(c.at[Name]) > 0 && len(c.at[Account])+len(c.at[VAT]) > 0
 }
 
-// named says whether a text may name a company: it has several words, with letters.
-func named(s string) bool { return strings.Contains(s, " ") && value.HasLetters(s, 4) }
+// looksLikeCompanyName reports whether s has several words and at least four letters.
+func looksLikeCompanyName(s string) bool { return strings.Contains(s, " ") && value.HasLetters(s, 4) }
 
-// distinct says whether nineteen cells in twenty are different.
-func distinct(cells []string) bool {
+// mostlyDistinct reports whether at least 95% of the cells are distinct.
+func mostlyDistinct(cells []string) bool {
 	return len(slices.Compact(slices.Sorted(slices.Values(cells))))*20 >= len(cells)*19
 }

@@ -1,20 +1,20 @@
 package list
 
-// Field is what a column holds.
+// Field is the supplier attribute that a column holds.
 type Field string
 
-// The fields.
+// The fields of a supplier list.
 const (
-	Number   Field = "number"   // of the supplier, in the ERP
-	Name     Field = "name"     // of the company
-	Legal    Field = "legal"    // name, where another column has a brand or a short form
-	Last     Field = "last"     // name of a person
-	First    Field = "first"    // name of a person
-	VAT      Field = "vat"      // number
-	VATLand  Field = "vatland"  // letters of a VAT number that stand in a column of their own
-	TaxNo    Field = "taxno"    // other numbers of tax offices and registers
-	Account  Field = "account"  // IBAN, or another account
-	Sort     Field = "sort"     // code of the bank, before an account that is no IBAN
+	Number   Field = "number"   // supplier number in the ERP
+	Name     Field = "name"     // company name
+	Legal    Field = "legal"    // legal name, if another column has a brand or short form
+	Last     Field = "last"     // a person's surname
+	First    Field = "first"    // a person's first name
+	VAT      Field = "vat"      // VAT number
+	VATLand  Field = "vatland"  // country prefix of the VAT number, in its own column
+	TaxNo    Field = "taxno"    // other tax and company register numbers
+	Account  Field = "account"  // IBAN or other bank account number
+	Sort     Field = "sort"     // bank code, prefixed to an account that is not an IBAN
 	Street   Field = "street"   //
 	Postcode Field = "postcode" //
 	Town     Field = "town"     //
@@ -23,8 +23,8 @@ const (
 	Phone    Field = "phone"    //
 	Mail     Field = "mail"     //
 	Web      Field = "web"      //
-	Days     Field = "days"     // to pay
-	Customer Field = "customer" // number as a customer
+	Days     Field = "days"     // payment term in days
+	Customer Field = "customer" // customer number
 	Kind     Field = "kind"     // customer or supplier, in words
 
 	NameRest     Field = "namerest"     // second line of the name
@@ -36,25 +36,25 @@ const (
 	Former       Field = "former"       // account that is no longer valid
 	ValidUntil   Field = "validuntil"   // last valid day of an account
 
-	Nothing Field = "" // known, and of no use here
+	Nothing Field = "" // a recognised heading whose column is not used
 )
 
-// Reason says why something was left out.
+// Reason is why a row or value was skipped.
 type Reason string
 
-// The reasons.
+// The reasons for skipping a row or value.
 const (
-	IsOurs     Reason = "ours"      // the row is about a company of the site
-	IsCustomer Reason = "customer"  // and no supplier
-	IsTotal    Reason = "total"     // or a remark under the list
-	IsHidden   Reason = "hidden"    // in the workbook
-	HasNoName  Reason = "no-name"   //
-	Shifted    Reason = "shifted"   // it has more or fewer cells than the others: a separator stands in a value
-	BadAccount Reason = "account"   // its check digits are wrong
-	BadVAT     Reason = "vat"       // it has the form of no country
-	BadCountry Reason = "country"   // there is none of this name
-	Twice      Reason = "twice"     // the same number stands on another row, with another name
+	IsOurs     Reason = "ours"      // the row is one of the organisation's own companies
+	IsCustomer Reason = "customer"  // the row is a customer, not a supplier
+	IsTotal    Reason = "total"     // the row is a total or a note under the list
+	IsHidden   Reason = "hidden"    // the row is hidden in the workbook
+	HasNoName  Reason = "no-name"   // the row has no name
+	Shifted    Reason = "shifted"   // wrong number of cells, because a value contains the separator
+	BadAccount Reason = "account"   // the IBAN's check digits are wrong
+	BadVAT     Reason = "vat"       // the VAT number is invalid
+	BadCountry Reason = "country"   // unknown country
+	Twice      Reason = "twice"     // another row has the same number and a different name
 	Cut        Reason = "cut-short" // a spreadsheet rounded the number: 4.99E+11
 	TooLong    Reason = "too-long"  // the value exceeds site.MaxText
-	BadDate    Reason = "date"      // the end of a block or of an account is no date
+	BadDate    Reason = "date"      // the end of a block or of an account is not a date
 )

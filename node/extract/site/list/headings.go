@@ -12,26 +12,27 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// headings.json has what lists of suppliers say, in the languages that we know of:
+// headingsFile holds the vocabulary of supplier lists in the supported languages:
 //
-//	headings   words over the columns, by field, the surest first; those of no field are known, and of no use
-//	around     words that may stand beside these and change nothing: "Vendor Phone No."
-//	customers  words for who is a customer, in a column that says what each row is
+//	headings   column headings by field, most reliable first; those without a field are recognised but unused
+//	around     filler words that may accompany a heading: "Vendor Phone No."
+//	customers  words that mark a customer in a row type column
 //	ambiguous  headings of the supplier number that may also head a bank account number
 //	former     words in the heading of an account that is no longer valid
 //	yes, no    values of flags
 //	blocks     values of a status column that block a supplier
-//	kinds      by the heading of a column that says what each row is, a program's codes for rows that are no suppliers
-//	totals     words that begin a row under the list
-//	ledgers    by their headings, programs that number customers and suppliers in one row of accounts: those of
-//	           suppliers begin with these digits
-//	layouts    lists without headings, by how many cells their rows have
-//	days       words for days, and those that stand before a number of them
+//	kinds      by the heading of a row type column, a program's codes for rows that are not suppliers
+//	totals     words that begin a summary row under the list
+//	ledgers    by their headings, programs that number customers and suppliers in one ledger,
+//	           with the digits that supplier numbers begin with
+//	layouts    column orders of lists without headings, by number of cells per row
+//	days       words for days, and words that precede a number of days
 //
 //go:embed headings.json
 var headingsFile []byte
 
-type words struct {
+// vocabulary is the parsed content of headings.json, normalised for comparison.
+type vocabulary struct {
 	Headings  map[Field][]string `json:"headings"`
 	Around    []string           `json:"around"`
 	Customers []string           `json:"customers"`
@@ -55,25 +56,27 @@ type words struct {
 	} `json:"layouts"`
 	Days []string `json:"days"`
 
-	fields map[string][]meaning // by heading, as they are compared
+	fields map[string][]headingMeaning // by normalised heading
 }
 
-// meaning is what a heading may say: a field, and how surely among others of that field, 0 for the surest.
-type meaning struct {
+// headingMeaning is a field that a heading may denote, with the heading's rank among that field's headings; 0 is
+// the most reliable.
+type headingMeaning struct {
 	field Field
 	rank  int
 }
 
-var known = sync.OnceValue(func() *words {
-	w := &words{fields: map[string][]meaning{}}
+// loadVocabulary returns the vocabulary, which is parsed from headings.json on first use.
+var loadVocabulary = sync.OnceValue(func() *vocabulary {
+	w := &vocabulary{fields: map[string][]headingMeaning{}}
 	if err := json.Unmarshal(headingsFile, w); err != nil {
 		panic("list: headings.json: " + err.Error()) // a broken build, found by the package's tests
 	}
 	for field, all := range w.Headings {
 		for rank, s := range all {
 			key := value.Squash(s)
-			if !slices.ContainsFunc(w.fields[key], func(m meaning) bool { return m.field == field }) {
-				w.fields[key] = append(w.fields[key], meaning{field, rank})
+			if !slices.ContainsFunc(w.fields[key], func(m headingMeaning) bool { return m.field == field }) {
+				w.fields[key] = append(w.fields[key], headingMeaning{field, rank})
 			}
 		}
 	}
@@ -86,31 +89,32 @@ var known = sync.OnceValue(func() *words {
 			all[i] = value.Squash(all[i])
 		}
 	}
-	for _, ms := range w.fields { // the same order in each run
-		slices.SortFunc(ms, func(a, b meaning) int { return strings.Compare(string(a.field), string(b.field)) })
+	for _, ms := range w.fields { // for a deterministic order
+		slices.SortFunc(ms, func(a, b headingMeaning) int { return strings.Compare(string(a.field), string(b.field)) })
 	}
 	return w
 })
 
 var (
-	inBrackets = regexp.MustCompile(`\([^)]*\)|\[[^\]]*\]`)
-	betweenBig = regexp.MustCompile(`(\p{Ll})(\p{Lu})`) // of PhoneNumber
+	inBrackets        = regexp.MustCompile(`\([^)]*\)|\[[^\]]*\]`)
+	camelCaseBoundary = regexp.MustCompile(`(\p{Ll})(\p{Lu})`) // as in PhoneNumber
 )
 
-// later is added to the rank of a heading for each step of its number, so that "Street 2" follows "Street 1".
-const later = 1000
+// ordinalRankStep is added to the rank of a heading for each step of its number, so that "Street 2" follows
+// "Street 1".
+const ordinalRankStep = 1000
 
-// meanings gives what a heading may say; nil for one that is not known.
-func (w *words) meanings(heading string) []meaning {
+// meanings returns the fields that a heading may denote, or nil if the heading is unknown.
+func (w *vocabulary) meanings(heading string) []headingMeaning {
 	if ms := w.fields[value.Squash(heading)]; len(ms) > 0 {
 		return ms
 	}
 	bare := withoutOrdinal(heading)
-	for _, s := range []string{bare, without(bare, w.Around)} {
+	for _, s := range []string{bare, removeWords(bare, w.Around)} {
 		ms := slices.Clone(w.fields[value.Squash(s)])
-		if n, _ := strconv.Atoi(ordinal(inBrackets.ReplaceAllString(heading, " "))); n > 1 && n < later {
+		if n, _ := strconv.Atoi(ordinal(inBrackets.ReplaceAllString(heading, " "))); n > 1 && n < ordinalRankStep {
 			for i := range ms {
-				if ms[i].rank += n * later; ms[i].field == Name || ms[i].field == Legal {
+				if ms[i].rank += n * ordinalRankStep; ms[i].field == Name || ms[i].field == Legal {
 					ms[i].field = NameRest
 				}
 			}
@@ -119,8 +123,8 @@ func (w *words) meanings(heading string) []meaning {
 			return ms
 		}
 	}
-	if rest := without(bare, w.Former); w.isFormer(heading) && (w.isAmbiguous(rest) || slices.ContainsFunc(w.fields[value.Squash(rest)], func(m meaning) bool { return m.field == Account })) {
-		return []meaning{{Account, later}}
+	if rest := removeWords(bare, w.Former); w.isFormer(heading) && (w.isAmbiguous(rest) || slices.ContainsFunc(w.fields[value.Squash(rest)], func(m headingMeaning) bool { return m.field == Account })) {
+		return []headingMeaning{{Account, ordinalRankStep}}
 	}
 	return nil
 }
@@ -130,24 +134,26 @@ func withoutOrdinal(heading string) string {
 	return strings.Join(strings.FieldsFunc(inBrackets.ReplaceAllString(heading, " "), value.IsDigit), " ")
 }
 
-func wordsOf(heading string) []string {
-	return strings.FieldsFunc(betweenBig.ReplaceAllString(heading, "$1 $2"), func(r rune) bool { return !value.IsAlnum(r) && r != '\'' })
+// splitHeading splits a heading into words at punctuation, spaces and camel case boundaries.
+func splitHeading(heading string) []string {
+	return strings.FieldsFunc(camelCaseBoundary.ReplaceAllString(heading, "$1 $2"), func(r rune) bool { return !value.IsAlnum(r) && r != '\'' })
 }
 
-// without returns a heading without some words.
-func without(heading string, some []string) string {
-	return strings.Join(slices.DeleteFunc(wordsOf(heading), func(p string) bool { return contains(some, p) }), " ")
+// removeWords returns heading without the given normalised words.
+func removeWords(heading string, some []string) string {
+	return strings.Join(slices.DeleteFunc(splitHeading(heading), func(p string) bool { return containsWord(some, p) }), " ")
 }
 
 // isFormer reports whether a heading marks its accounts as no longer valid.
-func (w *words) isFormer(heading string) bool {
-	return slices.ContainsFunc(wordsOf(heading), func(p string) bool { return contains(w.Former, p) })
+func (w *vocabulary) isFormer(heading string) bool {
+	return slices.ContainsFunc(splitHeading(heading), func(p string) bool { return containsWord(w.Former, p) })
 }
 
-// isAmbiguous reports whether a heading may stand over supplier numbers or over bank account numbers.
-func (w *words) isAmbiguous(heading string) bool {
-	return contains(w.Ambiguous, withoutOrdinal(heading))
+// isAmbiguous reports whether a heading may denote either supplier numbers or bank account numbers.
+func (w *vocabulary) isAmbiguous(heading string) bool {
+	return containsWord(w.Ambiguous, withoutOrdinal(heading))
 }
 
-// contains reports whether a text is one of some words, which must be squashed.
-func contains(words []string, s string) bool { return slices.Contains(words, value.Squash(s)) }
+// containsWord reports whether s, once normalised with value.Squash, is in words. The words must already be
+// normalised.
+func containsWord(words []string, s string) bool { return slices.Contains(words, value.Squash(s)) }

@@ -11,15 +11,15 @@ import (
 func (c *columns) relate(body []row) {
 	c.separateAccountNumber(body)
 	// One column numbers the suppliers. Falling back to another would mix two numberings.
-	if at := slices.IndexFunc(c.at[Number], func(k int) bool { return len(cellsOf(body, k)) > 0 }); at >= 0 {
+	if at := slices.IndexFunc(c.at[Number], func(k int) bool { return len(sampleColumn(body, k)) > 0 }); at >= 0 {
 		c.at[Number] = c.at[Number][at : at+1]
 	}
 	if len(c.at[Name])+len(c.at[Legal]) == 0 {
 		c.at[Name], c.at[NameRest] = c.at[NameRest], nil
 	}
-	c.at[IsSupplier] = slices.DeleteFunc(c.at[IsSupplier], func(k int) bool { return len(cellsOf(body, k)) == 0 })
+	c.at[IsSupplier] = slices.DeleteFunc(c.at[IsSupplier], func(k int) bool { return len(sampleColumn(body, k)) == 0 })
 	for _, k := range slices.Clone(c.at[Account]) {
-		if known().isFormer(c.heading[k]) {
+		if loadVocabulary().isFormer(c.heading[k]) {
 			c.move(k, Account, Former)
 		}
 	}
@@ -31,8 +31,8 @@ func (c *columns) relate(body []row) {
 		}
 	}
 	for _, k := range c.at[Kind] {
-		for _, kind := range known().Kinds {
-			if contains(kind.Headings, c.heading[k]) {
+		for _, kind := range loadVocabulary().Kinds {
+			if containsWord(kind.Headings, c.heading[k]) {
 				c.others = append(c.others, kind.Others...)
 			}
 		}
@@ -56,18 +56,18 @@ const (
 func (c *columns) separateAccountNumber(body []row) {
 	isIBAN := func(s string) bool { return value.IBANHolds(value.Compact(s)) }
 	if slices.ContainsFunc(c.at[Account], func(k int) bool {
-		cells := cellsOf(body, k)
-		return len(cells) > 0 && share(cells, isIBAN) < some
+		cells := sampleColumn(body, k)
+		return len(cells) > 0 && matchingShare(cells, isIBAN) < minFitShareWithHeading
 	}) {
 		return // another column has the domestic numbers
 	}
 	for _, k := range slices.Backward(slices.Sorted(slices.Values(c.at[Number]))) {
-		if !known().isAmbiguous(c.heading[k]) {
+		if !loadVocabulary().isAmbiguous(c.heading[k]) {
 			continue
 		}
 		code, hasCode := nearest(c.at[Sort], k)
 		besideCode := hasCode && k > 0 && distance(code, k) <= bankColumnsApart
-		long := share(cellsOf(body, k), func(s string) bool { digits, _ := value.Counts(s); return digits >= leastBankDigits }) >= mostly
+		long := matchingShare(sampleColumn(body, k), func(s string) bool { digits, _ := value.Counts(s); return digits >= leastBankDigits }) >= minFitShare
 		if besideCode || k != c.at[Number][0] && (hasCode || long) {
 			c.move(k, Number, Account)
 			if !hasCode || len(c.at[Sort]) == 1 {

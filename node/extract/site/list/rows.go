@@ -12,20 +12,21 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// table is a text or the sheet of a workbook as rows of cells.
+// table holds the rows of a text file or of one sheet of a workbook.
 type table struct {
 	sheet string
 	rows  []row
 }
 
-// row is what stands on a line.
+// row is one line of a text file or one row of a sheet.
 type row struct {
-	line   int // of the file, 1 for the first
+	line   int // 1-based line in the file
 	cells  []string
 	hidden bool
 }
 
-func (r row) filled() int {
+// countFilled returns the number of non-empty cells.
+func (r row) countFilled() int {
 	n := 0
 	for _, c := range r.cells {
 		if c != "" {
@@ -35,11 +36,11 @@ func (r row) filled() int {
 	return n
 }
 
-// first gives the first cell of a row that is not empty.
-func (r row) first() string { return cmp.Or(r.cells...) }
+// firstFilled returns the first non-empty cell of the row.
+func (r row) firstFilled() string { return cmp.Or(r.cells...) }
 
-// reach gives how many cells a row has up to the last one that is not empty.
-func (r row) reach() int {
+// trimmedLen returns the number of cells up to and including the last non-empty cell.
+func (r row) trimmedLen() int {
 	n := len(r.cells)
 	for n > 0 && r.cells[n-1] == "" {
 		n--
@@ -47,38 +48,39 @@ func (r row) reach() int {
 	return n
 }
 
-// separators of cells, the one that wins a tie first.
+// separators lists the supported cell separators. The earlier separator wins a tie.
 const separators = ";\t|,"
 
-// tried is how many rows tell which separator a text has.
-const tried = 400
+// separatorSampleRows is the number of rows used to detect the separator.
+const separatorSampleRows = 400
 
-// rowsOf cuts a text into rows: by the separator that gives most of its rows the same number of cells.
-func rowsOf(text string) (table, error) {
+// parseDelimited parses delimited text into a table. It uses the separator from a "sep=" line, or else the one
+// that gives the most rows the same number of cells.
+func parseDelimited(text string) (table, error) {
 	text = strings.ReplaceAll(text, "\r\n", "\n")
 	text = strings.ReplaceAll(text, "\r", "\n")
 	if first, rest, ok := strings.Cut(text, "\n"); ok && len(first) == len("sep=;") && strings.EqualFold(first[:4], "sep=") {
-		rows, err := split(rest, first[4], 0, 2)
+		rows, err := splitRows(rest, first[4], 0, 2)
 		return table{rows: rows}, err
 	}
-	best, even, wide := separators[0], 0, 0 // for a list of one column, too
+	best, even, wide := separators[0], 0, 0 // the default also suits a single-column list
 	for _, sep := range []byte(separators) {
-		rows, err := split(text, sep, tried, 1)
+		rows, err := splitRows(text, sep, separatorSampleRows, 1)
 		if err != nil {
 			continue
 		}
-		for cells, n := range widths(rows) {
+		for cells, n := range countRowsByWidth(rows) {
 			if cells > 1 && (n > even || n == even && cells > wide) {
 				best, even, wide = sep, n, cells
 			}
 		}
 	}
-	rows, err := split(text, best, 0, 1)
+	rows, err := splitRows(text, best, 0, 1)
 	return table{rows: rows}, err
 }
 
-// widths counts rows by how many cells they have.
-func widths(rows []row) map[int]int {
+// countRowsByWidth maps each number of cells to the number of rows that have it.
+func countRowsByWidth(rows []row) map[int]int {
 	count := map[int]int{}
 	for _, r := range rows {
 		count[len(r.cells)]++
@@ -86,41 +88,43 @@ func widths(rows []row) map[int]int {
 	return count
 }
 
-// mostLines is how many lines a value between quotation marks may have.
-const mostLines = 20
+// maxQuotedLines is the maximum number of lines in a quoted value.
+const maxQuotedLines = 20
 
-// split cuts a text into rows, most at most; 0: all. Rows without letters and digits are left out.
-func split(text string, sep byte, most, line int) ([]row, error) {
+// splitRows splits text into at most most rows, or all rows if most is 0, numbering lines from line. It omits rows
+// without letters or digits.
+func splitRows(text string, sep byte, most, line int) ([]row, error) {
 	var out []row
 	for at := 0; at < len(text) && (most == 0 || len(out) < most); {
 		r := row{line: line}
 		for more := true; more; {
 			var cell string
 			var n int
-			cell, n, more = cellAt(text[at:], sep)
+			cell, n, more = parseCell(text[at:], sep)
 			line += strings.Count(text[at:at+n], "\n")
 			at += n
-			if r.cells = append(r.cells, tidy(cell)); len(r.cells) > maxColumns {
+			if r.cells = append(r.cells, normaliseCell(cell)); len(r.cells) > maxColumns {
 				return nil, doc.Errorf(doc.Invalid, "line %d has more than %d cells: a list may have %d columns", r.line, maxColumns, maxColumns)
 			}
 		}
 		if slices.ContainsFunc(r.cells, func(c string) bool { return strings.ContainsFunc(c, value.IsAlnum) }) {
 			out = append(out, r)
 		}
-		if len(out) > maxRows+headFrom { // Read counts the rows below the headings
-			return nil, tooMany()
+		if len(out) > maxRows+headingSearchRows { // Read counts the rows below the headings
+			return nil, tooManyRowsError()
 		}
 	}
 	return out, nil
 }
 
-// cellAt reads the cell at the beginning of a text: how many bytes it takes with the separator behind it, and whether
-// another one follows on the row. A quotation mark that does not end before a separator is part of the value.
-func cellAt(s string, sep byte) (cell string, n int, more bool) {
+// parseCell parses the cell at the start of s. It returns the value, the bytes consumed including the separator,
+// and whether another cell follows in the row. A quotation mark that is not closed before a separator is part of
+// the value.
+func parseCell(s string, sep byte) (cell string, n int, more bool) {
 	open := len(s) - len(strings.TrimLeft(s, " "))
 	if strings.HasPrefix(s[open:], `"`) {
 		lines := 0
-		for i := open + 1; i < len(s) && lines < mostLines; i++ {
+		for i := open + 1; i < len(s) && lines < maxQuotedLines; i++ {
 			switch {
 			case s[i] == '\n':
 				lines++
@@ -132,7 +136,7 @@ func cellAt(s string, sep byte) (cell string, n int, more bool) {
 				if end == len(s) || s[end] == sep || s[end] == '\n' {
 					return strings.ReplaceAll(s[open+1:i], `""`, `"`), min(end+1, len(s)), end < len(s) && s[end] == sep
 				}
-				lines = mostLines // it was none that opens a value
+				lines = maxQuotedLines // the first quotation mark did not open a value
 			}
 		}
 	}
@@ -143,8 +147,9 @@ func cellAt(s string, sep byte) (cell string, n int, more bool) {
 	return s[:i], min(i+1, len(s)), i < len(s) && s[i] == sep
 }
 
-// tidy gives a cell on one line, without blanks at its ends and what spreadsheets put before texts.
-func tidy(s string) string {
+// normaliseCell returns a cell on one line, without surrounding white space and without the markers that
+// spreadsheets use to force text.
+func normaliseCell(s string) string {
 	plain := true
 	for i := 0; i < len(s) && plain; i++ {
 		plain = s[i] > ' ' && s[i] < 0x7f || s[i] == ' ' && i > 0 && i+1 < len(s) && s[i-1] != ' '

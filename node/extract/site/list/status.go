@@ -13,24 +13,26 @@ import (
 )
 
 // isNo reports whether a cell is empty or negative.
-func isNo(cell string) bool { return contains(known().No, cell) || strings.Trim(cell, " -–") == "" }
+func isNo(cell string) bool {
+	return containsWord(loadVocabulary().No, cell) || strings.Trim(cell, " -–") == ""
+}
 
 // isFlag reports whether a cell means yes or no.
-func isFlag(cell string) bool { return isNo(cell) || contains(known().Yes, cell) }
+func isFlag(cell string) bool { return isNo(cell) || containsWord(loadVocabulary().Yes, cell) }
 
 // blocked reports whether a row marks its supplier as blocked. It returns nil if the list has no column for that.
 // Any entry in a column for blocks counts unless it means "no": programs write a scope or a reason code there.
-func (t *taker) blocked(r row) *bool {
+func (t *rowImporter) blocked(r row) *bool {
 	if len(t.at[Blocked])+len(t.at[BlockedUntil])+len(t.at[Active])+len(t.at[Status]) == 0 {
 		return nil
 	}
-	blocked := slices.ContainsFunc(t.cells(r, Blocked), func(cell string) bool { return !isNo(cell) }) ||
-		slices.ContainsFunc(t.cells(r, Active), func(cell string) bool { return contains(known().No, cell) }) ||
-		slices.ContainsFunc(slices.Concat(t.cells(r, Status), t.cells(r, Active)), func(cell string) bool { return contains(known().Blocks, cell) })
-	for _, cell := range t.cells(r, BlockedUntil) {
+	blocked := slices.ContainsFunc(t.fieldValues(r, Blocked), func(cell string) bool { return !isNo(cell) }) ||
+		slices.ContainsFunc(t.fieldValues(r, Active), func(cell string) bool { return containsWord(loadVocabulary().No, cell) }) ||
+		slices.ContainsFunc(slices.Concat(t.fieldValues(r, Status), t.fieldValues(r, Active)), func(cell string) bool { return containsWord(loadVocabulary().Blocks, cell) })
+	for _, cell := range t.fieldValues(r, BlockedUntil) {
 		date, ok := dateOf(cell)
 		if !ok {
-			t.doubt(r, cell, BadDate)
+			t.flagValue(r, cell, BadDate)
 		}
 		blocked = blocked || !ok || date >= site.Today() || date == "" && !value.HasDigit(cell) && !isNo(cell)
 	}
@@ -38,12 +40,12 @@ func (t *taker) blocked(r row) *bool {
 }
 
 // expiry returns the validity of the account in column k. An end date that cannot be read counts as past.
-func (t *taker) expiry(r row, k int) (former bool, validUntil string) {
+func (t *rowImporter) expiry(r row, k int) (former bool, validUntil string) {
 	former = slices.Contains(t.at[Former], k)
 	if at, ok := t.ends[k]; ok && at < len(r.cells) {
 		date, ok := dateOf(r.cells[at])
 		if !ok {
-			t.doubt(r, r.cells[at], BadDate)
+			t.flagValue(r, r.cells[at], BadDate)
 		}
 		if former = former || !ok; date < endOfTime {
 			validUntil = date

@@ -15,19 +15,19 @@ import (
 	"github.com/recto-edge/recto/node/extract/value"
 )
 
-// taker makes suppliers of rows.
-type taker struct {
+// rowImporter converts table rows into suppliers and adds them to a Report.
+type rowImporter struct {
 	*Report
-	columns  // of the table that is being taken
+	columns  // of the current table
 	sheet    string
 	ours     *site.Site
 	byNumber map[string]int // index in Suppliers
-	earlier  int            // suppliers of the sheets before this one
-	last     int            // supplier of the row before, -1 for none
+	earlier  int            // number of suppliers from previous sheets
+	last     int            // supplier index of the previous row, or -1
 }
 
-// cells gives what a row has for a field, the surest column first.
-func (c columns) cells(r row, f Field) []string {
+// fieldValues returns the non-empty values of field f in r, most reliable column first.
+func (c columns) fieldValues(r row, f Field) []string {
 	var out []string
 	for _, k := range c.at[f] {
 		if k < len(r.cells) && r.cells[k] != "" {
@@ -37,54 +37,57 @@ func (c columns) cells(r row, f Field) []string {
 	return out
 }
 
-func (c columns) first(r row, f Field) string { return cmp.Or(c.cells(r, f)...) }
+// fieldValue returns the most reliable non-empty value of field f in r, or "".
+func (c columns) fieldValue(r row, f Field) string { return cmp.Or(c.fieldValues(r, f)...) }
 
-func (t *taker) skip(r row, v string, why Reason) {
-	t.Skipped = append(t.Skipped, Skip{t.sheet, r.line, clip(v), why})
+// skipRow records in the report that row r was skipped.
+func (t *rowImporter) skipRow(r row, v string, why Reason) {
+	t.Skipped = append(t.Skipped, Skip{t.sheet, r.line, clipValue(v), why})
 }
 
-// clip shortens a value for a note.
-func clip(v string) string {
+// clipValue abbreviates v for the report if it is longer than site.MaxText.
+func clipValue(v string) string {
 	if len(v) > site.MaxText {
-		return short(v)
+		return abbreviate(v)
 	}
 	return v
 }
 
-func (t *taker) doubt(r row, v string, why Reason) {
+// flagValue records in the report that the value v of row r was dropped or looks wrong.
+func (t *rowImporter) flagValue(r row, v string, why Reason) {
 	t.Doubts = append(t.Doubts, Skip{t.sheet, r.line, v, why})
 }
 
-// take takes the rows of a table.
-func (t *taker) take(sheet string, c columns, rows []row) {
+// importTable imports the data rows of one table. It skips hidden, shifted and summary rows.
+func (t *rowImporter) importTable(sheet string, c columns, rows []row) {
 	t.sheet, t.columns, t.earlier, t.last = sheet, c, len(t.Suppliers), -1
 	full, cells := 0, 0
-	if sheet == "" { // a workbook has its cells where they belong
-		full = width(rows)
+	if sheet == "" { // cells of a workbook cannot be shifted
+		full = commonRowWidth(rows)
 		cells = max(full, len(c.heading))
 	}
-	usual := filledMostly(rows)
+	usual := medianFilledCells(rows)
 	for _, r := range rows {
 		t.dropLongValues(r)
-		switch name := c.name(r); {
-		case r.filled() == 0:
+		switch name := c.supplierName(r); {
+		case r.countFilled() == 0:
 			continue
 		case r.hidden:
-			t.skip(r, name, IsHidden)
-		case cells > 0 && r.reach() > cells || full > 0 && len(r.cells) < full-1 && !isTotal(strings.Join(r.cells, " ")):
-			t.skip(r, strings.Join(r.cells, " "), Shifted)
+			t.skipRow(r, name, IsHidden)
+		case cells > 0 && r.trimmedLen() > cells || full > 0 && len(r.cells) < full-1 && !startsWithTotalWord(strings.Join(r.cells, " ")):
+			t.skipRow(r, strings.Join(r.cells, " "), Shifted)
 			t.last = -1
-		case r.filled() == 1 && usual >= leastFilled && len(c.cells(r, Account)) == 0, r.filled() < usual && isTotal(r.first()):
-			t.skip(r, r.first(), IsTotal)
+		case r.countFilled() == 1 && usual >= leastFilled && len(c.fieldValues(r, Account)) == 0, r.countFilled() < usual && startsWithTotalWord(r.firstFilled()):
+			t.skipRow(r, r.firstFilled(), IsTotal)
 		default:
-			t.row(r, name)
+			t.importRow(r, name)
 		}
 		t.Rows++
 	}
 }
 
 // dropLongValues empties the cells that are too long to be stored, and reports them.
-func (t *taker) dropLongValues(r row) {
+func (t *rowImporter) dropLongValues(r row) {
 	const accountsPerCell = 10
 	for k, cell := range r.cells {
 		if len(cell) <= site.MaxText {
@@ -96,21 +99,21 @@ func (t *taker) dropLongValues(r row) {
 				limit *= accountsPerCell
 			}
 			if field != Blocked && slices.Contains(columns, k) && utf8.RuneCountInString(cell) > limit {
-				t.doubt(r, short(cell), TooLong)
+				t.flagValue(r, abbreviate(cell), TooLong)
 				r.cells[k] = ""
 			}
 		}
 	}
 }
 
-// leastFilled is how many cells the rows of a list have in which one with a single text is a remark.
+// leastFilled is the minimum typical number of filled cells for a row with a single value to count as a note.
 const leastFilled = 4
 
-// filledMostly gives how many cells of the middle one of some rows have something in them.
-func filledMostly(rows []row) int {
+// medianFilledCells returns the median number of non-empty cells in the first sampleRows rows.
+func medianFilledCells(rows []row) int {
 	var n []int
-	for _, r := range rows[:min(len(rows), profiled)] {
-		n = append(n, r.filled())
+	for _, r := range rows[:min(len(rows), sampleRows)] {
+		n = append(n, r.countFilled())
 	}
 	if len(n) == 0 {
 		return 0
@@ -119,9 +122,9 @@ func filledMostly(rows []row) int {
 	return n[len(n)/2]
 }
 
-// width gives how many cells nearly all rows of a text have; 0 where they have as many as they need.
-func width(rows []row) int {
-	for cells, n := range widths(rows) {
+// commonRowWidth returns the number of cells that at least 90% of the rows have, or 0 if row widths vary.
+func commonRowWidth(rows []row) int {
+	for cells, n := range countRowsByWidth(rows) {
 		if n*10 >= len(rows)*9 && len(rows) > 1 {
 			return cells
 		}
@@ -129,20 +132,22 @@ func width(rows []row) int {
 	return 0
 }
 
-func isTotal(s string) bool {
+// startsWithTotalWord reports whether the first word of s marks a summary row.
+func startsWithTotalWord(s string) bool {
 	word := strings.TrimFunc(s, func(r rune) bool { return !value.IsAlnum(r) || r >= '0' && r <= '9' })
 	first, _, _ := strings.Cut(word, " ")
-	return contains(known().Totals, first)
+	return containsWord(loadVocabulary().Totals, first)
 }
 
-// name gives the name of a row: the legal one, that of a company, or that of a person.
-func (c columns) name(r row) string {
-	return cmp.Or(c.first(r, Legal), c.companyName(r), strings.TrimSpace(c.first(r, First)+" "+c.first(r, Last)))
+// supplierName returns the name in r: the legal name, else the company name, else a person's name.
+func (c columns) supplierName(r row) string {
+	return cmp.Or(c.fieldValue(r, Legal), c.companyName(r), strings.TrimSpace(c.fieldValue(r, First)+" "+c.fieldValue(r, Last)))
 }
 
-// companyName returns the name with its second line where that continues it. A department or an addressee does not.
+// companyName returns the company name in r, joined with its second line if that continues the name. A department
+// or an addressee does not continue it.
 func (c columns) companyName(r row) string {
-	name, rest := c.first(r, Name), c.first(r, NameRest)
+	name, rest := c.fieldValue(r, Name), c.fieldValue(r, NameRest)
 	if name == "" || rest == "" {
 		return cmp.Or(name, rest)
 	}
@@ -153,47 +158,48 @@ func (c columns) companyName(r row) string {
 	return name
 }
 
-func (t *taker) row(r row, name string) {
-	printed := t.first(r, Number)
-	number, whole := wholeNumber(printed)
+// importRow adds the supplier in r to the report, merges the row into an earlier supplier, or skips the row.
+func (t *rowImporter) importRow(r row, name string) {
+	printed := t.fieldValue(r, Number)
+	number, whole := restoreSupplierNumber(printed)
 	if !whole {
-		t.doubt(r, printed, Cut)
+		t.flagValue(r, printed, Cut)
 	}
-	country := t.country(r)
-	accounts := t.accounts(r)
+	country := t.parseCountry(r)
+	accounts := t.parseAccounts(r)
 	k, again := t.byNumber[number]
 	switch {
 	case number != "" && again && (name == "" || k < t.earlier || site.SameName(name, t.Suppliers[k].Name)):
-		t.add(k, accounts)
+		t.addAccounts(k, accounts)
 		if blocked := t.blocked(r); blocked != nil && !t.Suppliers[k].IsBlocked() {
 			t.Suppliers[k].Blocked = blocked
 		}
 		return
 	case name == "" && number == "" && len(accounts) > 0 && t.last >= 0: // a row that only adds an account
-		t.add(t.last, accounts)
+		t.addAccounts(t.last, accounts)
 		return
 	case name == "":
-		t.skip(r, number, HasNoName)
+		t.skipRow(r, number, HasNoName)
 		return
 	case t.isCustomer(r, printed):
-		t.skip(r, name, IsCustomer)
+		t.skipRow(r, name, IsCustomer)
 		t.last = -1
 		return
 	case number != "" && again:
-		t.doubt(r, number, Twice)
+		t.flagValue(r, number, Twice)
 	}
-	s := site.Supplier{Number: number, Accounts: accounts, DaysToPay: daysIn(t.first(r, Days)), Blocked: t.blocked(r)}
-	s.Name, s.Street, s.Town, s.Country = name, t.first(r, Street), t.first(r, Town), country
+	s := site.Supplier{Number: number, Accounts: accounts, DaysToPay: parsePaymentDays(t.fieldValue(r, Days)), Blocked: t.blocked(r)}
+	s.Name, s.Street, s.Town, s.Country = name, t.fieldValue(r, Street), t.fieldValue(r, Town), country
 	if short := t.companyName(r); short != "" && short != name {
 		s.Also = []string{short}
 	}
-	if said := t.first(r, Currency); said != "" {
+	if said := t.fieldValue(r, Currency); said != "" {
 		s.Currency, _ = value.Canonical(doc.Currency, said, value.Hints{})
 	}
-	t.identify(r, &s)
-	s.Postcode = postcodeIn(t.first(r, Postcode), s.Country)
+	t.addIdentifiers(r, &s)
+	s.Postcode = restorePostcode(t.fieldValue(r, Postcode), s.Country)
 	if t.ours.IsOurs(s) {
-		t.skip(r, name, IsOurs)
+		t.skipRow(r, name, IsOurs)
 		t.last = -1
 		return
 	}
@@ -204,34 +210,35 @@ func (t *taker) row(r row, name string) {
 	}
 }
 
-// identify adds the numbers and addresses by which a supplier is known.
-func (t *taker) identify(r row, s *site.Supplier) {
-	letters := t.first(r, VATLand)
-	for _, v := range t.cells(r, VAT) {
-		number, ok := vatOf(v, letters, s.Country)
+// addIdentifiers adds the VAT, tax and telephone numbers and the domains in r to s, and infers a missing country
+// from them.
+func (t *rowImporter) addIdentifiers(r row, s *site.Supplier) {
+	letters := t.fieldValue(r, VATLand)
+	for _, v := range t.fieldValues(r, VAT) {
+		number, ok := canonicalVAT(v, letters, s.Country)
 		switch {
-		case cutShort.MatchString(v):
-			t.doubt(r, v, Cut)
+		case truncatedNumber.MatchString(v):
+			t.flagValue(r, v, Cut)
 		case ok && !slices.Contains(s.VAT, number):
 			s.VAT = append(s.VAT, number)
 			if holds, known := value.CheckVAT(number); known && !holds {
-				t.doubt(r, v, BadVAT)
+				t.flagValue(r, v, BadVAT)
 			}
-		case !ok && longNumber(v): // many lists have one column for both
+		case !ok && isLongNumber(v): // many lists mix VAT and tax numbers in one column
 			s.Numbers = append(s.Numbers, v)
 		}
 	}
-	for _, v := range t.cells(r, TaxNo) {
-		if longNumber(v) && !cutShort.MatchString(v) && !slices.Contains(s.Numbers, v) {
+	for _, v := range t.fieldValues(r, TaxNo) {
+		if isLongNumber(v) && !truncatedNumber.MatchString(v) && !slices.Contains(s.Numbers, v) {
 			s.Numbers = append(s.Numbers, v)
 		}
 	}
-	for _, v := range t.cells(r, Phone) {
+	for _, v := range t.fieldValues(r, Phone) {
 		if p, ok := value.Canonical(doc.Phone, v, value.Hints{}); ok && !slices.Contains(s.Phones, p) {
 			s.Phones = append(s.Phones, p)
 		}
 	}
-	for _, v := range append(t.cells(r, Web), t.cells(r, Mail)...) {
+	for _, v := range append(t.fieldValues(r, Web), t.fieldValues(r, Mail)...) {
 		if d := site.DomainOf(v); d != "" && !slices.Contains(s.Domains, d) {
 			s.Domains = append(s.Domains, d)
 		}
@@ -246,8 +253,9 @@ func (t *taker) identify(r row, s *site.Supplier) {
 	}
 }
 
-// vatOf gives a VAT number as its country writes it, whose letters may stand beside it: "AT" and "U99990019".
-func vatOf(v, letters, country string) (string, bool) {
+// canonicalVAT returns the VAT number v in canonical form, adding a country prefix from a separate column: "AT"
+// and "U99990019".
+func canonicalVAT(v, letters, country string) (string, bool) {
 	v = value.Compact(v)
 	if letters != "" && !strings.HasPrefix(v, letters) {
 		v = letters + v
@@ -255,26 +263,28 @@ func vatOf(v, letters, country string) (string, bool) {
 	return value.Canonical(doc.VATID, v, value.Hints{Country: country})
 }
 
-func (t *taker) country(r row) string {
-	said := t.first(r, Country)
+// parseCountry returns the country code in r. It flags an unknown country in the report.
+func (t *rowImporter) parseCountry(r row) string {
+	said := t.fieldValue(r, Country)
 	code, ok := value.CanonicalCountry(said)
 	if said != "" && !ok {
-		t.doubt(r, said, BadCountry)
+		t.flagValue(r, said, BadCountry)
 	}
 	return code
 }
 
-// grouped is how spreadsheets show the number 70001 that is none to them: 70,001.
+// grouped matches a number with the thousands separators that a spreadsheet adds: 70,001 for 70001.
 var grouped = regexp.MustCompile(`^\d{1,3}([ ,]\d{3})+$`)
 
-// wholeNumber gives the number of a supplier as it was before a spreadsheet showed it otherwise; false where digits are lost.
-func wholeNumber(s string) (string, bool) {
+// restoreSupplierNumber undoes a spreadsheet's number formatting of a supplier number. It returns false if digits
+// were lost.
+func restoreSupplierNumber(s string) (string, bool) {
 	switch {
 	case grouped.MatchString(s):
 		return strings.NewReplacer(" ", "", ",", "").Replace(s), true
 	case len(s) > 2 && (strings.HasSuffix(s, ".0") || strings.HasSuffix(s, ",0")) && value.DigitsOnly(s[:len(s)-2]):
 		return s[:len(s)-2], true
-	case !cutShort.MatchString(s):
+	case !truncatedNumber.MatchString(s):
 		return s, true
 	}
 	digits, power, ok := strings.Cut(strings.Replace(s, ",", ".", 1), "E")
@@ -286,14 +296,15 @@ func wholeNumber(s string) (string, bool) {
 	return strings.Replace(digits, ".", "", 1)[:n+1], true
 }
 
-// cutShort is how a spreadsheet writes a long number of which it has lost the end.
-var cutShort = regexp.MustCompile(`^\d([.,]\d+)?E\+?\d+$|^#+$`)
+// truncatedNumber matches a long number whose last digits a spreadsheet has lost.
+var truncatedNumber = regexp.MustCompile(`^\d([.,]\d+)?E\+?\d+$|^#+$`)
 
-// slashedAccount is a domestic account whose bank code follows a slash.
+// slashedAccount matches a domestic account number whose bank code follows a slash.
 var slashedAccount = regexp.MustCompile(`^[\d -]+/ ?\d{4}$`)
 
-// accounts gives the accounts of a row. Where there are IBANs, older numbers of the same accounts are left out.
-func (t *taker) accounts(r row) []site.Account {
+// parseAccounts returns the bank accounts in r and flags invalid ones. If the row has a current IBAN, accounts in
+// older formats are dropped.
+func (t *rowImporter) parseAccounts(r row) []site.Account {
 	var out []site.Account
 	hasIBAN := false
 	for _, k := range slices.Concat(t.at[Account], t.at[Former]) {
@@ -310,13 +321,13 @@ func (t *taker) accounts(r row) []site.Account {
 			switch a.Number = value.Compact(v); {
 			case value.IBANHolds(a.Number):
 				out, hasIBAN = append(out, a), hasIBAN || !a.Former
-			case cutShort.MatchString(strings.TrimSpace(v)):
-				t.doubt(r, v, Cut)
+			case truncatedNumber.MatchString(strings.TrimSpace(v)):
+				t.flagValue(r, v, Cut)
 			case site.LikeIBAN(a.Number):
-				t.doubt(r, v, BadAccount)
+				t.flagValue(r, v, BadAccount)
 			case len(a.Number) > site.MaxText:
-				t.doubt(r, short(v), TooLong)
-			case longNumber(v):
+				t.flagValue(r, abbreviate(v), TooLong)
+			case isLongNumber(v):
 				if !slashedAccount.MatchString(v) {
 					a.Number = t.bankCode(r, k) + a.Number
 				}
@@ -330,7 +341,8 @@ func (t *taker) accounts(r row) []site.Account {
 	return out
 }
 
-func (t *taker) add(k int, accounts []site.Account) {
+// addAccounts adds accounts to supplier k, without duplicates, and makes k the most recent supplier.
+func (t *rowImporter) addAccounts(k int, accounts []site.Account) {
 	s := &t.Suppliers[k]
 	for _, a := range accounts {
 		if !slices.Contains(s.Accounts, a) {
@@ -340,27 +352,27 @@ func (t *taker) add(k int, accounts []site.Account) {
 	t.last = k
 }
 
-// isCustomer says whether a row is about somebody who only buys.
+// isCustomer reports whether r describes a customer that is not also a supplier.
 func (c columns) isCustomer(r row, number string) bool {
 	if len(c.at[IsSupplier]) > 0 {
-		return isNo(c.first(r, IsSupplier))
+		return isNo(c.fieldValue(r, IsSupplier))
 	}
-	if kind := c.first(r, Kind); kind != "" {
-		if contains(c.others, kind) {
+	if kind := c.fieldValue(r, Kind); kind != "" {
+		if containsWord(c.others, kind) {
 			return true
 		}
 		said := strings.FieldsFunc(kind, func(r rune) bool { return !value.IsAlnum(r) })
-		if len(said) > 0 && !slices.ContainsFunc(said, func(w string) bool { return !contains(known().Customers, w) }) {
+		if len(said) > 0 && !slices.ContainsFunc(said, func(w string) bool { return !containsWord(loadVocabulary().Customers, w) }) {
 			return true
 		}
 	}
 	if c.ledger != "" && number != "" {
 		return !strings.Contains(c.ledger, number[:1])
 	}
-	return number == "" && len(c.at[Number]) > 0 && c.first(r, Customer) != ""
+	return number == "" && len(c.at[Number]) > 0 && c.fieldValue(r, Customer) != ""
 }
 
-// postcodes holds the forms of postcodes by country.
+// postcodes returns the postcode patterns by country code.
 var postcodes = sync.OnceValue(func() map[string]*regexp.Regexp {
 	out := map[string]*regexp.Regexp{}
 	for _, e := range locale.All() {
@@ -371,8 +383,9 @@ var postcodes = sync.OnceValue(func() map[string]*regexp.Regexp {
 	return out
 })
 
-// postcodeIn gives a postcode with the zero that spreadsheets take from its front.
-func postcodeIn(s, country string) string {
+// restorePostcode returns the postcode s with the leading zero that a spreadsheet removed, if the country's format
+// requires it.
+func restorePostcode(s, country string) string {
 	if form := postcodes()[country]; form != nil && s != "" && !form.MatchString(s) && form.MatchString("0"+s) {
 		return "0" + s
 	}
@@ -381,11 +394,11 @@ func postcodeIn(s, country string) string {
 
 var termForm = regexp.MustCompile(`(\d{1,3})\s*(%|\pL*)`)
 
-// daysIn gives how many days somebody gives to pay, of terms such as "30 days net"; 0 where they say none, or something else.
-func daysIn(terms string) int {
+// parsePaymentDays returns the days to pay in terms such as "30 days net", or 0 if terms states none.
+func parsePaymentDays(terms string) int {
 	best := 0
 	for _, m := range termForm.FindAllStringSubmatch(terms, -1) {
-		if n, _ := strconv.Atoi(m[1]); n <= 365 && m[2] != "%" && (m[2] == "" || contains(known().Days, m[2])) {
+		if n, _ := strconv.Atoi(m[1]); n <= 365 && m[2] != "%" && (m[2] == "" || containsWord(loadVocabulary().Days, m[2])) {
 			best = max(best, n)
 		}
 	}

@@ -14,12 +14,12 @@ import (
 	utf "golang.org/x/text/encoding/unicode"
 )
 
-// sampled is how many bytes with other than plain letters are looked at to tell how a file is written.
-const sampled = 64 << 10
+// encodingSampleBytes is the amount of non-ASCII lines that is examined to detect the encoding.
+const encodingSampleBytes = 64 << 10
 
-// decoded gives the text of a file and the name of the encoding it is in. What says how it is written is believed; else
-// it is the code page in which its letters make words.
-func decoded(b []byte) (text, name string) {
+// decodeText converts b to UTF-8 and returns the name of the detected encoding. A byte order mark or valid UTF-8
+// decides; otherwise it picks the code page that yields the most plausible words.
+func decodeText(b []byte) (text, name string) {
 	if rest, ok := bytes.CutPrefix(b, []byte("\xef\xbb\xbf")); ok && utf8.Valid(rest) {
 		return string(rest), "utf-8"
 	}
@@ -29,19 +29,19 @@ func decoded(b []byte) (text, name string) {
 		}
 	}
 	if utf8.Valid(b) {
-		return undoubled(string(b)), "utf-8"
+		return fixDoubleEncoding(string(b)), "utf-8"
 	}
-	if text, ok := mixed(b); ok {
+	if text, ok := decodeMixedUTF8(b); ok {
 		return text, "utf-8"
 	}
-	sample := foreign(b)
-	best, most := pages()[0], math.MinInt
-	for _, p := range pages() {
+	sample := sampleNonASCIILines(b)
+	best, most := codePages()[0], math.MinInt
+	for _, p := range codePages() {
 		out, err := p.enc.NewDecoder().Bytes(sample)
 		if err != nil {
 			continue
 		}
-		if n := sense(string(out)) + p.home(sample); n > most {
+		if n := plausibilityScore(string(out)) + p.countryScore(sample); n > most {
 			best, most = p, n
 		}
 	}
@@ -52,7 +52,8 @@ func decoded(b []byte) (text, name string) {
 	return string(out), best.name
 }
 
-// utf16Order says whether a text is in UTF-16, by its mark or by the zeros beside plain letters, and in which order.
+// utf16Order returns the byte order of b and whether b is UTF-16, judged by its byte order mark or the zero bytes
+// of ASCII characters.
 func utf16Order(b []byte) (utf.Endianness, bool) {
 	switch {
 	case bytes.HasPrefix(b, []byte("\xff\xfe")):
@@ -75,8 +76,8 @@ func utf16Order(b []byte) (utf.Endianness, bool) {
 	return utf.LittleEndian, false
 }
 
-// undoubled takes back what a program did that read UTF-8 as Windows-1252 and wrote it as UTF-8: "BÃ¼ro".
-func undoubled(s string) string {
+// fixDoubleEncoding repairs UTF-8 text that was read as Windows-1252 and encoded as UTF-8 again: "BÃ¼ro".
+func fixDoubleEncoding(s string) string {
 	if !strings.ContainsAny(s, "ÃÂÄÅ") {
 		return s
 	}
@@ -87,9 +88,9 @@ func undoubled(s string) string {
 	return once
 }
 
-// mixed reads a text in UTF-8 into which something in Windows-1252 was pasted. ok is false where less than half of its other
-// letters are UTF-8.
-func mixed(b []byte) (text string, ok bool) {
+// decodeMixedUTF8 decodes UTF-8 text that contains pasted Windows-1252 bytes. ok is false unless most of the
+// non-ASCII characters are valid UTF-8.
+func decodeMixedUTF8(b []byte) (text string, ok bool) {
 	var out strings.Builder
 	good, bad := 0, 0
 	for len(b) > 0 {
@@ -107,12 +108,12 @@ func mixed(b []byte) (text string, ok bool) {
 	return out.String(), good > bad
 }
 
-// foreign gives the lines of a text that have other than plain letters.
-func foreign(b []byte) []byte {
+// sampleNonASCIILines returns the lines of b that contain non-ASCII bytes, up to about encodingSampleBytes.
+func sampleNonASCIILines(b []byte) []byte {
 	var out []byte
 	for line := range bytes.Lines(b) {
 		if bytes.ContainsFunc(line, func(r rune) bool { return r >= utf8.RuneSelf }) {
-			if out = append(out, line...); len(out) > sampled {
+			if out = append(out, line...); len(out) > encodingSampleBytes {
 				break
 			}
 		}
@@ -120,26 +121,27 @@ func foreign(b []byte) []byte {
 	return out
 }
 
-// codePage is how programs of some countries write texts.
+// codePage is a legacy text encoding.
 type codePage struct {
-	name string
-	enc  encoding.Encoding
-	at   *regexp.Regexp // what tells these countries: VAT numbers, telephones, domains
+	name         string
+	enc          encoding.Encoding
+	countryHints *regexp.Regexp // matches VAT numbers, telephone numbers and domains of its countries
 }
 
-// home gives what speaks for a code page where the letters alone may not tell: lines from its countries that say something else
-// in Windows-1252, less those from elsewhere.
-func (p codePage) home(sample []byte) int {
-	if p.at == nil {
+// countryScore returns the evidence for a code page from the countries in sample, for when the letters alone are
+// ambiguous. Each line that decodes differently in Windows-1252 scores for the code page if it refers to one of
+// its countries, and against it otherwise.
+func (p codePage) countryScore(sample []byte) int {
+	if p.countryHints == nil {
 		return 0
 	}
 	n := 0
 	for line := range bytes.Lines(sample) {
 		own, err := p.enc.NewDecoder().Bytes(line)
-		west, _ := charmap.Windows1252.NewDecoder().Bytes(line) // it has a letter for each byte
+		west, _ := charmap.Windows1252.NewDecoder().Bytes(line) // every byte decodes
 		switch {
 		case err != nil || bytes.Equal(own, west):
-		case p.at.Match(line):
+		case p.countryHints.Match(line):
 			n += 2
 		default:
 			n -= 2
@@ -148,8 +150,8 @@ func (p codePage) home(sample []byte) int {
 	return n
 }
 
-// pages gives the code pages, the commonest first.
-func pages() []codePage {
+// codePages returns the supported code pages, most common first.
+func codePages() []codePage {
 	at := func(codes, phones, domains string) *regexp.Regexp {
 		return regexp.MustCompile(`\b(?:` + codes + `)\d{7,10}\b|\+(?:` + phones + `)\d?\b|\.(?:` + domains + `)\b`)
 	}
@@ -169,23 +171,25 @@ func pages() []codePage {
 	return out
 }
 
-// sense says how well the letters of a text fit their neighbours: letters of one script stand together, capitals
-// begin words or fill them, and signs stand between words.
-func sense(s string) int {
+// plausibilityScore rates how well the non-ASCII characters of s fit their neighbours: a word uses one script,
+// capitals start or fill a word, and symbols come between words.
+func plausibilityScore(s string) int {
 	n, before := 0, ' '
 	for i, r := range s {
 		if r >= utf8.RuneSelf {
 			next, _ := utf8.DecodeRuneInString(s[i+utf8.RuneLen(r):])
-			n += fits(before, r, next)
+			n += runePlausibility(before, r, next)
 		}
 		before = r
 	}
 	return n
 }
 
-func fits(before, r, next rune) int {
-	letters := 0 // beside it
-	plain := 0   // of these
+// runePlausibility rates how plausible the non-ASCII character r is between before and next. Negative scores
+// suggest a wrong encoding.
+func runePlausibility(before, r, next rune) int {
+	letters := 0 // letters next to r
+	plain := 0   // how many of those are ASCII
 	for _, c := range []rune{before, next} {
 		if unicode.IsLetter(c) {
 			letters++
@@ -205,14 +209,14 @@ func fits(before, r, next rune) int {
 		return -4
 	case !unicode.Is(unicode.Latin, r) && plain > 0:
 		return -4 // two scripts in one word
-	case r >= '\uff61' && r <= '\uff9f': // half as wide as others: what other Asian texts look like in Japanese
+	case r >= '\uff61' && r <= '\uff9f': // half-width katakana: other Asian text decoded as Japanese
 		return 1
 	case unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul):
-		return 3 * min(letters, 1) // of two bytes, which have to outweigh two letters
+		return 3 * min(letters, 1) // two bytes each, so they must outweigh two letters
 	case !unicode.Is(unicode.Latin, r):
 		return 2 * min(letters, 1)
 	case letters == 2 && plain == 0:
-		return -2 // words of Latin letters have plain ones too
+		return -2 // Latin words also have ASCII letters
 	}
 	return 1
 }

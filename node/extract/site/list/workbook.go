@@ -11,8 +11,8 @@ import (
 	"github.com/recto-edge/recto/node/extract/flow"
 )
 
-// tablesOf reads the sheets of a workbook that are shown.
-func tablesOf(b []byte) (out []table, err error) {
+// parseWorkbook returns a table for each visible, non-empty sheet of an .xlsx workbook.
+func parseWorkbook(b []byte) (out []table, err error) {
 	z, err := zip.NewReader(bytes.NewReader(b), int64(len(b)))
 	if err != nil {
 		return nil, doc.Errorf(doc.Invalid, "the workbook is damaged or was not copied whole: open it, save it again as .xlsx and import that")
@@ -20,23 +20,23 @@ func tablesOf(b []byte) (out []table, err error) {
 	if flow.Recognise(z) != flow.Xlsx {
 		return nil, doc.Errorf(doc.Invalid, "this is not an Excel workbook: save the list as .xlsx or CSV and import that")
 	}
-	book, err := flow.OpenWorkbook(z, tidy)
+	book, err := flow.OpenWorkbook(z, normaliseCell)
 	if err != nil {
-		return nil, unreadable("xl/", err)
+		return nil, workbookError("xl/", err)
 	}
 	for _, s := range book.Sheets {
 		t := table{sheet: s.Name}
 		_, err := book.Lines(s, func(l flow.Line) error {
-			if t.rows = append(t.rows, rowOf(l)); len(t.rows) > maxRows+1 { // the headings are one of them
+			if t.rows = append(t.rows, convertSheetRow(l)); len(t.rows) > maxRows+1 { // one more row for the headings
 				return flow.ErrLarge
 			}
 			return nil
 		})
 		switch {
 		case len(t.rows) > maxRows+1:
-			return nil, tooMany()
+			return nil, tooManyRowsError()
 		case err != nil:
-			return nil, unreadable(s.Name, err)
+			return nil, workbookError(s.Name, err)
 		case len(t.rows) > 0:
 			out = append(out, t)
 		}
@@ -44,14 +44,16 @@ func tablesOf(b []byte) (out []table, err error) {
 	return out, nil
 }
 
-func unreadable(where string, err error) error {
+// workbookError converts an error from reading the part where of a workbook into an error for the user.
+func workbookError(where string, err error) error {
 	if errors.Is(err, flow.ErrLarge) {
 		return doc.Errorf(doc.TooLarge, "the workbook holds more than %d MB: leave out sheets that are no list of suppliers", flow.MaxUnpacked>>20)
 	}
 	return doc.Errorf(doc.Invalid, "the workbook is damaged in %s: open it, save it again and import that: %w", where, err)
 }
 
-func rowOf(l flow.Line) row {
+// convertSheetRow converts a workbook row to a row of text cells. Cells with errors stay empty.
+func convertSheetRow(l flow.Line) row {
 	r := row{line: l.Number, hidden: l.Hidden}
 	for _, v := range l.Values {
 		if v.Text == "" || v.Failed || v.Column >= maxColumns {
@@ -59,22 +61,22 @@ func rowOf(l flow.Line) row {
 		}
 		r.cells = append(r.cells, make([]string, max(0, v.Column+1-len(r.cells)))...)
 		if r.cells[v.Column] = v.Text; v.IsNumber {
-			r.cells[v.Column] = digitsOf(v)
+			r.cells[v.Column] = formatNumberCell(v)
 		}
 	}
 	return r
 }
 
-// exact is how many digits a spreadsheet keeps of a number.
-const exact = 15
+// spreadsheetPrecision is the number of significant digits that a spreadsheet stores.
+const spreadsheetPrecision = 15
 
-// digitsOf gives a number with all its digits, however the sheet shows it, and with the zeros that its format puts before it: a
-// postcode that is shown with five digits has five.
-func digitsOf(v flow.Value) string {
+// formatNumberCell returns a numeric cell with all its digits, however the sheet displays it, and with the leading
+// zeros of its number format: a postcode displayed with five digits has five.
+func formatNumberCell(v flow.Value) string {
 	out := strconv.FormatFloat(v.Number, 'f', -1, 64)
 	switch {
-	case len(out) > exact && !strings.Contains(out, "."):
-		return strconv.FormatFloat(v.Number, 'E', -1, 64) // what follows was lost: see cutShort
+	case len(out) > spreadsheetPrecision && !strings.Contains(out, "."):
+		return strconv.FormatFloat(v.Number, 'E', -1, 64) // further digits were lost; see truncatedNumber
 	case len(v.Format) > len(out) && strings.Trim(v.Format, "0") == "":
 		return v.Format[len(out):] + out
 	}

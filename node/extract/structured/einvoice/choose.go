@@ -15,11 +15,11 @@ type File struct {
 	Warnings []string
 }
 
-// ownNames are the names that the standards give to the data of the invoice itself; others are enclosures.
-var ownNames = []string{"factur-x.xml", "zugferd-invoice.xml", "xrechnung.xml"}
+// standardFileNames are the file names that the standards give to the invoice data. Other files are attachments.
+var standardFileNames = []string{"factur-x.xml", "zugferd-invoice.xml", "xrechnung.xml"}
 
-// Choose gives, of several e-invoices, the one that the pages show: by its standard's own name, then by its number
-// standing there, then by its total; else the first.
+// Choose returns the e-invoice in files that corresponds to the printed pages. It prefers a standard file name,
+// then an invoice number found on the pages, then a total found on the pages; otherwise it returns the first.
 func Choose(files []File, pages []doc.Page) File {
 	if len(files) == 1 {
 		return files[0]
@@ -28,7 +28,7 @@ func Choose(files []File, pages []doc.Page) File {
 	index := indexPages(pages)
 	for i, f := range files {
 		n := 0
-		if slices.Contains(ownNames, strings.ToLower(f.Name)) {
+		if slices.Contains(standardFileNames, strings.ToLower(f.Name)) {
 			n = 4
 		}
 		for _, x := range f.Fields {

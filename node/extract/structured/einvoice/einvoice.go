@@ -43,7 +43,7 @@ func Parse(xml []byte) (fields []doc.Field, profile string, warnings []string, e
 	default:
 		b.profile = root.Str("ExchangedDocumentContext|SpecifiedExchangedDocumentContext/GuidelineSpecifiedDocumentContextParameter/ID")
 	}
-	b.invoice(root)
+	b.parseInvoice(root)
 	b.check()
 	if b.guessed && slices.ContainsFunc(b.fields, func(f doc.Field) bool { return slices.Contains(f.FailedChecks, "code-page") }) {
 		b.warnings = append(b.warnings, "The e-invoice does not say in which code page it is written: some of its letters may be others.")

@@ -9,60 +9,62 @@ import (
 	"github.com/recto-edge/recto/node/extract/markup"
 )
 
-// invoice reads a CrossIndustryInvoice (CrossIndustryDocument in ZUGFeRD 1), or a UBL 2 Invoice or CreditNote.
-func (b *builder) invoice(root *markup.Node) {
-	b.currency = noBlanks(b.text(root, currency))
+// parseInvoice adds the fields of a CrossIndustryInvoice (CrossIndustryDocument in ZUGFeRD 1), or of a UBL 2
+// Invoice or CreditNote.
+func (b *builder) parseInvoice(root *markup.Node) {
+	b.currency = noBlanks(b.fieldText(root, currency))
 	if isTrue(root.Str("ExchangedDocumentContext|SpecifiedExchangedDocumentContext/TestIndicator/Indicator")) {
 		b.warnings = append(b.warnings, "The e-invoice is marked as a test.")
 	}
-	b.entries("", root, heading)
+	b.addFields("", root, headerFields)
 	if b.find("type_code") == nil && root.Name == "CreditNote" {
 		b.add("type_code", doc.Identifier, "381")
 	}
-	b.party(seller.name, root.First(b.path(seller)))
-	b.party(buyer.name, root.First(b.path(buyer)))
-	b.accounts(b.text(root, payee), b.text(root, payer))
-	b.furtherAccounts(root)
-	b.entries("", root, body)
+	b.addParty(seller.name, root.First(b.pathFor(seller)))
+	b.addParty(buyer.name, root.First(b.pathFor(buyer)))
+	b.addAccounts(b.fieldText(root, payee), b.fieldText(root, payer))
+	b.addAlternativeAccounts(root)
+	b.addFields("", root, bodyFields)
 	if b.ubl {
-		b.ublAlone(root)
+		b.addUBLSpecificFields(root)
 	}
-	b.dueDate(b.terms(root))
-	b.foreignTax(noBlanks(b.text(root, taxMoney)), root.All(b.path(taxTotal)))
-	for _, g := range grids {
-		b.table(g.name, b.rows(root, g))
+	b.addDueDate(b.paymentTerms(root))
+	b.addTaxCurrencyTotal(noBlanks(b.fieldText(root, taxCurrency)), root.All(b.pathFor(taxTotal)))
+	for _, g := range tableMappings {
+		b.table(g.name, b.tableRows(root, g))
 	}
 }
 
-// ublAlone reads what UBL has in a way of its own.
-func (b *builder) ublAlone(root *markup.Node) {
+// addUBLSpecificFields adds the creditor ID and the third-party total, which UBL represents differently from CII.
+func (b *builder) addUBLSpecificFields(root *markup.Node) {
 	for _, id := range root.All("PayeeParty/PartyIdentification/ID", seller.ubl+"/PartyIdentification/ID") {
 		if id.Attr("schemeID") == "SEPA" {
 			b.add("creditor_id", doc.Identifier, id.Value())
 			break
 		}
 	}
-	if strings.Contains(b.profile, ":extension:") { // elsewhere these are payments that PrepaidAmount has already
+	if strings.Contains(b.profile, ":extension:") { // in other profiles PrepaidAmount already includes these payments
 		b.add("third_party_total", doc.Money, b.total(root.All("PrepaidPayment/PaidAmount")))
 	}
 }
 
-func (b *builder) path(e entry) string {
+// pathFor returns the XML path of e in the invoice's syntax, UBL or CII.
+func (b *builder) pathFor(e fieldMapping) string {
 	if b.ubl {
 		return e.ubl
 	}
 	return e.cii
 }
 
-// text gives what an entry says; "" for nothing.
-func (b *builder) text(n *markup.Node, e entry) string {
-	paths := strings.Fields(b.path(e))
-	if between, ok := joined[e.name]; ok {
+// fieldText returns the text of the field e under the element n, or "" if it is absent.
+func (b *builder) fieldText(n *markup.Node, e fieldMapping) string {
+	paths := strings.Fields(b.pathFor(e))
+	if between, ok := joinSeparators[e.name]; ok {
 		var said []string
 		for _, k := range n.All(paths...) {
 			said = append(said, k.Value())
 		}
-		return joinSome(between, said...)
+		return joinNonEmpty(between, said...)
 	}
 	for _, p := range paths {
 		p, attr, ok := strings.Cut(p, "@")
@@ -71,7 +73,7 @@ func (b *builder) text(n *markup.Node, e entry) string {
 		case ok:
 			s = n.First(p).Attr(attr)
 		case inMoney(e.name, e.kind):
-			s = b.ours(n.All(p))
+			s = b.amountInInvoiceCurrency(n.All(p))
 		default:
 			s = n.Str(p)
 		}
@@ -82,56 +84,57 @@ func (b *builder) text(n *markup.Node, e entry) string {
 	return ""
 }
 
-// entries adds the entries that a part of the invoice has, whose names begin with who.
-func (b *builder) entries(who string, n *markup.Node, es []entry) {
+// addFields adds the fields es found under the element n, prefixing their names with who.
+func (b *builder) addFields(who string, n *markup.Node, es []fieldMapping) {
 	for _, e := range es {
-		s := b.text(n, e)
+		s := b.fieldText(n, e)
 		switch {
-		case e.name == "order_reference" && s == "NA": // Peppol's word for none, where there is only a sales order
-		case b.ubl && e.name == "account_number" && looksIBAN(s): // UBL has one element for both
-		case b.ubl && e.name == "trading_name" && s == b.text(n, es[0]):
+		case e.name == "order_reference" && s == "NA": // Peppol's placeholder when there is only a sales order
+		case b.ubl && e.name == "account_number" && looksLikeIBAN(s): // UBL has one element for both
+		case b.ubl && e.name == "trading_name" && s == b.fieldText(n, es[0]):
 		default:
 			b.add(who+e.name, e.kind, s)
 		}
 	}
 }
 
-func (b *builder) party(who string, p *markup.Node) {
-	b.entries(who+"_", p, partyNames)
+// addParty adds the names, ID, address and tax numbers of the party element p. who is "seller" or "buyer".
+func (b *builder) addParty(who string, p *markup.Node) {
+	b.addFields(who+"_", p, partyFields)
 	for _, id := range p.All("GlobalID|ID", "PartyIdentification/ID") {
-		if id.Value() != "" && id.Attr("schemeID") != "SEPA" { // that one is the creditor identifier of direct debits
+		if id.Value() != "" && id.Attr("schemeID") != "SEPA" { // a SEPA ID is the creditor identifier for direct debits
 			b.add(who+"_id", doc.Identifier, id.Value())
 			break
 		}
 	}
-	b.address(who)
+	b.addFullAddress(who)
 	for _, tax := range p.All("SpecifiedTaxRegistration/ID") {
-		b.taxNumber(who, tax.Attr("schemeID") == "VA", tax.Value())
+		b.addTaxNumber(who, tax.Attr("schemeID") == "VA", tax.Value())
 	}
 	for _, t := range p.All("PartyTaxScheme") {
 		scheme := strings.ToUpper(t.Str("TaxScheme/ID"))
-		b.taxNumber(who, scheme == "VAT" || scheme == "VA" || scheme == "", t.Str("CompanyID"))
+		b.addTaxNumber(who, scheme == "VAT" || scheme == "VA" || scheme == "", t.Str("CompanyID"))
 	}
 }
 
-// address adds an address as a whole.
-func (b *builder) address(who string) {
+// addFullAddress adds a party's address field, combined from its street, postcode and city.
+func (b *builder) addFullAddress(who string) {
 	said := func(name string) string {
 		if f := b.find(who + "_" + name); f != nil {
 			return f.Raw
 		}
 		return ""
 	}
-	b.add(who+"_address", doc.Address, joinSome(", ", said("street"), joinSome(" ", said("postcode"), said("city"))))
+	b.add(who+"_address", doc.Address, joinNonEmpty(", ", said("street"), joinNonEmpty(" ", said("postcode"), said("city"))))
 }
 
-// joinSome joins the parts that are not empty.
-func joinSome(between string, parts ...string) string {
+// joinNonEmpty joins the non-empty parts with the separator between.
+func joinNonEmpty(between string, parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), between)
 }
 
-// taxNumber adds a VAT identifier or another tax number; the first of each counts.
-func (b *builder) taxNumber(who string, vat bool, raw string) {
+// addTaxNumber adds a party's VAT identifier or other tax number. Only the first of each is kept.
+func (b *builder) addTaxNumber(who string, vat bool, raw string) {
 	name, kind := who+"_tax_no", doc.Identifier
 	if vat {
 		name, kind = who+"_vat_id", doc.VATID
@@ -141,39 +144,39 @@ func (b *builder) taxNumber(who string, vat bool, raw string) {
 	}
 }
 
-// accounts adds the account that is paid to as iban, whatever else is named.
-// By direct debit there often is none, and iban is the account debited, as it
-// is printed on such invoices; debited_iban tells the two apart.
-func (b *builder) accounts(to, from string) {
-	if b.ubl && !looksIBAN(to) {
+// addAccounts adds the payee's account as iban and the payer's as debited_iban. A direct debit often has no payee
+// account; iban is then the debited account, as printed on such invoices, and debited_iban distinguishes the two
+// cases.
+func (b *builder) addAccounts(to, from string) {
+	if b.ubl && !looksLikeIBAN(to) {
 		to = ""
 	}
 	b.add(payee.name, payee.kind, cmp.Or(to, from))
 	b.add(payer.name, payer.kind, from)
 }
 
-// furtherAccounts records the accounts of further payment means as alternatives of the iban field.
-func (b *builder) furtherAccounts(root *markup.Node) {
+// addAlternativeAccounts records the accounts of further payment means as alternatives of the iban field.
+func (b *builder) addAlternativeAccounts(root *markup.Node) {
 	f := b.find(payee.name)
 	if f == nil {
 		return
 	}
-	for _, n := range root.All(b.path(payee)) {
+	for _, n := range root.All(b.pathFor(payee)) {
 		if account := strings.ToUpper(noBlanks(n.Value())); account != f.Value && doc.ValidIBAN(account) {
 			f.Alternatives = append(f.Alternatives, doc.Alternative{Value: account})
 		}
 	}
 }
 
-// looksIBAN says whether an account number starts as an IBAN does.
-func looksIBAN(s string) bool {
+// looksLikeIBAN reports whether s starts with two capital letters and is long enough for an IBAN.
+func looksLikeIBAN(s string) bool {
 	s = noBlanks(s)
 	return len(s) >= 15 && s[0] >= 'A' && s[0] <= 'Z' && s[1] >= 'A' && s[1] <= 'Z'
 }
 
-// ours picks the amount in the invoice's own currency. An amount that names
-// no currency is in that one; a foreign one is better than none.
-func (b *builder) ours(amounts []*markup.Node) string {
+// amountInInvoiceCurrency returns the first amount in the invoice's currency. An amount without a currency counts
+// as such. If there is none, it returns the first amount.
+func (b *builder) amountInInvoiceCurrency(amounts []*markup.Node) string {
 	for _, a := range amounts {
 		if c := a.Attr("currencyID"); (c == "" || strings.EqualFold(c, b.currency)) && a.Value() != "" {
 			return a.Value()
@@ -185,13 +188,13 @@ func (b *builder) ours(amounts []*markup.Node) string {
 	return ""
 }
 
-// foreignTax adds the tax total in the currency that taxes are declared in,
-// when that differs from the invoice's.
-func (b *builder) foreignTax(currency string, amounts []*markup.Node) {
+// addTaxCurrencyTotal adds the tax currency and the tax total in that currency, if it differs from the invoice's
+// currency.
+func (b *builder) addTaxCurrencyTotal(currency string, amounts []*markup.Node) {
 	if currency == "" || currency == b.currency {
 		return
 	}
-	b.add(taxMoney.name, taxMoney.kind, currency)
+	b.add(taxCurrency.name, taxCurrency.kind, currency)
 	for _, a := range amounts {
 		if !strings.EqualFold(a.Attr("currencyID"), currency) {
 			continue
@@ -204,25 +207,25 @@ func (b *builder) foreignTax(currency string, amounts []*markup.Node) {
 	}
 }
 
-// rows reads a table: for each row the cells that hold something.
-func (b *builder) rows(root *markup.Node, g grid) [][]doc.Field {
+// tableRows returns the non-empty cells of each row of the table g.
+func (b *builder) tableRows(root *markup.Node, g tableMapping) [][]doc.Field {
 	var rows [][]doc.Field
-	for _, n := range root.All(b.path(entry{cii: g.cii, ubl: g.ubl})) {
+	for _, n := range root.All(b.pathFor(fieldMapping{cii: g.cii, ubl: g.ubl})) {
 		if c := n.First("TaxAmount").Attr("currencyID"); c != "" && !strings.EqualFold(c, b.currency) {
-			continue // the same taxes again, in the currency they are declared in
+			continue // the same taxes repeated in the tax currency
 		}
 		var row []doc.Field
 		for _, e := range g.cells {
 			s := ""
 			switch e.name {
 			case "allowances", "charges":
-				s = b.adjusted(n.All(b.path(e)), e.name == "charges")
+				s = b.sumAllowancesOrCharges(n.All(b.pathFor(e)), e.name == "charges")
 			case "kind":
-				s = b.kindOf(n, e)
+				s = b.rowKind(n, e)
 			case "price_quantity":
-				s = notOne(b.text(n, e))
+				s = omitIfOne(b.fieldText(n, e))
 			default:
-				s = b.text(n, e)
+				s = b.fieldText(n, e)
 			}
 			if f, ok := b.field(e.name, e.kind, s); ok {
 				row = append(row, f)
@@ -233,11 +236,12 @@ func (b *builder) rows(root *markup.Node, g grid) [][]doc.Field {
 	return rows
 }
 
-// kindOf says what a row is: an allowance or a charge, or of a line whether it only groups others.
-func (b *builder) kindOf(n *markup.Node, e entry) string {
+// rowKind returns "allowance" or "charge", or for a line item its status code, which shows whether the line only
+// groups others.
+func (b *builder) rowKind(n *markup.Node, e fieldMapping) string {
 	switch {
 	case strings.Contains(n.Name, "Line"):
-		return strings.ToLower(b.text(n, e))
+		return strings.ToLower(b.fieldText(n, e))
 	case isCharge(n):
 		return "charge"
 	}
@@ -248,8 +252,9 @@ func isCharge(n *markup.Node) bool {
 	return n.Name == "SpecifiedLogisticsServiceCharge" || isTrue(n.Str("ChargeIndicator/Indicator")) || isTrue(n.Str("ChargeIndicator"))
 }
 
-// adjusted sums the allowances or the charges of one line.
-func (b *builder) adjusted(all []*markup.Node, charges bool) string {
+// sumAllowancesOrCharges returns the total of one line's charges if charges is set, and otherwise of its
+// allowances.
+func (b *builder) sumAllowancesOrCharges(all []*markup.Node, charges bool) string {
 	var amounts []*markup.Node
 	for _, a := range all {
 		if isCharge(a) == charges {
@@ -261,8 +266,8 @@ func (b *builder) adjusted(all []*markup.Node, charges bool) string {
 
 func isTrue(s string) bool { return s == "true" || s == "1" }
 
-// notOne hides the quantity a price is for when that is one, as it nearly always is.
-func notOne(quantity string) string {
+// omitIfOne returns a price's base quantity, or "" if it is 1, as it nearly always is.
+func omitIfOne(quantity string) string {
 	if r, ok := decimal(quantity); ok && r.IsInt() && r.Num().Int64() == 1 {
 		return ""
 	}

@@ -2,18 +2,18 @@ package einvoice
 
 import "github.com/recto-edge/recto/node/doc"
 
-// entry is a value, and where the two syntaxes have it. Of several paths between blanks the first that says
-// something counts; behind "@" stands the name of an attribute.
-type entry struct {
+// fieldMapping maps a field to its XML paths in CII and UBL. Of several space-separated paths, the first with a
+// value is used. An attribute name follows "@".
+type fieldMapping struct {
 	name     string
 	kind     doc.FieldType
 	cii, ubl string
 }
 
-// joined are the entries of which all texts count, and what stands between them then.
-var joined = map[string]string{"notes": "\n", "note": "\n", "payment_terms": "\n", "street": ", ", "contact": ", "}
+// joinSeparators lists the fields whose values from all paths are joined, with the separator for each.
+var joinSeparators = map[string]string{"notes": "\n", "note": "\n", "payment_terms": "\n", "street": ", ", "contact": ", "}
 
-// Parts of paths. Names of ZUGFeRD 1 stand behind the bar, those of CII D16B before it.
+// Path fragments. The CII D16B name comes before the bar and the ZUGFeRD 1 name after it.
 const (
 	head       = "ExchangedDocument|HeaderExchangedDocument/"
 	trade      = "SupplyChainTradeTransaction|SpecifiedSupplyChainTradeTransaction/"
@@ -33,22 +33,22 @@ const (
 )
 
 var (
-	seller   = entry{"seller", "", agreement + "SellerTradeParty", "AccountingSupplierParty/Party"}
-	buyer    = entry{"buyer", "", agreement + "BuyerTradeParty", "AccountingCustomerParty/Party"}
-	currency = entry{"currency", doc.Currency, settlement + "InvoiceCurrencyCode", "DocumentCurrencyCode"}
-	taxTotal = entry{"tax_total", doc.Money, sum + "TaxTotalAmount", "TaxTotal/TaxAmount"}
-	taxMoney = entry{"tax_currency", doc.Currency, settlement + "TaxCurrencyCode", "TaxCurrencyCode"}
-	payee    = entry{"iban", doc.IBAN, means + "PayeePartyCreditorFinancialAccount/IBANID", account + "ID"}
-	payer    = entry{"debited_iban", doc.IBAN, means + "PayerPartyDebtorFinancialAccount/IBANID", "PaymentMeans/PaymentMandate/PayerFinancialAccount/ID"}
+	seller      = fieldMapping{"seller", "", agreement + "SellerTradeParty", "AccountingSupplierParty/Party"}
+	buyer       = fieldMapping{"buyer", "", agreement + "BuyerTradeParty", "AccountingCustomerParty/Party"}
+	currency    = fieldMapping{"currency", doc.Currency, settlement + "InvoiceCurrencyCode", "DocumentCurrencyCode"}
+	taxTotal    = fieldMapping{"tax_total", doc.Money, sum + "TaxTotalAmount", "TaxTotal/TaxAmount"}
+	taxCurrency = fieldMapping{"tax_currency", doc.Currency, settlement + "TaxCurrencyCode", "TaxCurrencyCode"}
+	payee       = fieldMapping{"iban", doc.IBAN, means + "PayeePartyCreditorFinancialAccount/IBANID", account + "ID"}
+	payer       = fieldMapping{"debited_iban", doc.IBAN, means + "PayerPartyDebtorFinancialAccount/IBANID", "PaymentMeans/PaymentMandate/PayerFinancialAccount/ID"}
 )
 
-var heading = []entry{
+var headerFields = []fieldMapping{
 	{"invoice_number", doc.Identifier, head + "ID", "ID"},
 	{"type_code", doc.Identifier, head + "TypeCode", "InvoiceTypeCode|CreditNoteTypeCode"},
 	{"invoice_date", doc.Date, head + "IssueDateTime" + day, "IssueDate"},
 }
 
-var partyNames = []entry{
+var partyFields = []fieldMapping{
 	{"name", doc.Name, "Name", "PartyLegalEntity/RegistrationName PartyName/Name"},
 	{"trading_name", doc.Name, "SpecifiedLegalOrganization/TradingBusinessName", "PartyName/Name"},
 	{"register_id", doc.Identifier, "SpecifiedLegalOrganization/ID", "PartyLegalEntity/CompanyID"},
@@ -63,7 +63,7 @@ var partyNames = []entry{
 	{"endpoint", doc.Text, "URIUniversalCommunication/URIID", "EndpointID"},
 }
 
-var body = []entry{
+var bodyFields = []fieldMapping{
 	{"payee_name", doc.Name, settlement + "PayeeTradeParty/Name", "PayeeParty/PartyName/Name"},
 	{"buyer_reference", doc.Text, agreement + "BuyerReference", "BuyerReference"},
 	{"order_reference", doc.Text, agreement + "BuyerOrderReferencedDocument" + id, "OrderReference/ID"},
@@ -97,11 +97,11 @@ var body = []entry{
 	{"notes", doc.Text, head + "IncludedNote/Content", "Note"},
 }
 
-// grid is a table of an invoice: where its rows are, and what they hold.
-type grid struct {
+// tableMapping maps a table of an invoice to the XML paths of its rows and cells.
+type tableMapping struct {
 	name     string
 	cii, ubl string // paths of the rows
-	cells    []entry
+	cells    []fieldMapping
 }
 
 const (
@@ -112,23 +112,23 @@ const (
 	billed     = "SpecifiedLineTradeDelivery|SpecifiedSupplyChainTradeDelivery/BilledQuantity"
 )
 
-var grids = []grid{
-	{"taxes", settlement + "ApplicableTradeTax", "TaxTotal/TaxSubtotal", []entry{
+var tableMappings = []tableMapping{
+	{"taxes", settlement + "ApplicableTradeTax", "TaxTotal/TaxSubtotal", []fieldMapping{
 		{"rate", doc.Percent, rate[1:], "TaxCategory/Percent"},
 		{"basis", doc.Money, "BasisAmount", "TaxableAmount"},
 		{"amount", doc.Money, "CalculatedAmount", "TaxAmount"},
 		{"category", doc.Identifier, "CategoryCode", "TaxCategory/ID"},
 		{"exemption_reason", doc.Text, "ExemptionReason", "TaxCategory/TaxExemptionReason"},
 	}},
-	{"allowances_charges", settlement + "SpecifiedTradeAllowanceCharge|SpecifiedLogisticsServiceCharge", "AllowanceCharge", []entry{
-		{"kind", doc.Text, "", ""}, // see kindOf
+	{"allowances_charges", settlement + "SpecifiedTradeAllowanceCharge|SpecifiedLogisticsServiceCharge", "AllowanceCharge", []fieldMapping{
+		{"kind", doc.Text, "", ""}, // see rowKind
 		{"amount", doc.Money, "ActualAmount|AppliedAmount", "Amount"},
 		{"percent", doc.Percent, "CalculationPercent", "MultiplierFactorNumeric"},
 		{"basis", doc.Money, "BasisAmount", "BaseAmount"},
 		{"reason", doc.Text, "Reason|ReasonCode|Description", "AllowanceChargeReason|AllowanceChargeReasonCode"},
 		{"tax_rate", doc.Percent, "CategoryTradeTax|AppliedTradeTax" + rate, "TaxCategory/Percent"},
 	}},
-	{"line_items", trade + "IncludedSupplyChainTradeLineItem", "InvoiceLine|CreditNoteLine", []entry{
+	{"line_items", trade + "IncludedSupplyChainTradeLineItem", "InvoiceLine|CreditNoteLine", []fieldMapping{
 		{"pos", doc.Text, lineAbout + "LineID", "ID"},
 		{"kind", doc.Text, lineAbout + "LineStatusReasonCode", ""},
 		{"parent", doc.Text, lineAbout + "ParentLineID", ""},
@@ -141,7 +141,7 @@ var grids = []grid{
 		{"price_quantity", doc.Number, lineNet + "BasisQuantity", "Price/BaseQuantity"},
 		{"tax_rate", doc.Percent, lineSettle + "ApplicableTradeTax" + rate, "Item/ClassifiedTaxCategory/Percent"},
 		{"line_total", doc.Money, lineSum + "LineTotalAmount", "LineExtensionAmount"},
-		{"allowances", doc.Money, lineSettle + "SpecifiedTradeAllowanceCharge", "AllowanceCharge"}, // see adjusted
+		{"allowances", doc.Money, lineSettle + "SpecifiedTradeAllowanceCharge", "AllowanceCharge"}, // see sumAllowancesOrCharges
 		{"charges", doc.Money, lineSettle + "SpecifiedTradeAllowanceCharge", "AllowanceCharge"},
 		{"note", doc.Text, lineAbout + "IncludedNote/Content", "Note"},
 	}},

@@ -12,20 +12,20 @@ import (
 	"github.com/recto-edge/recto/node/extract/pattern"
 )
 
-// term is one of the terms under which an invoice is paid.
-type term struct {
-	due      string // as the file has it
-	discount bool   // who pays by then pays less
-	days     int    // from the invoice on, for which the discount is given; 0: not said
+// paymentTerm is one payment term of an invoice: a due date, possibly with an early payment discount.
+type paymentTerm struct {
+	due      string // as written in the file
+	discount bool   // paying by the due date earns a discount
+	days     int    // discount period from the invoice date; 0 if not stated
 }
 
-// cashDiscount is how German invoices write one into the text of the terms.
+// cashDiscount matches the German convention for encoding a cash discount in the payment terms text.
 var cashDiscount = pattern.New(`(?i)#SKONTO#(?:TAGE=(\d{1,3})#)?`)
 
-// dueDate adds the day by which all is to be paid: the first one without a discount. The last day of a
-// discount is none, and where nothing else is stated a person has to look.
-func (b *builder) dueDate(terms []term) {
-	var last term
+// addDueDate adds the date by which the full amount is due: the first due date without a discount, or else the
+// latest. A date that only ends a discount period gets a low confidence, so that it is reviewed.
+func (b *builder) addDueDate(terms []paymentTerm) {
+	var last paymentTerm
 	for _, t := range terms {
 		day, _ := isoDate(t.due)
 		before, _ := isoDate(last.due)
@@ -39,38 +39,39 @@ func (b *builder) dueDate(terms []term) {
 	}
 	if issued := b.find("invoice_date"); issued != nil && last.discount && last.days > 0 {
 		if from, err := time.Parse(time.DateOnly, issued.Value); err == nil && from.AddDate(0, 0, last.days).Format(time.DateOnly) == f.Value {
-			f.Confidence = inDoubt
+			f.Confidence = ambiguousConfidence
 		}
 	}
 	b.fields = append(b.fields, f)
 }
 
-// inDoubt is the confidence in a value that the file states and that may mean something else.
-const inDoubt = 0.5
+// ambiguousConfidence is the confidence of a value that the file states but that may mean something else.
+const ambiguousConfidence = 0.5
 
-// terms gives those that the invoice states. UBL has the day with the invoice, or, of a credit note, with the payment.
-func (b *builder) terms(root *markup.Node) []term {
+// paymentTerms returns the invoice's payment terms. UBL has the due date on the invoice or, for a credit note, in
+// the payment means.
+func (b *builder) paymentTerms(root *markup.Node) []paymentTerm {
 	if due := root.Str("DueDate"); due != "" {
-		return []term{{due: due}}
+		return []paymentTerm{{due: due}}
 	}
-	var out []term
+	var out []paymentTerm
 	for _, n := range root.All(strings.TrimSuffix(terms, "/"), "PaymentTerms") {
-		t := term{due: cmp.Or(n.Str("DueDateDateTime"+day), n.Str("PaymentDueDate"))}
+		t := paymentTerm{due: cmp.Or(n.Str("DueDateDateTime"+day), n.Str("PaymentDueDate"))}
 		d := n.First("ApplicableTradePaymentDiscountTerms")
 		t.discount = d != nil || n.Str("SettlementDiscountPercent|SettlementDiscountAmount") != ""
 		if period := d.First("BasisPeriodMeasure"); period.Attr("unitCode") == "DAY" {
 			t.days, _ = strconv.Atoi(period.Value())
 		}
-		out = append(out, t.said(n.Str("Description|Note")))
+		out = append(out, t.withDiscountFromText(n.Str("Description|Note")))
 	}
 	for _, n := range root.All("PaymentMeans/PaymentDueDate") {
-		out = append(out, term{due: n.Value()})
+		out = append(out, paymentTerm{due: n.Value()})
 	}
 	return out
 }
 
-// said adds what the text of the terms says of a discount.
-func (t term) said(text string) term {
+// withDiscountFromText returns t updated with any discount that the terms text mentions.
+func (t paymentTerm) withDiscountFromText(text string) paymentTerm {
 	m := cashDiscount.FindStringSubmatch(text)
 	if m != nil && t.days == 0 {
 		t.days, _ = strconv.Atoi(m[1])

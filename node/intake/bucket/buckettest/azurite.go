@@ -17,24 +17,24 @@ import (
 
 const account = "rectotest"
 
-// Azurite is an emulator of Azure Blob Storage of a test's own.
+// Azurite is an Azure Blob Storage emulator process that belongs to one test.
 type Azurite struct {
-	*program
+	*serverProcess
 	*service.Client
 	secret string
 }
 
-// NewAzurite starts an emulator.
+// NewAzurite starts an Azurite process for the test.
 func NewAzurite(t *testing.T) *Azurite {
 	t.Helper()
-	p, bin := newProgram(t, "azurite", "RECTO_AZURITE", "azurite")
-	z := &Azurite{program: p, secret: base64.StdEncoding.EncodeToString([]byte(Secret))}
+	p, bin := newServerProcess(t, "azurite", "RECTO_AZURITE", "azurite")
+	z := &Azurite{serverProcess: p, secret: base64.StdEncoding.EncodeToString([]byte(Secret))}
 	host, port, err := net.SplitHostPort(p.Addr)
 	if err != nil {
 		t.Fatal(err)
 	}
-	p.up = "/"
-	p.end = syscall.SIGTERM // killed, it forgets what it was told in the last seconds
+	p.healthPath = "/"
+	p.stopSignal = syscall.SIGTERM // SIGKILL would lose the last seconds of writes
 	p.run = func() *exec.Cmd {
 		cmd := exec.Command(bin, "--blobHost", host, "--blobPort", port, "--location", p.dir, "--silent", "--skipApiVersionCheck", "--disableTelemetry")
 		cmd.Env = append(cmd.Environ(), "AZURITE_ACCOUNTS="+account+":"+z.secret)

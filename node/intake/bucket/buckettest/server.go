@@ -1,5 +1,5 @@
-// Package buckettest starts object stores for tests, MinIO and Azurite, on loopback and with
-// folders of their own. It guarantees that they have ended when the test has.
+// Package buckettest runs MinIO and Azurite object stores for tests, on loopback and in temporary directories. The
+// servers are stopped when the test ends.
 package buckettest
 
 import (
@@ -21,44 +21,45 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 )
 
-// Who may use the server.
+// The credentials of the test servers.
 const (
 	User   = "recto-test"
 	Secret = "recto-test-secret"
 )
 
-// Patience bounds every wait for an event.
-const Patience = 5 * time.Minute
+// Timeout limits every wait in Until.
+const Timeout = 5 * time.Minute
 
-// Store is an object store as a test uses it.
+// Store is an object store server under the control of a test.
 type Store interface {
-	// Make makes a bucket and gives the setting for a prefix of it.
+	// Make creates a bucket and returns the setting for importing from a prefix of it.
 	Make(bucket, prefix string) doc.BucketSetting
 	TryPut(ctx context.Context, bucket, key, body string) error
 	Keys(bucket string) []string // sorted
-	// Kill ends the server, as a power cut would where it stands that, and Start starts it again.
+	// Kill stops the server, abruptly if the server tolerates that. Start starts it again.
 	Kill()
 	Start()
 }
 
-// program is a server that runs, on loopback and with a folder of its own.
-type program struct {
-	t    *testing.T
-	Addr string
-	dir  string
-	cmd  *exec.Cmd
-	run  func() *exec.Cmd
-	up   string // path that answers when the server is up
-	end  syscall.Signal
+// serverProcess is a server process that listens on loopback and has its own directory.
+type serverProcess struct {
+	t          *testing.T
+	Addr       string
+	dir        string
+	cmd        *exec.Cmd
+	run        func() *exec.Cmd
+	healthPath string // URL path of the health check
+	stopSignal syscall.Signal
 }
 
-// newProgram finds the program that a target of make installs. Without it the test is
-// skipped, where tests need not be complete.
-func newProgram(t *testing.T, name, variable, target string) (*program, string) {
+// newServerProcess prepares a server process on a free port and returns it with the path of its binary, taken from
+// the environment variable or from where the make target installs it. If the binary is missing, the test is
+// skipped, or fails in CI.
+func newServerProcess(t *testing.T, name, variable, target string) (*serverProcess, string) {
 	t.Helper()
 	bin := os.Getenv(variable)
 	if bin == "" {
-		bin = found(name)
+		bin = installedBinaryPath(name)
 	}
 	if _, err := os.Stat(bin); err != nil {
 		if os.Getenv("CI") == "true" {
@@ -70,7 +71,7 @@ func newProgram(t *testing.T, name, variable, target string) (*program, string) 
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := &program{t: t, Addr: l.Addr().String(), dir: t.TempDir(), end: syscall.SIGKILL}
+	p := &serverProcess{t: t, Addr: l.Addr().String(), dir: t.TempDir(), stopSignal: syscall.SIGKILL}
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -79,14 +80,14 @@ func newProgram(t *testing.T, name, variable, target string) (*program, string) 
 }
 
 // Start starts the server and waits until it is up.
-func (p *program) Start() {
+func (p *serverProcess) Start() {
 	p.t.Helper()
 	p.cmd = p.run()
 	if err := p.cmd.Start(); err != nil {
 		p.t.Fatal(err)
 	}
 	Until(p.t, "the object store is up", func() bool {
-		req, err := http.NewRequestWithContext(p.t.Context(), http.MethodGet, "http://"+p.Addr+p.up, nil)
+		req, err := http.NewRequestWithContext(p.t.Context(), http.MethodGet, "http://"+p.Addr+p.healthPath, nil)
 		if err != nil {
 			return false
 		}
@@ -99,27 +100,27 @@ func (p *program) Start() {
 	})
 }
 
-// Kill ends the server.
-func (p *program) Kill() {
+// Kill stops the server and waits for it to exit.
+func (p *serverProcess) Kill() {
 	if p.cmd != nil && p.cmd.ProcessState == nil {
-		_ = p.cmd.Process.Signal(p.end)
-		_ = p.cmd.Wait() // killed: always an error
+		_ = p.cmd.Process.Signal(p.stopSignal)
+		_ = p.cmd.Wait() // a killed process always returns an error
 	}
 }
 
-// Server is a MinIO of a test's own.
+// Server is a MinIO server that belongs to one test.
 type Server struct {
-	*program
+	*serverProcess
 	*minio.Client
-	Env []string // more settings, from the next Start on
+	Env []string // extra environment, applied from the next Start
 }
 
 // NewServer starts a MinIO server.
 func NewServer(t *testing.T) *Server {
 	t.Helper()
-	p, bin := newProgram(t, "minio", "RECTO_MINIO", "minio")
-	p.up = "/minio/health/cluster"
-	s := &Server{program: p}
+	p, bin := newServerProcess(t, "minio", "RECTO_MINIO", "minio")
+	p.healthPath = "/minio/health/cluster"
+	s := &Server{serverProcess: p}
 	p.run = func() *exec.Cmd {
 		cmd := exec.Command(bin, "server", p.dir, "--address", p.Addr, "--quiet")
 		cmd.Env = append(os.Environ(), "MINIO_ROOT_USER="+User, "MINIO_ROOT_PASSWORD="+Secret, "MINIO_BROWSER=off", "MINIO_UPDATE=off", "MINIO_CI_CD=1", "GOMAXPROCS=2", "HOME="+p.dir)
@@ -147,7 +148,7 @@ func (s *Server) TryPut(ctx context.Context, bucket, key, body string) error {
 	return err
 }
 
-// Bucket makes a bucket and gives the setting for a prefix of it.
+// Bucket creates a bucket with the given options and returns the setting for importing from a prefix of it.
 func (s *Server) Bucket(name, prefix string, o minio.MakeBucketOptions) doc.BucketSetting {
 	s.t.Helper()
 	if err := s.MakeBucket(s.t.Context(), name, o); err != nil {
@@ -156,10 +157,10 @@ func (s *Server) Bucket(name, prefix string, o minio.MakeBucketOptions) doc.Buck
 	return doc.BucketSetting{URL: "http://" + s.Addr + "/" + name + "/" + prefix, Key: User, Secret: Secret}
 }
 
-// Until waits until ok says yes.
+// Until polls ok until it returns true, and fails the test after Timeout.
 func Until(t *testing.T, what string, ok func() bool) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), Patience)
+	ctx, cancel := context.WithTimeout(context.Background(), Timeout)
 	defer cancel()
 	tick := time.NewTicker(20 * time.Millisecond)
 	defer tick.Stop()
@@ -172,7 +173,7 @@ func Until(t *testing.T, what string, ok func() bool) {
 	}
 }
 
-// Put puts an object there.
+// Put stores an object and fails the test on error.
 func (s *Server) Put(bucket, key, body string) {
 	s.t.Helper()
 	if err := s.TryPut(s.t.Context(), bucket, key, body); err != nil {
@@ -180,7 +181,7 @@ func (s *Server) Put(bucket, key, body string) {
 	}
 }
 
-// Read gives an object; "" when there is none.
+// Read returns the content of an object, or "" if it cannot be read.
 func (s *Server) Read(bucket, key string) string {
 	o, err := s.GetObject(s.t.Context(), bucket, key, minio.GetObjectOptions{})
 	if err != nil {
@@ -194,7 +195,7 @@ func (s *Server) Read(bucket, key string) string {
 	return string(b)
 }
 
-// Keys gives the names of all objects, sorted.
+// Keys returns the keys of all objects in the bucket, sorted.
 func (s *Server) Keys(bucket string) []string {
 	var out []string
 	for o := range s.ListObjectsIter(s.t.Context(), bucket, minio.ListObjectsOptions{Recursive: true}) {
@@ -205,8 +206,8 @@ func (s *Server) Keys(bucket string) []string {
 	return out
 }
 
-// found is where make puts a server: in the module's root.
-func found(name string) string {
+// installedBinaryPath returns the path under the module root at which make installs the server called name.
+func installedBinaryPath(name string) string {
 	name = ".cache/bin/" + name
 	for dir := "."; len(dir) < 64; dir = filepath.Join("..", dir) {
 		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
