@@ -410,7 +410,7 @@ func TestForbiddenCalls(t *testing.T) {
 var ownContexts = map[string]string{
 	"node/api/api.go":       "the server's own context, which sees nothing",
 	"node/api/openapi.go":   "checks the description",
-	"node/api/deeds.go":     "writes down who saw what",
+	"node/api/audit_events.go":     "writes down who saw what",
 	"node/api/documents.go": "whoever names a delivery had its bytes, and hears how it stands",
 	"node/api/request.go":   "puts the sight of who asks into the context",
 }
