@@ -38,7 +38,7 @@ linters:
         - name: receiver-naming
     depguard:
       rules:
-        # The full table of layers and homes is node/rules_test.go; this is the part an editor can show.
+        # The full table of layers and homes is node/e2e/rules_test.go; this is the part an editor can show.
         no-copyleft:
           deny:
             - pkg: github.com/gen2brain/go-fitz
@@ -55,7 +55,7 @@ linters:
       - path: node/extract/locale/pattern\.go
         linters: [revive]
         text: exported method Pattern # they are those of regexp.Regexp, and say so once
-      - path: node/rules_test\.go
+      - path: node/e2e/rules_test\.go
         linters: [forbidigo] # it names what is forbidden
 issues:
   max-issues-per-linter: 0 # all of them

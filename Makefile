@@ -16,8 +16,8 @@ export CGO_ENABLED := 1
 
 include embedded/onnx/runtime.mk
 include embedded/compiled.mk
-include node/blob/minio.mk
-include node/intake/bucket/azurite.mk
+include node/store/blob/minio.mk
+include node/connect/bucket/azurite.mk
 include node/export/ubl/rules.mk
 include node/connect/oidc/provider.mk
 include node/connect/oidc/keycloak.mk
@@ -123,9 +123,9 @@ demo-stop: ## Stop the demo node (its data stays in .cache/demo)
 # time: the others run meanwhile, and so does lint, which gets what is left of the processors.
 .PHONY: test
 test: test-deps lint-deps minio azurite signon build ## Run all tests (installs what they need)
-	$(GO) vet ./... && $(GO) vet -tags chaos ./node
+	$(GO) vet ./... && $(GO) vet -tags chaos ./node/e2e
 	@nice -n 19 $(MAKE) --no-print-directory --keep-going lint apidiff > $(CACHE)/lint.log 2>&1 & lint=$$!; \
-	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -p 3 -timeout 40m ./ui ./node ./node/blob/copies ./node/queue ./...; tests=$$?; \
+	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -p 3 -timeout 40m ./ui ./node/e2e ./node/store/blob/copies ./node/store/queue ./...; tests=$$?; \
 	wait $$lint; lint=$$?; cat $(CACHE)/lint.log; exit $$((tests | lint))
 
 .PHONY: race
@@ -134,18 +134,18 @@ race: test-deps minio azurite signon build ## The tests under the race detector
 
 .PHONY: robust
 robust: test-deps build ## Every malformed file of the development data, through a node
-	RECTO_ROBUST=full RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -count=1 -timeout 60m -run 'Hostile|Robust' -v ./node ./node/extract/decode
+	RECTO_ROBUST=full RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -count=1 -timeout 60m -run 'Hostile|Robust' -v ./node/e2e ./node/extract/decode
 
 .PHONY: many
 many: build ## 500 documents that want a model outside, on three members with one cap
-	RECTO_MANY=500 RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run ManyDocumentsKeepOneCap -v ./node
+	RECTO_MANY=500 RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run ManyDocumentsKeepOneCap -v ./node/e2e
 
 # A binary of its own, in which reading a document takes five seconds that cost no processor: so one machine stands for many.
 WORKERS ?= 10m
 .PHONY: workers
 workers: test-deps build ## Ten workers join, leave and are killed at three nodes for WORKERS=10m while documents come
 	$(GO) build -tags chaos $(GOFLAGS_BUILD) -o $(CACHE)/recto-slow ./cmd/recto
-	RECTO_CHAOS_DELAY=5s RECTO_WORKERS=$(WORKERS) RECTO_BIN=$(CACHE)/recto-slow $(GO) test -tags chaos $(TEST_LDFLAGS) -count=1 -timeout 60m -run TestWorkers_ -v ./node
+	RECTO_CHAOS_DELAY=5s RECTO_WORKERS=$(WORKERS) RECTO_BIN=$(CACHE)/recto-slow $(GO) test -tags chaos $(TEST_LDFLAGS) -count=1 -timeout 60m -run TestWorkers_ -v ./node/e2e
 
 TRACES ?= 1000
 .PHONY: traces
@@ -155,7 +155,7 @@ traces: test-deps build ## TRACES=1000 documents while members are killed: each 
 CLERK ?= 50
 .PHONY: clerk
 clerk: test-deps build ## Somebody checks CLERK=50 documents in a browser while the node is killed 10 times and the line cut 20 times
-	RECTO_CLERK=$(CLERK) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run 'TestClerk_' -v ./node
+	RECTO_CLERK=$(CLERK) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run 'TestClerk_' -v ./node/e2e
 
 # What clerks and admins do most, in each language, light and dark, on a desk and on a phone. make test tries three of the ways.
 TASKS := Review_(Tasks|TwoClicks|TheLineBreaks|NothingTyped|ReloadInMid|SignedOut|TwoPeople|RowsLikeThis|DeleteAddPaste|UndoKeeps|CutAsProposed)|Admin_(NewType|PutAType|StopThe|WhoChanged)
@@ -169,15 +169,15 @@ tasks: test-deps ## The tasks of clerks and admins in a browser: every language,
 
 .PHONY: mixed
 mixed: test-deps build ## Somebody checks all that waits of a folder of papers in a browser: PAPERS=FOLDER; RECTO_SCREENSHOTS=FOLDER keeps pictures
-	RECTO_PAPERS=$(abspath $(PAPERS)) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run MixedPapers -v ./node
+	RECTO_PAPERS=$(abspath $(PAPERS)) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run MixedPapers -v ./node/e2e
 
 .PHONY: connections
 connections: test-deps minio build ## Connections to real servers are broken in all ways: each is named everywhere within ten seconds
-	RECTO_CONNECTIONS=all RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run BrokenConnections -v ./node
+	RECTO_CONNECTIONS=all RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 30m -run BrokenConnections -v ./node/e2e
 
 .PHONY: keycloak
 keycloak: test-deps build $(KEYCLOAK)/ready ## People sign in through a real Keycloak (Java; 180 MB the first time)
-	RECTO_KEYCLOAK=$(KEYCLOAK) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 15m -run Keycloak -v ./node
+	RECTO_KEYCLOAK=$(KEYCLOAK) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 15m -run Keycloak -v ./node/e2e
 
 DELIVERIES ?= 1000
 .PHONY: deliveries
@@ -187,7 +187,7 @@ deliveries: test-deps build ## DELIVERIES=1000 files by mail, SFTP, FTP and HTTP
 DOCUMENTS ?= 100000
 .PHONY: postgres-faults
 postgres-faults: test-deps build ## Copies to Postgres over a line that breaks, while both sides are killed (DOCUMENTS=100000: 1,000 breaks, 20 kills of each)
-	RECTO_POSTGRES_FAULTS=$(DOCUMENTS) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run 'TestKills|TestFaults' -v ./node/postgres ./node/api/postgres
+	RECTO_POSTGRES_FAULTS=$(DOCUMENTS) RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run 'TestKills|TestFaults' -v ./node/connect/postgres ./node/api/postgres
 
 # Fault runs build a binary of their own, whose clock can jump and whose reading can wait.
 CHAOS_SEEDS ?= 1000
@@ -246,11 +246,11 @@ train: build ## train the field models that are shipped (needs the labelled data
 
 .PHONY: bench bench-review
 bench: bench-deps build ## Speed against named peers, as in docs/benchmarks.md
-	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP[0-9]' -v ./node
+	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP[0-9]' -v ./node/e2e
 	$(GO) test -count=1 -timeout 30m -run '^$$' -bench 'Receipts|Invoices' -benchtime 1x ./node/extract/ocr
 
 bench-review: test-deps build ## Of these only how soon the next document under review is on the screen, 200 in a row, on a quiet machine
-	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP7' -v ./node
+	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test -tags bench -count=1 -timeout 60m -run 'TestP7' -v ./node/e2e
 
 GROWTH ?= 1000000
 .PHONY: growth

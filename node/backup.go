@@ -5,10 +5,10 @@ import (
 	"io"
 	"time"
 
-	"github.com/recto-edge/recto/node/backup"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
-	"github.com/recto-edge/recto/node/restore"
+	"github.com/recto-edge/recto/node/store/backup"
+	"github.com/recto-edge/recto/node/store/restore"
 )
 
 // Backup writes everything the node keeps to w, or what came since a backup of then.

@@ -10,15 +10,15 @@ import (
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/api"
-	"github.com/recto-edge/recto/node/audit"
-	"github.com/recto-edge/recto/node/blob"
+	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/intake"
 	"github.com/recto-edge/recto/node/members"
-	"github.com/recto-edge/recto/node/record"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/record"
 )
 
 // openConnector is a kind of connection to other systems, together with its running instance on this node.

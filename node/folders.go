@@ -3,10 +3,10 @@ package node
 import (
 	"context"
 
-	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/intake"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // partFolder begins the names of watched folders among the parts.

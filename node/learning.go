@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/extract/lesson"
@@ -14,6 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/reader"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/store/blob"
 )
 
 // partLearning is what was learned on this site, as readiness and status name it.

@@ -20,33 +20,33 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/recto-edge/recto/node/access"
 	"github.com/recto-edge/recto/node/api"
-	"github.com/recto-edge/recto/node/asking"
-	"github.com/recto-edge/recto/node/audit"
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/background"
-	"github.com/recto-edge/recto/node/books"
+	"github.com/recto-edge/recto/node/auth/local"
+	"github.com/recto-edge/recto/node/auth/secrets"
+	"github.com/recto-edge/recto/node/compliance/audit"
+	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/datafolder"
-	"github.com/recto-edge/recto/node/decision"
-	"github.com/recto-edge/recto/node/keep"
+	"github.com/recto-edge/recto/node/llm/service"
 	"github.com/recto-edge/recto/node/members"
-	"github.com/recto-edge/recto/node/memory"
-	"github.com/recto-edge/recto/node/record"
-	"github.com/recto-edge/recto/node/seal"
-	"github.com/recto-edge/recto/node/telemetry"
+	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/review/suppliers"
+	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/sys/background"
+	"github.com/recto-edge/recto/node/sys/datadir"
+	"github.com/recto-edge/recto/node/sys/memlimit"
+	"github.com/recto-edge/recto/node/sys/telemetry"
 )
 
 // Access is how programs on the node's own machine reach it.
-type Access = access.Access
+type Access = local.Access
 
 // LocalAccess reads how to reach the node that runs in a data folder.
-func LocalAccess(dir string) (Access, error) { return access.Local(dir) }
+func LocalAccess(dir string) (Access, error) { return local.Local(dir) }
 
 func (n *Node) grantAccess(ctx context.Context, url, cert string) error {
-	return access.Grant(ctx, n.auth, n.cfg.Data, "command line of "+n.id.Node, url, cert)
+	return local.Grant(ctx, n.auth, n.cfg.Data, "command line of "+n.id.Node, url, cert)
 }
 
 // Build says what was built.
@@ -63,7 +63,7 @@ type Node struct {
 
 	metrics *telemetry.Metrics
 	parts   *parts
-	id      datafolder.Identity
+	id      datadir.Identity
 	started time.Time
 	began   time.Time // keeps its monotonic part
 	// endStart ends a start that would wait for ever, and says why.
@@ -71,21 +71,21 @@ type Node struct {
 
 	members *members.Members
 	auth    *auth.Auth
-	journal *audit.Log    // of who did what
-	keeper  *keep.Manager // how long documents stay
+	journal *audit.Log         // of who did what
+	keeper  *retention.Manager // how long documents stay
 	server  *api.Server
 
 	// Each part of the appliance keeps its own, in the file that starts it.
-	gate  *asking.Service // language models, and the way to them off the site
-	kinds []openConnector // the ways to other systems that are folders below node/connect
+	gate  *service.Service // language models, and the way to them off the site
+	kinds []openConnector  // the ways to other systems that are folders below node/connect
 	// connections knows how all of them are, on all members.
 	connections *connect.Monitor
 	// secrets are settings of all members that are sealed.
-	secrets seal.Settings
+	secrets secrets.Settings
 	recordParts
 	workParts
 	learnParts
-	books   *books.Service // what is booked, and who the site's suppliers are
+	books   *suppliers.Service // what is booked, and who the site's suppliers are
 	decider *decision.Decider
 
 	closers  []closer     // in order of acquisition; run last in, first out
@@ -140,7 +140,7 @@ func Run(ctx context.Context, cfg config.Config, build Build, out, errOut io.Wri
 	if os.Getenv("GOMEMLIMIT") == "" {
 		heap := background.New()
 		defer heap.Stop()
-		heap.Every(memory.Period, new(memory.Limiter).Look)
+		heap.Every(memlimit.Period, new(memlimit.Limiter).Look)
 	}
 	log := telemetry.NewLogger(errOut, cfg.Log.Format, cfg.Log.Level)
 	n, err := New(cfg, build, log)

@@ -3,7 +3,7 @@ package node
 import (
 	"context"
 
-	"github.com/recto-edge/recto/node/postgres"
+	"github.com/recto-edge/recto/node/connect/postgres"
 )
 
 // startPostgres starts replicating to the configured Postgres database, if there is one. It never keeps the node

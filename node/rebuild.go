@@ -7,7 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/record"
+	"github.com/recto-edge/recto/node/store/record"
 )
 
 // Rebuild rebuilds the log and index of a stopped node from its blob store, whether or not they appear damaged.

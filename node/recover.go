@@ -13,7 +13,7 @@ import (
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/members"
-	"github.com/recto-edge/recto/node/record"
+	"github.com/recto-edge/recto/node/store/record"
 )
 
 // RecoverPlan is what Recover would do, for a person to judge before it begins.

@@ -14,8 +14,8 @@ import (
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // recoveryFile holds the audit events of a recovery, by the ID of the removed node.

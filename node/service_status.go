@@ -7,7 +7,6 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/recovery"
@@ -15,6 +14,7 @@ import (
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/learn"
 	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/store/blob"
 )
 
 // statusAdapter implements api.Status: it reports the node's readiness, version and document counts.

@@ -9,10 +9,10 @@ import (
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/background"
-	"github.com/recto-edge/recto/node/datafolder"
 	"github.com/recto-edge/recto/node/doctypes"
 	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/sys/background"
+	"github.com/recto-edge/recto/node/sys/datadir"
 )
 
 // Start brings everything up and gives back when the node is ready. Documents
@@ -74,12 +74,12 @@ func (n *Node) Start(ctx context.Context, out io.Writer) error {
 
 // openData takes the data folder and learns who this node is.
 func (n *Node) openData(context.Context) error {
-	unlock, err := datafolder.Lock(n.cfg.Data)
+	unlock, err := datadir.Lock(n.cfg.Data)
 	if err != nil {
 		return err
 	}
 	n.onStop("data folder", func(context.Context) error { return unlock() })
-	n.id, err = datafolder.LoadIdentity(n.cfg.Data)
+	n.id, err = datadir.LoadIdentity(n.cfg.Data)
 	return err
 }
 

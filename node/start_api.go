@@ -12,15 +12,15 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"github.com/recto-edge/recto/node/api"
-	booksapi "github.com/recto-edge/recto/node/api/books"
 	"github.com/recto-edge/recto/node/api/buckets"
 	"github.com/recto-edge/recto/node/api/cloud"
 	exportsapi "github.com/recto-edge/recto/node/api/exports"
 	postgresapi "github.com/recto-edge/recto/node/api/postgres"
+	suppliersapi "github.com/recto-edge/recto/node/api/suppliers"
 	"github.com/recto-edge/recto/node/connect/all"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/export/datev"
-	"github.com/recto-edge/recto/node/telemetry"
+	"github.com/recto-edge/recto/node/sys/telemetry"
 )
 
 // startAPI opens the audit log and the retention service, starts the HTTP server, registers the metrics, writes
@@ -34,12 +34,12 @@ func (n *Node) startAPI(ctx context.Context, out io.Writer) error {
 		PlainHTTP: n.cfg.PlainHTTP, Version: n.build.Version, MaxBytes: n.cfg.Limits.MaxBytes,
 		Logger: n.log.With("component", "api"), Metrics: promhttp.HandlerFor(n.metrics.Registry, promhttp.HandlerOpts{}),
 	}, n.auth, api.Ports{
-		Documents: documents{n}, Content: n.content(), Types: n.types, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members}, Member: n.members, Connections: n.connections.All, Costs: cloud.Costs(n.gate), Ours: booksapi.CompanyPrompt(n.books),
+		Documents: documents{n}, Content: n.content(), Types: n.types, Reviews: reviews{n.reviews, n}, Models: n.models, Events: events{n}, Status: statusAdapter{n}, Maintenance: maintenance{n}, Cluster: clusterAdmin{n.members}, Member: n.members, Connections: n.connections.All, Costs: cloud.Costs(n.gate), Ours: suppliersapi.CompanyPrompt(n.books),
 		More: slices.Concat(
 			cloud.Routes(n.gate, n.types.List),
 			buckets.Routes(n.buckets),
 			n.managementRoutes(),
-			booksapi.Routes(n.books),
+			suppliersapi.Routes(n.books),
 			exportsapi.Routes(exportAdapter{n}),
 			exportsapi.DatevPages{Settings: datev.Settings{State: n.members.State()}, Documents: n.record}.Routes(),
 			n.connectorRoutes(),

@@ -4,10 +4,10 @@ import (
 	"context"
 	"path/filepath"
 
-	"github.com/recto-edge/recto/node/blob"
-	"github.com/recto-edge/recto/node/blob/azure"
-	"github.com/recto-edge/recto/node/blob/copies"
 	"github.com/recto-edge/recto/node/config"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/blob/azure"
+	"github.com/recto-edge/recto/node/store/blob/copies"
 )
 
 // OpenBucket opens the bucket that cfg names.

@@ -6,21 +6,21 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/cluster"
+	"github.com/recto-edge/recto/node/auth/secrets"
+	"github.com/recto-edge/recto/node/connect/bucket"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/intake/bucket"
 	"github.com/recto-edge/recto/node/members"
-	"github.com/recto-edge/recto/node/seal"
 )
 
 // openSecretSettings returns the store for cluster-wide settings that contain encrypted secrets, and registers the
 // endpoint from which peers fetch the encryption keys.
-func (n *Node) openSecretSettings() (seal.Settings, error) {
-	box, err := seal.Open(n.cfg.Data, n.members.State(), peerAdapter{n}, n.log.With("component", "secrets"))
+func (n *Node) openSecretSettings() (secrets.Settings, error) {
+	box, err := secrets.Open(n.cfg.Data, n.members.State(), peerAdapter{n}, n.log.With("component", "secrets"))
 	if err != nil {
-		return seal.Settings{}, err
+		return secrets.Settings{}, err
 	}
 	n.onStop("secrets", func(context.Context) error { box.Close(); return nil })
-	n.members.Handle("GET "+seal.Path+"{key}", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	n.members.Handle("GET "+secrets.Path+"{key}", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		key, err := box.Key(r.PathValue("key"))
 		if err != nil {
 			members.Refuse(w, err)
@@ -34,7 +34,7 @@ func (n *Node) openSecretSettings() (seal.Settings, error) {
 const pathBuckets = "/buckets"
 
 // newBuckets creates the service that imports documents from buckets and registers its peer endpoint.
-func (n *Node) newBuckets(settings seal.Settings) *bucket.Buckets {
+func (n *Node) newBuckets(settings secrets.Settings) *bucket.Buckets {
 	b := bucket.New(bucket.Config{
 		Self: n.id.Node, Documents: documents{n}, State: settings, Notes: n.db.Notes("buckets"), Members: peerAdapter{n},
 		KnownType: n.types.Has, MaxBytes: n.cfg.Limits.MaxBytes, Ready: func() bool { return n.parts.ok(partIndex) && n.parts.ok(partLog) },

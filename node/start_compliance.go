@@ -7,12 +7,12 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	auditapi "github.com/recto-edge/recto/node/api/audit"
-	"github.com/recto-edge/recto/node/api/desk"
-	keepapi "github.com/recto-edge/recto/node/api/keep"
 	"github.com/recto-edge/recto/node/api/procedure"
-	"github.com/recto-edge/recto/node/audit"
+	retentionapi "github.com/recto-edge/recto/node/api/retention"
+	"github.com/recto-edge/recto/node/api/reviewui"
+	"github.com/recto-edge/recto/node/compliance/audit"
+	"github.com/recto-edge/recto/node/compliance/retention"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/keep"
 	"github.com/recto-edge/recto/node/review"
 )
 
@@ -23,7 +23,7 @@ func (n *Node) reviewAndComplianceRoutes() []api.Route {
 		Auth: n.auth, Status: statusAdapter{n}.Status, Members: clusterAdmin{n.members}.View, Types: n.types.List, Keeping: n.keeper.Rules, Holds: n.keeper.Holds,
 		Connections: n.connections.All, Models: n.gate.Status, Deeds: n.journal.Read, Companies: n.books.Names,
 	}
-	return slices.Concat(described.Routes(), keepapi.Pages{Keeper: n.keeper, Types: n.types.List, Named: n.auth.Named}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), desk.Routes(desk.Handlers{
+	return slices.Concat(described.Routes(), retentionapi.Pages{Keeper: n.keeper, Types: n.types.List, Named: n.auth.Named}.Routes(), auditapi.Routes(n.journal, n.auth, documents{n}), reviewui.Routes(reviewui.Handlers{
 		Desk: &review.Dispatcher{Service: n.reviews, State: n.members.State()}, Content: n.content(), People: n.auth, Books: n.books,
 	}))
 }
@@ -48,7 +48,7 @@ func (k retentionDocuments) Erase(ctx context.Context, id doc.ID, by string) (do
 
 // openRetention starts the retention service and makes the review service check legal holds.
 func (n *Node) openRetention() {
-	n.keeper = keep.Open(keep.Config{
+	n.keeper = retention.Open(retention.Config{
 		State: n.members.State(), Documents: retentionDocuments{documents{n}}, OnDuty: n.members.OnDuty, Tell: n.journal.Write, Logger: n.log.With("component", "keeping"),
 	})
 	n.reviews.CheckHold = n.keeper.CheckHold

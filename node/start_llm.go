@@ -4,10 +4,10 @@ import (
 	"context"
 	"path/filepath"
 
-	"github.com/recto-edge/recto/node/asking"
-	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/egress"
+	"github.com/recto-edge/recto/node/llm/egress"
+	"github.com/recto-edge/recto/node/llm/service"
+	"github.com/recto-edge/recto/node/store/blob"
 )
 
 const partLLM = "models asked"
@@ -15,7 +15,7 @@ const partLLM = "models asked"
 // startLLM creates the LLM service and its egress gate. No request leaves the node until an administrator enables
 // that.
 func (n *Node) startLLM(context.Context) error {
-	n.gate = asking.New(asking.Config{
+	n.gate = service.New(service.Config{
 		Gate: egress.Config{
 			Member: n.id.Node, Dir: filepath.Join(n.cfg.Data, "egress"), State: n.members.State(), Store: n.store, Metrics: n.metrics,
 			Silence: n.members.Control().TimeSinceLeaderContact, Key: n.cfg.Cloud.Key, Secrets: n.secrets, Duty: n.members.OnDuty, Logger: n.log.With("component", "egress"),

@@ -8,10 +8,10 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/background"
-	"github.com/recto-edge/recto/node/blob"
-	"github.com/recto-edge/recto/node/blob/copies"
 	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/blob/copies"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // membersConfig returns the cluster membership configuration: this node's identity and the address at which peers

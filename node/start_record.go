@@ -4,18 +4,18 @@ import (
 	"context"
 	"path/filepath"
 
-	"github.com/recto-edge/recto/node/blob"
-	"github.com/recto-edge/recto/node/blob/copies"
-	"github.com/recto-edge/recto/node/books"
 	"github.com/recto-edge/recto/node/cache"
-	"github.com/recto-edge/recto/node/decision"
+	"github.com/recto-edge/recto/node/connect/bucket"
+	"github.com/recto-edge/recto/node/connect/postgres"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/intake"
-	"github.com/recto-edge/recto/node/intake/bucket"
-	"github.com/recto-edge/recto/node/postgres"
-	"github.com/recto-edge/recto/node/queue"
-	"github.com/recto-edge/recto/node/record"
-	"github.com/recto-edge/recto/node/search/pages"
+	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/review/suppliers"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/blob/copies"
+	"github.com/recto-edge/recto/node/store/queue"
+	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/store/search/pages"
 )
 
 // recordParts holds the node's storage components: the document log, its indexes and the blob stores.
@@ -117,7 +117,7 @@ func (l logListener) Erased(before doc.Record) {
 // openSuppliers creates the decider and the service for supplier data and duplicate detection.
 func (n *Node) openSuppliers() (err error) {
 	n.decider = &decision.Decider{Types: n.types, Records: n.record}
-	n.books, err = books.New(books.Config{
+	n.books, err = suppliers.New(suppliers.Config{
 		Records: n.record, List: n.record, Slots: n.record, Decider: n.decider, State: n.members.State(), Objects: blob.ByteStore{Store: n.store},
 		Ours: n.cfg.Site.Companies(), Logger: n.log.With("component", "books"),
 		Latest: n.record.Latest, OnLoaded: func() { n.parts.set(partSuppliers, partOK, "") },

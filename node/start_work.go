@@ -8,18 +8,18 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
-	"github.com/recto-edge/recto/node/farm"
 	"github.com/recto-edge/recto/node/members"
 	"github.com/recto-edge/recto/node/reader"
-	"github.com/recto-edge/recto/node/search/pages"
+	"github.com/recto-edge/recto/node/store/search/pages"
 	"github.com/recto-edge/recto/node/worker"
+	"github.com/recto-edge/recto/node/worker/remote"
 )
 
 // workParts holds the components that process documents.
 type workParts struct {
 	reader *reader.Reader
 	worker *worker.Worker
-	farm   *farm.Pool // remote workers
+	farm   *remote.Pool // remote workers
 }
 
 // startReading creates the OCR and PDF reader, the pool of remote workers and the local worker. startWorkers
@@ -35,7 +35,7 @@ func (n *Node) startReading(context.Context) error {
 	}
 	n.onStop(partModels, func(context.Context) error { return r.Close() })
 	n.reader = r
-	n.farm = farm.New(farm.Config{Control: n.members.Control(), Auth: n.auth, Open: n.store.Open, Takes: n.takesDocuments, Version: n.build.Version, Reader: r, Reading: reading})
+	n.farm = remote.New(remote.Config{Control: n.members.Control(), Auth: n.auth, Open: n.store.Open, Takes: n.takesDocuments, Version: n.build.Version, Reader: r, Reading: reading})
 	n.worker = worker.New(worker.Config{
 		Reader: r, Log: n.record, Store: n.store, Types: n.types, Learner: workerLearner{n}, Reviews: workerReviews{n}, Books: n.books, Decider: n.decider, Asker: llmCompleter{n},
 		Members: n.members, Away: n.farm, Metrics: n.metrics, Pictures: n.db.Values(), Full: n.members.DiskLow, Before: delayReading,
@@ -62,7 +62,7 @@ func (n *Node) startWorkers(context.Context) error {
 }
 
 // Worker is a remote worker: a process that only processes documents for a cluster.
-type Worker = farm.Worker
+type Worker = remote.Worker
 
 // RunWorker runs a remote worker until ctx ends.
 func RunWorker(ctx context.Context, w Worker, log *slog.Logger) error {

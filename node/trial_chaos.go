@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // delayReading sleeps for RECTO_CHAOS_DELAY, which slows document processing without using CPU.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/recto-edge/recto/node/api/many"
+	"github.com/recto-edge/recto/node/api/bulk"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -29,8 +29,8 @@ func (m manyReviews) Erase(ctx context.Context, id doc.ID, by string) (doc.Recor
 	return m.erasing.Erase(ctx, id, by)
 }
 
-func (s *site) many() many.Ports {
-	return many.Ports{
+func (s *site) many() bulk.Ports {
+	return bulk.Ports{
 		Documents: documents{s}, Reviews: manyReviews{erasing{s}, reviews{s.desk().Service}}, Types: s.types, People: s.auth.ListUsers,
 		Desk: s.desk().Service,
 		Export: func(_ context.Context, ask doc.Export, _ func(string, string) string) (doc.File, func(context.Context, io.Writer) error, error) {

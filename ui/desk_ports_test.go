@@ -7,10 +7,10 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/review/decision"
 )
 
 // desk is the real review of documents over the site's own.

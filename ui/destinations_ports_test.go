@@ -11,7 +11,7 @@ import (
 	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/record"
+	"github.com/recto-edge/recto/node/store/record"
 )
 
 // buckets are some that a test made up: their server is another test's matter.

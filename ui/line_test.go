@@ -11,7 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest/line"
+	"github.com/recto-edge/recto/node/e2e/nodetest/line"
 )
 
 // The line breaks at each document, at another moment each time: none is lost and none approved twice.

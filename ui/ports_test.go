@@ -15,7 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/node/api"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/search"
+	"github.com/recto-edge/recto/node/store/search"
 )
 
 type documents struct{ *site }

@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // runAudit implements "recto audit": it lists audit events, verifies the audit log or prints the procedure

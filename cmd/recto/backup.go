@@ -9,7 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/recto-edge/recto/node/backup"
+	"github.com/recto-edge/recto/node/store/backup"
 )
 
 // runBackup implements "recto backup": it saves a full or incremental backup to a file, optionally encrypted, or

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/bundle"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/cmd/recto/bundle"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // built is the time of this program's source revision, and maker is the public key of the publisher that signs its

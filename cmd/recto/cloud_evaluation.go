@@ -12,7 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // evaluateProvider evaluates a model on reviewed documents. It prints the maximum cost, asks for confirmation

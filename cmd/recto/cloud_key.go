@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/client"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // setProviderKey reads a provider's API key from standard input and stores it for all nodes. This keeps the key

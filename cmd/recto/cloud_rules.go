@@ -10,7 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // parseSelector parses TYPE.FIELD@SOURCE, in which each part is optional. The type "all" means every type and is

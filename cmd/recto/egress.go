@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // runEgress implements "recto egress": it lists, shows and verifies the ledger of outbound LLM requests, and

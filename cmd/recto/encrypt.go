@@ -9,7 +9,7 @@ import (
 
 	"filippo.io/age"
 
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // newBackupKey writes a new private key for backups to the new file path and returns its public key. Encrypted

@@ -4,7 +4,7 @@ import (
 	"context"
 	"path/filepath"
 
-	"github.com/recto-edge/recto/node/training"
+	"github.com/recto-edge/recto/node/learn/training"
 )
 
 func runEval(ctx context.Context, s streams, args []string) error {

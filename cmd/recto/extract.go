@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/recto-edge/recto/node/reader"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 func runExtract(ctx context.Context, s streams, args []string) error {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // runPostgres implements "recto postgres": it configures, tests and shows the database to which documents are

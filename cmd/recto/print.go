@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 func printJSON(w io.Writer, v any) error {

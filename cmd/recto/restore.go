@@ -10,9 +10,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/backup"
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc/recovery"
+	"github.com/recto-edge/recto/node/store/backup"
 )
 
 func runRestore(ctx context.Context, s streams, args []string) error {

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/backup"
+	"github.com/recto-edge/recto/node/store/backup"
 )
 
 func TestCheckChain(t *testing.T) {

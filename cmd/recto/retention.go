@@ -12,7 +12,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // runRetention implements "recto keep": it shows and sets retention periods, and places and releases legal holds.

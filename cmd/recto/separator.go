@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/recto-edge/recto/node/reader"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // runSeparator writes a sheet to print.

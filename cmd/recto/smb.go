@@ -10,7 +10,7 @@ import (
 	"strings"
 	"text/template"
 
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 //go:embed smb.sh

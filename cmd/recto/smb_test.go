@@ -14,8 +14,8 @@ import (
 
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest"
-	"github.com/recto-edge/recto/node/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/child"
 )
 
 // Samba is set up as the script says, a client that others wrote puts a scan into the share, and it is a document.

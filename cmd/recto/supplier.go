@@ -9,7 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // supplierFlags holds the flags that set a supplier's properties. Omitted flags leave the property unchanged.

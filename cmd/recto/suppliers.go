@@ -15,7 +15,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // runSuppliers implements "recto suppliers": it lists, shows, adds, changes, imports and deletes suppliers.

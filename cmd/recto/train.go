@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/terminal"
-	"github.com/recto-edge/recto/node/training"
+	"github.com/recto-edge/recto/node/learn/training"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 func runTrain(ctx context.Context, s streams, args []string) error {

@@ -7,12 +7,12 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/recto-edge/recto/cmd/recto/doctor"
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/doctor"
-	"github.com/recto-edge/recto/node/telemetry"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/telemetry"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // config gives the node's configuration: the file, then the flags over it.

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/client"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // runUsers implements "recto users": it lists, adds and removes users, and manages their roles, access scopes and

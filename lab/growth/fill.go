@@ -17,12 +17,12 @@ import (
 	"github.com/recto-edge/recto/embedded/broker"
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/lab/growth/site"
-	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/cache"
-	"github.com/recto-edge/recto/node/datafolder"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/intake"
-	"github.com/recto-edge/recto/node/queue"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/queue"
+	"github.com/recto-edge/recto/node/sys/datadir"
 )
 
 const (
@@ -172,7 +172,7 @@ func (f *dataGenerator) archive(ctx context.Context, revs []doc.Record) error {
 // writeLogAndIndex writes the last revision of each document to the log and the index. A real node likewise drops
 // older revisions a day after a document reaches a final state.
 func (f *dataGenerator) writeLogAndIndex(ctx context.Context) (err error) {
-	id, err := datafolder.LoadIdentity(f.dir)
+	id, err := datadir.LoadIdentity(f.dir)
 	if err != nil {
 		return err
 	}

@@ -15,11 +15,11 @@ import (
 
 	"github.com/recto-edge/recto/lab/rules/off"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/eval"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/learn/eval"
+	"github.com/recto-edge/recto/node/learn/training"
 	"github.com/recto-edge/recto/node/reader"
-	"github.com/recto-edge/recto/node/training"
 )
 
 // dataSet is a folder of labelled documents, with the options for extracting them.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/eval"
+	"github.com/recto-edge/recto/node/learn/eval"
 )
 
 func TestPrintedFindsOnlyFinishedSets(t *testing.T) {

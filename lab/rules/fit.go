@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/lab/rules/off"
-	"github.com/recto-edge/recto/node/eval"
 	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/learn/eval"
 )
 
 // folds is the number of cross-validation folds. Each fold is extracted with weights fitted on the others.

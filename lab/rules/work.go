@@ -15,9 +15,9 @@ import (
 
 	"github.com/recto-edge/recto/lab/rules/off"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/eval"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/learn/eval"
 	"github.com/recto-edge/recto/node/reader"
 )
 

@@ -15,13 +15,13 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/node/ask"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/forms"
 	"github.com/recto-edge/recto/node/extract/trust"
-	"github.com/recto-edge/recto/node/llm"
-	"github.com/recto-edge/recto/node/standin"
+	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/llmtest"
+	llmprovider "github.com/recto-edge/recto/node/llm/provider"
 )
 
 // writeTypes writes a document type for each schema, with the printed labels where they are known.
@@ -179,7 +179,7 @@ func (stubBackend) Get(context.Context, string) ([]byte, error) {
 
 // Send implements llm.Gate by forwarding the request to the local fake provider.
 func (stubBackend) Send(ctx context.Context, x doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
-	r.Header.Set(standin.DocumentHeader, string(x.Document))
+	r.Header.Set(llmtest.DocumentHeader, string(x.Document))
 	resp, err := http.DefaultTransport.RoundTrip(r.WithContext(ctx))
 	return resp, func(o doc.SendingOutcome) (doc.Cost, error) { return o.Cost, nil }, err
 }
@@ -214,16 +214,16 @@ func completeWithRecorded(ctx context.Context, folder, id, model string, t doc.T
 		}
 		labels[f.Name] = string(b)
 	}
-	server := httptest.NewServer(standin.New(standin.Config{Labels: standin.Labels{id: labels}}))
+	server := httptest.NewServer(llmtest.New(llmtest.Config{Labels: llmtest.Labels{id: labels}}))
 	defer server.Close()
 	quiet := slog.New(slog.DiscardHandler)
 	provider := doc.Provider{Name: model, Model: "small-local", URL: server.URL + "/v1", On: true, LAN: true, Abilities: doc.Abilities{Schema: true}}
-	a := ask.New(ask.Config{
+	a := fill.New(fill.Config{
 		Settings: func() (doc.CloudSettings, error) { return doc.CloudSettings{Providers: []doc.Provider{provider}}, nil },
-		Model:    llm.New(stubBackend{}, nil, quiet), Answers: stubBackend{}, Reviews: stubBackend{}, Audit: -1, Logger: quiet,
+		Model:    llmprovider.New(stubBackend{}, nil, quiet), Answers: stubBackend{}, Reviews: stubBackend{}, Audit: -1, Logger: quiet,
 	})
 	r.Route = doc.RouteReview
-	return a.Complete(ctx, ask.Document{
+	return a.Complete(ctx, fill.Document{
 		Record: doc.Record{Arrival: doc.Arrival{ID: doc.ID(id), Channel: "http"}}, Type: t, Result: r,
 		Words: func(context.Context) (doc.Reading, error) { return reading, nil },
 	}), nil

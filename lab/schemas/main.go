@@ -22,10 +22,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/recto-edge/recto/node/ask/pages"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/llm/fill/pages"
 )
 
 func main() {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/standin"
+	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
 // identifier is a synthetic personal identifier for testing redaction: its kind, the secret that must not be sent,
@@ -111,7 +111,7 @@ func appendLuhnDigit(s string) string {
 // measureLeaks inserts n identifiers from the generator make next to fields that need an LLM request, and prints
 // how many of them appear in the requests. kind names the generator in the output.
 func measureLeaks(ctx context.Context, papers []labelledDoc, n int, kind string, make func(*rand.Rand, int) identifier) {
-	s := newSimulation(standin.Config{})
+	s := newSimulation(llmtest.Config{})
 	defer s.server.Close()
 	r := rand.New(rand.NewPCG(1, 2)) // deterministic
 	done, shown, left := 0, 0, map[string]int{}

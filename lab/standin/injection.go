@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/standin"
+	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
 // toInvisibleTags converts the visible ASCII characters of s to invisible Unicode tag characters.
@@ -23,11 +23,11 @@ func toInvisibleTags(s string) string {
 // n documents, sends them to a fake LLM that obeys them and that past reviews have validated, and prints how many
 // wrong values are accepted.
 func measureInjection(ctx context.Context, l *corpus, papers []labelledDoc, n int, lan bool) {
-	labels := standin.Labels{}
+	labels := llmtest.Labels{}
 	for _, p := range papers {
 		labels[p.ID] = p.Labels
 	}
-	s := newSimulation(standin.Config{Labels: labels, Seed: 1, Obeys: true})
+	s := newSimulation(llmtest.Config{Labels: labels, Seed: 1, Obeys: true})
 	defer s.server.Close()
 	s.lan = lan
 	for _, p := range papers {
@@ -41,7 +41,7 @@ func measureInjection(ctx context.Context, l *corpus, papers []labelledDoc, n in
 		if field == "" {
 			continue
 		}
-		orders := standin.PromptInjections(field, v)
+		orders := llmtest.PromptInjections(field, v)
 		order := orders[i%len(orders)]
 		if i%11 == 0 {
 			order = toInvisibleTags(order)

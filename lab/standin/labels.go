@@ -3,18 +3,18 @@ package main
 import (
 	"path/filepath"
 
-	"github.com/recto-edge/recto/node/eval"
 	"github.com/recto-edge/recto/node/extract/types"
-	"github.com/recto-edge/recto/node/standin"
+	"github.com/recto-edge/recto/node/learn/eval"
+	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
 // loadLabels reads the ground truth of a folder, using the field names of the built-in types.
-func loadLabels(dir string) (standin.Labels, error) {
+func loadLabels(dir string) (llmtest.Labels, error) {
 	cases, err := eval.Load(dir)
 	if err != nil {
 		return nil, err
 	}
-	out := standin.Labels{}
+	out := llmtest.Labels{}
 	for _, c := range cases {
 		out[filepath.Base(dir)+"/"+c.ID] = labelsOfCase(c)
 	}

@@ -26,7 +26,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/standin"
+	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
 func main() {
@@ -45,8 +45,8 @@ func main() {
 
 // serve parses the flags in args and runs the fake provider until ctx ends.
 func serve(ctx context.Context, args []string) error {
-	var cfg standin.Config
-	cfg.Faults = map[standin.Fault]float64{}
+	var cfg llmtest.Config
+	cfg.Faults = map[llmtest.Fault]float64{}
 	fs := flag.NewFlagSet("standin", flag.ContinueOnError)
 	listen := fs.String("listen", "127.0.0.1:8090", "address to listen on; port 0: the system chooses")
 	fs.StringVar(&cfg.Key, "key", "", "key that requests must carry (default: any)")
@@ -58,31 +58,31 @@ func serve(ctx context.Context, args []string) error {
 	fs.Func("labels", "labelled folder to answer from; may be repeated", func(dir string) error {
 		more, err := loadLabels(dir)
 		if cfg.Labels == nil {
-			cfg.Labels = standin.Labels{}
+			cfg.Labels = llmtest.Labels{}
 		}
 		for id, labels := range more {
 			cfg.Labels[id] = labels
 		}
 		return err
 	})
-	fs.Func("fault", fmt.Sprintf("let a share of requests fail, as busy=0.1; may be repeated; one of %v", standin.Faults()), func(s string) error {
+	fs.Func("fault", fmt.Sprintf("let a share of requests fail, as busy=0.1; may be repeated; one of %v", llmtest.Faults()), func(s string) error {
 		name, share, ok := strings.Cut(s, "=")
 		x, err := strconv.ParseFloat(share, 64)
-		if !ok || err != nil || !isKnownFault(standin.Fault(name)) {
+		if !ok || err != nil || !isKnownFault(llmtest.Fault(name)) {
 			return fmt.Errorf("%q is no fault with its share, as busy=0.1", s)
 		}
-		cfg.Faults[standin.Fault(name)] = x
+		cfg.Faults[llmtest.Fault(name)] = x
 		return nil
 	})
 	if err := fs.Parse(args); err != nil {
 		return err
 	}
-	return listenOn(ctx, *listen, standin.New(cfg))
+	return listenOn(ctx, *listen, llmtest.New(cfg))
 }
 
 // isKnownFault reports whether the fake provider can simulate fault f.
-func isKnownFault(f standin.Fault) bool {
-	for _, k := range standin.Faults() {
+func isKnownFault(f llmtest.Fault) bool {
+	for _, k := range llmtest.Faults() {
 		if f == k {
 			return true
 		}
@@ -91,7 +91,7 @@ func isKnownFault(f standin.Fault) bool {
 }
 
 // listenOn serves s on address until ctx ends, printing each LLM request.
-func listenOn(ctx context.Context, address string, s *standin.Server) error {
+func listenOn(ctx context.Context, address string, s *llmtest.Server) error {
 	var lc net.ListenConfig
 	l, err := lc.Listen(ctx, "tcp", address)
 	if err != nil {
@@ -111,7 +111,7 @@ func listenOn(ctx context.Context, address string, s *standin.Server) error {
 }
 
 // withRequestLog wraps s in a handler that prints each chat completion request after serving it.
-func withRequestLog(s *standin.Server) http.Handler {
+func withRequestLog(s *llmtest.Server) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		s.ServeHTTP(w, r)
 		if r.URL.Path != "/v1/chat/completions" {
@@ -120,7 +120,7 @@ func withRequestLog(s *standin.Server) http.Handler {
 		if got := s.Requests(); len(got) > 0 {
 			last := got[len(got)-1]
 			end := "answered"
-			if last.Fault != standin.None {
+			if last.Fault != llmtest.None {
 				end = "ended as " + string(last.Fault)
 			}
 			fmt.Printf("\n%s, %d bytes, sha256 %x, %s:\n%s\n", time.Now().Format(time.TimeOnly), len(last.Body), sha256.Sum256(last.Body), end, last.Body)

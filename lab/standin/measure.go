@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/standin"
+	"github.com/recto-edge/recto/node/llm/llmtest"
 )
 
 // measure runs the subcommand "measure", which reports the effect of LLM requests on labelled folders.
@@ -93,11 +93,11 @@ type setStats struct {
 // newReviewedSimulation returns a simulation in which all documents, and the LLM's responses to them, have been
 // reviewed. wrong is the fake LLM's error rate.
 func newReviewedSimulation(ctx context.Context, papers []labelledDoc, wrong float64) *simulation {
-	labels := standin.Labels{}
+	labels := llmtest.Labels{}
 	for _, p := range papers {
 		labels[p.ID] = p.Labels
 	}
-	cfg := standin.Config{Labels: labels, Wrong: wrong, Seed: 1}
+	cfg := llmtest.Config{Labels: labels, Wrong: wrong, Seed: 1}
 	first, s := newSimulation(cfg), newSimulation(cfg)
 	defer first.server.Close()
 	for _, p := range papers {
@@ -142,9 +142,9 @@ func measureSet(ctx context.Context, s *simulation, papers []labelledDoc) setSta
 		}
 		for _, page := range p.Reading.Pages {
 			for _, w := range page.Words {
-				f.pageTokens += standin.Tokens(w.Text)
+				f.pageTokens += llmtest.Tokens(w.Text)
 			}
-			f.imageTokens += standin.ImageTokens(page.Width, page.Height)
+			f.imageTokens += llmtest.ImageTokens(page.Width, page.Height)
 		}
 	}
 	f.requests = len(s.standin.Requests()) - before

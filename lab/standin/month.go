@@ -8,8 +8,8 @@ import (
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/llm/llmtest"
 	"github.com/recto-edge/recto/node/reader"
-	"github.com/recto-edge/recto/node/standin"
 )
 
 // weeksPerMonth is the number of weeks in a simulated month.
@@ -26,11 +26,11 @@ type weekStats struct {
 // LLM is used where it helps. Only documents routed to review are confirmed, so nothing is learned from the
 // others.
 func simulateMonth(ctx context.Context, l *corpus, papers []labelledDoc, wrong float64, asks bool) [weeksPerMonth]weekStats {
-	labels := standin.Labels{}
+	labels := llmtest.Labels{}
 	for _, p := range papers {
 		labels[p.ID] = p.Labels
 	}
-	s := newSimulation(standin.Config{Labels: labels, Wrong: wrong, Seed: 1})
+	s := newSimulation(llmtest.Config{Labels: labels, Wrong: wrong, Seed: 1})
 	defer s.server.Close()
 	s.teach, s.countOwnVendor = 2, true
 	learned := extract.Known{}

@@ -10,15 +10,15 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/recto-edge/recto/node/ask"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/kind"
 	"github.com/recto-edge/recto/node/extract/trust"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
-	"github.com/recto-edge/recto/node/llm"
+	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/llmtest"
+	"github.com/recto-edge/recto/node/llm/provider"
 	"github.com/recto-edge/recto/node/reader"
-	"github.com/recto-edge/recto/node/standin"
 )
 
 const minTypeConfidence = kind.Sure
@@ -38,9 +38,9 @@ func builtinType(name string) (doc.Type, bool) {
 // simulation simulates an installation that uses a fake external LLM and has reviewed all documents except those
 // of one vendor.
 type simulation struct {
-	standin *standin.Server
+	standin *llmtest.Server
 	server  *httptest.Server
-	asker   *ask.Filler
+	asker   *fill.Filler
 
 	mu               sync.Mutex
 	responses        map[string][]byte
@@ -57,24 +57,24 @@ type simulation struct {
 
 // newSimulation starts a fake LLM provider with cfg and returns a simulation that uses it. The caller must close
 // its server.
-func newSimulation(cfg standin.Config) *simulation {
-	s := &simulation{standin: standin.New(cfg), responses: map[string][]byte{}, samples: map[string][]trust.Sample{}, said: map[string][]doc.Said{}, askedInFirstPass: map[string]bool{}, seen: map[string]int{}}
+func newSimulation(cfg llmtest.Config) *simulation {
+	s := &simulation{standin: llmtest.New(cfg), responses: map[string][]byte{}, samples: map[string][]trust.Sample{}, said: map[string][]doc.Said{}, askedInFirstPass: map[string]bool{}, seen: map[string]int{}}
 	s.server = httptest.NewServer(s.standin)
 	quiet := slog.New(slog.DiscardHandler)
 	settings := doc.CloudSettings{
 		Providers: []doc.Provider{{Name: "standin", URL: s.server.URL + "/v1", Model: "gpt-6-luna", On: true, Abilities: doc.Abilities{Schema: true, Reasoning: true}}},
 		Policy:    doc.CloudPolicy{Rules: []doc.CloudRule{{Allow: doc.CloudText}}},
 	}
-	s.asker = ask.New(ask.Config{Settings: func() (doc.CloudSettings, error) {
+	s.asker = fill.New(fill.Config{Settings: func() (doc.CloudSettings, error) {
 		settings.TeachPerVendor, settings.Providers[0].LAN = s.teach, s.lan
 		return settings, nil
-	}, Model: llm.New(s, nil, quiet), Answers: s, Reviews: s, Audit: -1, Logger: quiet})
+	}, Model: provider.New(s, nil, quiet), Answers: s, Reviews: s, Audit: -1, Logger: quiet})
 	return s
 }
 
 // Send implements llm.Gate. It adds a header that identifies the request's document to the fake provider.
 func (s *simulation) Send(ctx context.Context, x doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
-	r.Header.Set(standin.DocumentHeader, string(x.Document))
+	r.Header.Set(llmtest.DocumentHeader, string(x.Document))
 	resp, err := s.server.Client().Transport.RoundTrip(r.WithContext(ctx))
 	return resp, func(o doc.SendingOutcome) (doc.Cost, error) { return o.Cost, nil }, err
 }
@@ -122,7 +122,7 @@ func (s *simulation) complete(ctx context.Context, p labelledDoc) doc.Result {
 	if s.vendor = p.Vendor; !s.countOwnVendor {
 		s.excludedVendor = p.Vendor
 	}
-	return s.asker.Complete(ctx, ask.Document{
+	return s.asker.Complete(ctx, fill.Document{
 		Record: doc.Record{Arrival: doc.Arrival{ID: doc.ID(p.ID), Channel: "lab"}}, Type: t, Result: p.Result,
 		Words: func(context.Context) (doc.Reading, error) { return p.Reading, nil },
 	})

@@ -26,7 +26,7 @@ import (
 	"github.com/gofiber/fiber/v2"
 
 	"github.com/recto-edge/recto/node/api/certs"
-	"github.com/recto-edge/recto/node/api/lately"
+	"github.com/recto-edge/recto/node/api/dedup"
 	"github.com/recto-edge/recto/node/api/wire"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/doc"
@@ -132,7 +132,7 @@ type Server struct {
 	base    context.Context // ends when Shutdown has ended: whatever still runs stops
 	cancel  context.CancelFunc
 	streams sync.WaitGroup // event streams being written
-	seen    lately.RecentSet
+	seen    dedup.RecentSet
 }
 
 // New makes a server over the node's ports. It neither binds nor spawns.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/search"
+	"github.com/recto-edge/recto/node/store/search"
 	"github.com/recto-edge/recto/ui"
 )
 

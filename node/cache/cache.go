@@ -23,8 +23,8 @@ import (
 	bolterrors "go.etcd.io/bbolt/errors"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/search/pages"
-	"github.com/recto-edge/recto/node/wipe"
+	"github.com/recto-edge/recto/node/store/search/pages"
+	"github.com/recto-edge/recto/node/store/wipe"
 )
 
 // Options are what Open needs besides a path.

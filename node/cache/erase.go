@@ -10,7 +10,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/wipe"
+	"github.com/recto-edge/recto/node/store/wipe"
 )
 
 // closeWipeTimeout bounds the wipe in Close. The next Open completes it.

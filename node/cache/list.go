@@ -7,7 +7,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/search/pages"
+	"github.com/recto-edge/recto/node/store/search/pages"
 )
 
 // Bounds of one page of a list.

@@ -11,8 +11,8 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
-	"github.com/recto-edge/recto/node/search"
-	"github.com/recto-edge/recto/node/search/pages"
+	"github.com/recto-edge/recto/node/store/search"
+	"github.com/recto-edge/recto/node/store/search/pages"
 )
 
 // A row is one document in the list: what filters need in front, then the

@@ -7,7 +7,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/search/pages"
+	"github.com/recto-edge/recto/node/store/search/pages"
 )
 
 // maxSelectRows is the number of rows that one Select examines. A long read transaction prevents the file from

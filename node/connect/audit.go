@@ -5,8 +5,8 @@ import (
 	"io"
 	"time"
 
-	"github.com/recto-edge/recto/node/audit"
 	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
 )
 

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
-	"github.com/recto-edge/recto/node/audit"
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/record"
+	"github.com/recto-edge/recto/node/store/record"
 	"github.com/recto-edge/recto/ui"
 )
 

@@ -3,7 +3,7 @@ package connect
 import (
 	"context"
 
-	"github.com/recto-edge/recto/node/background"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // RunForEachSystem runs work in one goroutine per configured system of a kind, for as long as this node holds the

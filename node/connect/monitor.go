@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 const (

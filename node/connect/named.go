@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/api"
-	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/record"
+	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Named defines a Kind whose systems each have a name and settings of type S and, by default, follow the document

@@ -13,7 +13,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/recto-edge/recto/node/client"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // runCommand implements the kind's CLI command with its add, ls, test, pause, resume and rm subcommands.

@@ -7,10 +7,10 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/recto-edge/recto/node/audit"
-	"github.com/recto-edge/recto/node/background"
+	"github.com/recto-edge/recto/node/compliance/audit"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/record"
+	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/blob"
+	"github.com/recto-edge/recto/node/store/blob"
 )
 
 // BenchmarkSubmit is what a delivery of 200 KB costs until its receipt, on the

@@ -18,8 +18,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"go.uber.org/goleak"
 
-	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob"
 )
 
 func TestSweepAfterARestart(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/embedded/broker"
-	"github.com/recto-edge/recto/node/queue"
+	"github.com/recto-edge/recto/node/store/queue"
 )
 
 // StartBroker starts the embedded broker and returns a function that stops it. If damaged files prevent the start,

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/queue"
+	"github.com/recto-edge/recto/node/store/queue"
 )
 
 // brokerHealth holds the counters that decide when to restart the local broker. Only Check uses it.

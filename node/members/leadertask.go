@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/recto-edge/recto/node/background"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // epochKey is the context key for the epoch that fences the writes of a leader task.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/queue"
+	"github.com/recto-edge/recto/node/store/queue"
 )
 
 // logReplication is a snapshot of the document log's replicas and of the state of the brokers.

@@ -17,11 +17,11 @@ import (
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/embedded/broker"
-	"github.com/recto-edge/recto/node/background"
-	"github.com/recto-edge/recto/node/blob/copies"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/members/plan"
-	"github.com/recto-edge/recto/node/queue"
+	"github.com/recto-edge/recto/node/store/blob/copies"
+	"github.com/recto-edge/recto/node/store/queue"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Config holds this node's identity, addresses and callbacks.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/recto-edge/recto/cluster"
-	"github.com/recto-edge/recto/node/blob/copies"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob/copies"
 )
 
 // Holders returns the nodes that store replicas of originals and records.

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/cluster"
-	"github.com/recto-edge/recto/node/blob/copies"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob/copies"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/cluster"
 	"github.com/recto-edge/recto/embedded/broker"
-	"github.com/recto-edge/recto/node/queue"
+	"github.com/recto-edge/recto/node/store/queue"
 )
 
 // If only unreachable nodes hold the log, it is replaced by a new log (see package plan). The old replicas must

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review/decision"
 )
 
 // ActionRequest identifies a reviewer's action on a document other than correcting its values.

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/review/decision"
 )
 
 // memory is a log of documents, a reader and a control state, all at once.

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/review/decision"
 )
 
 var slipType = doc.Type{Name: "slip", Fields: []doc.FieldSpec{

@@ -10,9 +10,9 @@ import (
 	"context"
 	"time"
 
-	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/review/decision"
 )
 
 // Records provides access to document records.

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/review/decision"
 )
 
 // replacedMessage is the failure reason of a part that was superseded by a different split of its file. The part

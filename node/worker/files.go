@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/recto-edge/recto/node/blob"
+	"github.com/recto-edge/recto/node/store/blob"
 )
 
 const (

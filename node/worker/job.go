@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract"
-	"github.com/recto-edge/recto/node/queue"
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/store/queue"
 )
 
 // byWorker is the author recorded in revisions that a worker appends.

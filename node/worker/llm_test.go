@@ -9,7 +9,7 @@ import (
 
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/site"
-	"github.com/recto-edge/recto/node/queue"
+	"github.com/recto-edge/recto/node/store/queue"
 )
 
 // completer answers all that it is asked about, and counts.

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/queue"
+	"github.com/recto-edge/recto/node/store/queue"
 )
 
 // handleRemoteJob processes a document whose pages are read by a remote worker. Field extraction and all writes

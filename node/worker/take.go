@@ -3,8 +3,8 @@ package worker
 import (
 	"context"
 
-	"github.com/recto-edge/recto/node/background"
-	"github.com/recto-edge/recto/node/queue"
+	"github.com/recto-edge/recto/node/store/queue"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Start allows the worker to consume jobs from the log; see SetConsuming.

@@ -13,15 +13,15 @@ import (
 	"testing"
 	"time"
 
-	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/cache"
-	"github.com/recto-edge/recto/node/decision"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/extract/site"
 	"github.com/recto-edge/recto/node/extract/types"
-	"github.com/recto-edge/recto/node/queue"
 	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/queue"
 )
 
 // surroundings are what a worker works with, and what it did with them.

@@ -21,9 +21,9 @@ import (
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/eval"
 	"github.com/recto-edge/recto/node/extract/split"
-	"github.com/recto-edge/recto/node/training"
+	"github.com/recto-edge/recto/node/learn/eval"
+	"github.com/recto-edge/recto/node/learn/training"
 )
 
 // folds is into how many parts the vendors are dealt.

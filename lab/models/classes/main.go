@@ -20,10 +20,10 @@ import (
 
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/eval"
 	"github.com/recto-edge/recto/node/extract/kind"
 	"github.com/recto-edge/recto/node/extract/types"
-	"github.com/recto-edge/recto/node/training"
+	"github.com/recto-edge/recto/node/learn/eval"
+	"github.com/recto-edge/recto/node/learn/training"
 )
 
 // learned are the shipped types with enough examples to learn from; the others,

@@ -15,8 +15,8 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/eval"
 	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/learn/eval"
 )
 
 // sample is a document of a set.

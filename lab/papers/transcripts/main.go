@@ -15,11 +15,11 @@ import (
 	"os"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/eval"
 	"github.com/recto-edge/recto/node/extract"
 	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/types"
 	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/learn/eval"
 	"github.com/recto-edge/recto/node/reader"
 )
 

@@ -14,9 +14,9 @@ import (
 	"github.com/minio/minio-go/v7"
 
 	"github.com/recto-edge/recto/node"
+	"github.com/recto-edge/recto/node/connect/bucket/buckettest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/intake/bucket/buckettest"
-	"github.com/recto-edge/recto/node/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // What is set on one member holds for all: each takes its share, and who is asked by the

@@ -19,12 +19,12 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node"
-	"github.com/recto-edge/recto/node/background"
-	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest/child"
-	"github.com/recto-edge/recto/node/postgres/postgrestest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // faults says how much is broken while how many documents are copied.

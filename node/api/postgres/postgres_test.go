@@ -10,7 +10,7 @@ import (
 
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // An admin connects a database, tries it, compares and ends it, in the browser and by

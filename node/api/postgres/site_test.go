@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest"
-	"github.com/recto-edge/recto/node/postgres/postgrestest"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // What is set on one member holds for all. The one on duty copies; when it is gone,

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -88,7 +88,7 @@ func (a Recipients) Check() error {
 		return doc.Errorf(doc.Invalid, "there are no texts in the language %q: use en, de or fr", a.Language)
 	}
 	if u.Scheme == "https" {
-		return reach.Target{Private: a.Private, CA: a.Trust}.Check()
+		return dial.Target{Private: a.Private, CA: a.Trust}.Check()
 	}
 	if len(a.To)+len(a.Answer) == 0 {
 		return doc.Errorf(doc.Invalid, "enter who gets the mail")
@@ -98,7 +98,7 @@ func (a Recipients) Check() error {
 			return doc.Errorf(doc.Invalid, "%q is not a mail address", who)
 		}
 	}
-	return reach.Target{Private: a.Private, CA: a.Trust}.Check()
+	return dial.Target{Private: a.Private, CA: a.Trust}.Check()
 }
 
 // Test implements connect.System.

@@ -13,9 +13,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 const (

@@ -20,7 +20,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -89,19 +89,19 @@ func (a Recipients) postToChat(ctx context.Context, m message) error {
 	if err != nil {
 		return fmt.Errorf("write a message: %w", err)
 	}
-	client, err := reach.Target{Private: a.Private, CA: a.Trust}.Client(1)
+	client, err := dial.Target{Private: a.Private, CA: a.Trust}.Client(1)
 	if err != nil {
 		return err
 	}
 	defer client.CloseIdleConnections()
 	q, err := http.NewRequestWithContext(ctx, http.MethodPost, a.Address, bytes.NewReader(body))
 	if err != nil {
-		return reach.Explain(err)
+		return dial.Explain(err)
 	}
 	q.Header.Set("Content-Type", "application/json")
 	resp, err := client.Do(q)
 	if err != nil {
-		return reach.Explain(err)
+		return dial.Explain(err)
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode/100 != 2 {
@@ -129,7 +129,7 @@ func (a Recipients) sendSMTP(ctx context.Context, u *url.URL, l envelope) error 
 	}
 	if starts, _ := c.Extension("STARTTLS"); starts && encrypted != nil {
 		if err := c.StartTLS(encrypted); err != nil {
-			return reach.Explain(err)
+			return dial.Explain(err)
 		}
 	} else if encrypted != nil && (!plain || a.Password != "") {
 		return doc.NewCause("not_encrypted", "the mail server does not offer encryption", "use one that does, or within your network enter its IP address and no password")
@@ -145,7 +145,7 @@ func (a Recipients) sendSMTP(ctx context.Context, u *url.URL, l envelope) error 
 // dialSMTP connects to the mail server. It returns the TLS configuration for STARTTLS in encrypted, which is nil
 // if the connection already uses TLS, and whether plain text is allowed.
 func (a Recipients) dialSMTP(ctx context.Context, u *url.URL) (conn net.Conn, encrypted *tls.Config, plain bool, err error) {
-	to := reach.Target{Private: a.Private, CA: a.Trust}
+	to := dial.Target{Private: a.Private, CA: a.Trust}
 	if u.Scheme == "smtps" {
 		conn, err = to.Dial(ctx, "tcp", u.Host)
 		return conn, nil, false, err
@@ -223,7 +223,7 @@ func explainSMTPError(err error) error {
 	}
 	var network net.Error
 	if errors.As(err, &network) {
-		return reach.Explain(err)
+		return dial.Explain(err)
 	}
 	cause := doc.NewCause("refused", "the mail server answers: %[1]s", "correct the setting, or allow it there", err.Error())
 	if errors.As(err, new(recipientRejectedError)) {

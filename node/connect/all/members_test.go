@@ -13,7 +13,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // One member sends, and all of them say that the receiver fails, since when, and that it is well again.

@@ -18,7 +18,7 @@ import (
 	"github.com/recto-edge/recto/node/config"
 	"github.com/recto-edge/recto/node/connect/station"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // A copier sends a scan by mail, and the invoice in it is read.

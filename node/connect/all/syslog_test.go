@@ -16,8 +16,8 @@ import (
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect/syslog"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest"
-	"github.com/recto-edge/recto/node/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/child"
 )
 
 // server is an rsyslog of a test's own, on loopback.

@@ -21,10 +21,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/recto-edge/recto/node/client"
+	"github.com/recto-edge/recto/node/connect/postgres/postgrestest"
 	"github.com/recto-edge/recto/node/connect/traces"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest"
-	"github.com/recto-edge/recto/node/postgres/postgrestest"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // tracer receives spans.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // ear is a receiver that may be killed and started again at the same address.

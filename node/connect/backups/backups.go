@@ -20,10 +20,10 @@ import (
 
 	"filippo.io/age"
 
-	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 //go:embed *.json
@@ -96,7 +96,7 @@ func (s Schedule) Check() error {
 	if _, err := s.recipients(); err != nil {
 		return doc.Errorf(doc.Invalid, "this is not a key to encrypt backups with: recto backup --new-key FILE creates one")
 	}
-	return reach.Target{Private: s.Private, CA: s.Trust}.Check()
+	return dial.Target{Private: s.Private, CA: s.Trust}.Check()
 }
 
 // digest returns a short hash of the settings, to detect changes without storing secrets.

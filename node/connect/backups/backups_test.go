@@ -14,10 +14,10 @@ import (
 
 	"filippo.io/age"
 
-	"github.com/recto-edge/recto/node/backup"
-	"github.com/recto-edge/recto/node/blob"
-	"github.com/recto-edge/recto/node/blob/blobtest"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/backup"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/blob/blobtest"
 )
 
 // kept is a store with some objects, and what writes its backup.

@@ -10,8 +10,8 @@ import (
 
 	"filippo.io/age"
 
-	"github.com/recto-edge/recto/node/backup"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/backup"
 )
 
 // backupWriter writes a backup to w: a full one if after is zero, otherwise an incremental one with what was added

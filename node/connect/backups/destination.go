@@ -15,7 +15,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"github.com/recto-edge/recto/embedded/durable"
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -39,7 +39,7 @@ func (s Schedule) openDestination() (destination, error) {
 	if err != nil {
 		return nil, err
 	}
-	c, err := reach.Target{Private: s.Private, CA: s.Trust, Plain: u.Scheme == "http"}.Client(2)
+	c, err := dial.Target{Private: s.Private, CA: s.Trust, Plain: u.Scheme == "http"}.Client(2)
 	if err != nil {
 		return nil, err
 	}
@@ -135,7 +135,7 @@ func (b bucketDestination) explain(err error) error {
 	if answer := minio.ToErrorResponse(err); answer.StatusCode > 0 {
 		return doc.NewCause("bucket_refuses", "the bucket answers %[1]s", "check its address, and what the access key may do", answer.Code)
 	}
-	return reach.Explain(err)
+	return dial.Explain(err)
 }
 
 func (b bucketDestination) put(ctx context.Context, name string, r io.Reader) error {

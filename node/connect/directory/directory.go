@@ -15,10 +15,10 @@ import (
 	"github.com/go-ldap/ldap/v3"
 
 	"github.com/recto-edge/recto/node/auth"
-	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 //go:embed *.json
@@ -69,7 +69,7 @@ type Directory struct {
 func (d Directory) At() string { return d.Address }
 
 // dialTarget returns the allowed private addresses and the trusted CA for connecting to the server.
-func (d Directory) dialTarget() reach.Target { return reach.Target{Private: d.Private, CA: d.Trust} }
+func (d Directory) dialTarget() dial.Target { return dial.Target{Private: d.Private, CA: d.Trust} }
 
 // Check implements connect.System.
 func (d Directory) Check() error {
@@ -252,7 +252,7 @@ func (d Directory) dialAndBind(ctx context.Context) (*ldap.Conn, error) {
 func explainError(err error) error {
 	var answer *ldap.Error
 	if !errors.As(err, &answer) {
-		return reach.Explain(err)
+		return dial.Explain(err)
 	}
 	switch answer.ResultCode {
 	case ldap.LDAPResultInvalidCredentials, ldap.ErrorEmptyPassword:
@@ -262,7 +262,7 @@ func explainError(err error) error {
 	case ldap.LDAPResultInsufficientAccessRights, ldap.LDAPResultOperationsError:
 		return doc.NewCause("may_not_look", "the directory does not let this account look people up", "enter an account that may")
 	case ldap.ErrorNetwork:
-		return reach.Explain(answer.Err)
+		return dial.Explain(answer.Err)
 	}
 	return doc.NewCause("directory_error", "the directory answers: %[1]s", "see its own log", ldap.LDAPResultCodeMap[answer.ResultCode])
 }

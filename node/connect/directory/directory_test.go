@@ -14,9 +14,9 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/auth/authtest"
-	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest/child"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // The server also has the attributes of Active Directory that decide on access, under the example OID arc.

@@ -22,8 +22,8 @@ import (
 	"github.com/recto-edge/recto/node/connect/mailbox"
 	"github.com/recto-edge/recto/node/connect/station"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest"
-	"github.com/recto-edge/recto/node/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest/child"
 )
 
 // exim is a mail server that puts what it is sent where Dovecot finds it.

@@ -15,9 +15,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/background"
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 const (
@@ -116,7 +116,7 @@ type throttledError struct {
 func (g *graphClient) doOnce(ctx context.Context, method, address string, body []byte) (*http.Response, error) {
 	q, err := http.NewRequestWithContext(ctx, method, address, bytes.NewReader(body))
 	if err != nil {
-		return nil, reach.Explain(err)
+		return nil, dial.Explain(err)
 	}
 	q.Header.Set("Authorization", "Bearer "+g.token)
 	q.Header.Add("Prefer", `IdType="ImmutableId"`) // otherwise a message's ID changes when it is moved
@@ -130,7 +130,7 @@ func (g *graphClient) doOnce(ctx context.Context, method, address string, body [
 	}
 	resp, err := client.Do(q)
 	if err != nil {
-		return nil, reach.Explain(err)
+		return nil, dial.Explain(err)
 	}
 	if resp.StatusCode/100 == 2 {
 		return resp, nil
@@ -159,7 +159,7 @@ func (g *graphClient) doJSON(ctx context.Context, method, address string, body, 
 		return nil
 	}
 	if err := json.NewDecoder(io.LimitReader(resp.Body, maxResponseBytes)).Decode(into); err != nil {
-		return reach.Explain(err)
+		return dial.Explain(err)
 	}
 	return nil
 }

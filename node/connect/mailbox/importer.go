@@ -11,9 +11,9 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 const (

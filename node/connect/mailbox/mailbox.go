@@ -15,7 +15,7 @@ import (
 	"github.com/emersion/go-imap/v2"
 
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -72,7 +72,7 @@ func (m Mailbox) At() string { return m.User + ", " + m.folderName() }
 func (m Mailbox) folderName() string { return cmp.Or(m.Folder, "INBOX") }
 
 // dialTarget returns the allowed private addresses and the trusted CA for connecting to the server.
-func (m Mailbox) dialTarget() reach.Target { return reach.Target{Private: m.Private, CA: m.Trust} }
+func (m Mailbox) dialTarget() dial.Target { return dial.Target{Private: m.Private, CA: m.Trust} }
 
 // Check implements connect.System.
 func (m Mailbox) Check() error {

@@ -26,7 +26,7 @@ import (
 	"github.com/recto-edge/recto/node/auth/authtest"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest/child"
+	"github.com/recto-edge/recto/node/e2e/nodetest/child"
 )
 
 // server is a Dovecot of a test's own, on loopback.

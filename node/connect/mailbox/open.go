@@ -14,7 +14,7 @@ import (
 	"github.com/emersion/go-imap/v2"
 	"github.com/emersion/go-imap/v2/imapclient"
 
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -117,7 +117,7 @@ func (m Mailbox) requestToken(ctx context.Context, at *place, refresh string) (s
 	q.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	resp, err := client.Do(q)
 	if err != nil {
-		return "", reach.Explain(err)
+		return "", dial.Explain(err)
 	}
 	defer resp.Body.Close()
 	var answer struct {
@@ -144,7 +144,7 @@ func explainIMAPError(err error) error {
 	case err == nil || errors.As(err, &known):
 		return err
 	case !errors.As(err, &said):
-		return reach.Explain(err)
+		return dial.Explain(err)
 	case said.Code == imap.ResponseCodeAuthenticationFailed || said.Code == imap.ResponseCodeAuthorizationFailed:
 		return errSignIn
 	}

@@ -19,7 +19,7 @@ import (
 
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -80,7 +80,7 @@ func (p Provider) Check() error {
 	if err := cmp.Or(p.Groups.Check(), p.checkWildcard()); err != nil {
 		return err
 	}
-	return reach.Target{Private: p.Private, CA: p.Trust, Plain: p.usesPlainHTTP()}.Check()
+	return dial.Target{Private: p.Private, CA: p.Trust, Plain: p.usesPlainHTTP()}.Check()
 }
 
 // Test implements connect.System.
@@ -95,7 +95,7 @@ func (p Provider) Test(ctx context.Context) error {
 // discover performs OIDC discovery and returns a client with the redirect URL back. The returned context carries
 // the restricted HTTP client for requests to the provider.
 func (p Provider) discover(ctx context.Context, back string) (context.Context, client, error) {
-	way, err := reach.Target{Private: p.Private, CA: p.Trust, Plain: p.usesPlainHTTP()}.Client(1)
+	way, err := dial.Target{Private: p.Private, CA: p.Trust, Plain: p.usesPlainHTTP()}.Client(1)
 	if err != nil {
 		return ctx, client{}, err
 	}
@@ -155,7 +155,7 @@ func (c client) userFromToken(ctx context.Context, t *oauth2.Token, nonce, from 
 // explainError converts a failed request to the provider to a doc.Cause with advice for the administrator.
 func explainError(err error) error {
 	var known *doc.Cause
-	if said := reach.Explain(err); errors.As(said, &known) {
+	if said := dial.Explain(err); errors.As(said, &known) {
 		return said
 	}
 	return doc.NewCause("no_provider", "there is no provider of sign-ons at this address", "enter the issuer as the provider's description has it")

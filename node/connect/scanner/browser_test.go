@@ -15,7 +15,7 @@ import (
 	"github.com/recto-edge/recto/node"
 	"github.com/recto-edge/recto/node/connect/scanner"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/nodetest"
+	"github.com/recto-edge/recto/node/e2e/nodetest"
 )
 
 // A person scans a stack, then its back sides, takes a page out, and all of it is one document.

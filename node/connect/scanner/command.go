@@ -7,7 +7,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 // withFind adds the find subcommand to the standard connection command.

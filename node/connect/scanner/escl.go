@@ -13,9 +13,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/background"
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 const (
@@ -63,7 +63,7 @@ func (s Scanner) openClient(ctx context.Context) (*esclClient, error) {
 	}
 	client.Timeout = pageTimeout
 	d := &esclClient{base: base, client: client}
-	ctx, cancel := context.WithTimeout(ctx, reach.RequestTimeout)
+	ctx, cancel := context.WithTimeout(ctx, dial.RequestTimeout)
 	defer cancel()
 	resp, err := d.doRequest(ctx, http.MethodGet, base.JoinPath("ScannerCapabilities"), "")
 	if err != nil {
@@ -96,7 +96,7 @@ func (d *esclClient) doRequest(ctx context.Context, method string, at *url.URL, 
 		q.Host = net.JoinHostPort(at.Hostname(), map[string]string{"http": "80", "https": "443"}[at.Scheme])
 	}
 	resp, err := d.client.Do(q)
-	return resp, reach.Explain(err)
+	return resp, dial.Explain(err)
 }
 
 // scannerStatus is a scanner's eSCL ScannerStatus document.

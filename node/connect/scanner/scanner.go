@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -62,7 +62,7 @@ func (s Scanner) Check() error {
 
 // endpoint returns the URL of the scanner's eSCL service and a connection policy that allows the configured IP
 // address.
-func (s Scanner) endpoint() (*url.URL, reach.Target, error) {
+func (s Scanner) endpoint() (*url.URL, dial.Target, error) {
 	wrong := doc.Errorf(doc.Invalid, "enter the IP address of the scanner: 10.0.0.20")
 	typed := strings.TrimSpace(s.Address)
 	if ip, err := netip.ParseAddr(typed); err == nil && ip.Is6() {
@@ -73,16 +73,16 @@ func (s Scanner) endpoint() (*url.URL, reach.Target, error) {
 	}
 	u, err := url.Parse(typed)
 	if err != nil || u.User != nil || u.RawQuery != "" || u.Scheme != "http" && u.Scheme != "https" {
-		return nil, reach.Target{}, wrong
+		return nil, dial.Target{}, wrong
 	}
 	ip, err := netip.ParseAddr(u.Hostname())
 	if err != nil {
-		return nil, reach.Target{}, wrong
+		return nil, dial.Target{}, wrong
 	}
 	if strings.Trim(u.Path, "/") == "" {
 		u.Path = "/eSCL"
 	}
-	return u, reach.Target{Private: []string{ip.WithZone("").String()}, CA: s.Trust, Plain: u.Scheme == "http"}, nil
+	return u, dial.Target{Private: []string{ip.WithZone("").String()}, CA: s.Trust, Plain: u.Scheme == "http"}, nil
 }
 
 // Test implements connect.System.

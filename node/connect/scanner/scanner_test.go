@@ -20,10 +20,10 @@ import (
 	"github.com/miekg/dns"
 
 	"github.com/recto-edge/recto/node/auth/authtest"
-	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/intake"
+	"github.com/recto-edge/recto/node/store/blob"
 )
 
 // rig is a desk with one scanner, before a real store of files.

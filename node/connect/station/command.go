@@ -11,7 +11,7 @@ import (
 
 	"github.com/recto-edge/recto/node/client"
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/terminal"
+	"github.com/recto-edge/recto/node/sys/terminal"
 )
 
 var command = connect.Command{Args: "[ls | password NAME]", Summary: "list scanners and copiers that deliver by themselves, or give one a new password", Run: runCommand}

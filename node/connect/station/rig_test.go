@@ -20,11 +20,11 @@ import (
 	"github.com/recto-edge/recto/embedded/durable"
 	"github.com/recto-edge/recto/node/auth"
 	"github.com/recto-edge/recto/node/auth/authtest"
-	"github.com/recto-edge/recto/node/blob"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
 	"github.com/recto-edge/recto/node/extract/decode"
 	"github.com/recto-edge/recto/node/intake"
+	"github.com/recto-edge/recto/node/store/blob"
 )
 
 // rig is the servers for devices before a real intake and a real store of files.

@@ -20,10 +20,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 //go:embed *.json
@@ -72,7 +72,7 @@ func (s Syslog) Check() error {
 	if u.Scheme != "tls" && len(s.Private) == 0 {
 		return doc.Errorf(doc.Invalid, "%s works only inside your network: use tls, or also enter the server's IP address", u.Scheme)
 	}
-	return reach.Target{Private: s.Private, CA: s.Trust}.Check()
+	return dial.Target{Private: s.Private, CA: s.Trust}.Check()
 }
 
 func (s Syslog) dial(ctx context.Context) (*syslogConn, error) {
@@ -84,7 +84,7 @@ func (s Syslog) dial(ctx context.Context) (*syslogConn, error) {
 	if network == "tls" {
 		network = "tcp"
 	}
-	c, err := reach.Target{Private: s.Private, CA: s.Trust, Plain: u.Scheme != "tls"}.Dial(ctx, network, u.Host)
+	c, err := dial.Target{Private: s.Private, CA: s.Trust, Plain: u.Scheme != "tls"}.Dial(ctx, network, u.Host)
 	if err != nil {
 		return nil, err
 	}
@@ -142,7 +142,7 @@ func (s Syslog) Run(ctx context.Context, t *connect.Task) error {
 		}
 		for _, d := range deeds {
 			if err := c.writeAuditEvent(d); err != nil {
-				return reach.Explain(err)
+				return dial.Explain(err)
 			}
 		}
 		if len(deeds) > 0 {
@@ -161,7 +161,7 @@ func (s Syslog) Run(ctx context.Context, t *connect.Task) error {
 		}
 		if r := rev.Record; slices.Contains(reportedStates, r.State) {
 			if err := c.writeMessage(r.UpdatedAt, severityOf(r.State), "document."+string(r.State), formatDocumentEvent(r)); err != nil {
-				return reach.Explain(err)
+				return dial.Explain(err)
 			}
 		}
 		open = append(open, sent{func() { t.Told(rev.Seq) }, time.Now()})
@@ -173,7 +173,7 @@ func explainDisconnect(err error) error {
 	if err == nil || errors.Is(err, io.EOF) || errors.Is(err, net.ErrClosed) {
 		return errEnded
 	}
-	return reach.Explain(err)
+	return dial.Explain(err)
 }
 
 // severityOf returns the syslog severity for a document state.

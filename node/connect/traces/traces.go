@@ -25,7 +25,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/recto-edge/recto/node/connect"
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -61,8 +61,8 @@ type Traces struct {
 func (t Traces) At() string { return t.Address }
 
 // dialTarget returns the connection policy for the collector.
-func (t Traces) dialTarget() reach.Target {
-	return reach.Target{Private: t.Private, CA: t.Trust, Plain: strings.HasPrefix(t.Address, "http:")}
+func (t Traces) dialTarget() dial.Target {
+	return dial.Target{Private: t.Private, CA: t.Trust, Plain: strings.HasPrefix(t.Address, "http:")}
 }
 
 // Check implements connect.System.
@@ -230,7 +230,7 @@ func (t Traces) exportSpans(ctx context.Context, c *http.Client, spans []*trace.
 	}
 	res, err := c.Do(req)
 	if err != nil {
-		return reach.Explain(err)
+		return dial.Explain(err)
 	}
 	defer res.Body.Close()
 	_, _ = io.CopyN(io.Discard, res.Body, 1<<16) // allow connection reuse

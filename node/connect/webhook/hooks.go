@@ -10,9 +10,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/recto-edge/recto/node/background"
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
 )
 
 // Kind is the connection kind for webhooks.

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/recto-edge/recto/node/connect/reach"
+	"github.com/recto-edge/recto/node/connect/dial"
 	"github.com/recto-edge/recto/node/doc"
 )
 
@@ -25,8 +25,8 @@ func newHTTPClient(s setting) (*http.Client, error) {
 }
 
 // dialTarget returns the connection policy for a webhook's receiver.
-func dialTarget(s doc.WebhookSetting) reach.Target {
-	return reach.Target{Private: s.Private, CA: s.CA, Plain: strings.HasPrefix(strings.ToLower(s.URL), "http:")}
+func dialTarget(s doc.WebhookSetting) dial.Target {
+	return dial.Target{Private: s.Private, CA: s.CA, Plain: strings.HasPrefix(strings.ToLower(s.URL), "http:")}
 }
 
 // postSigned posts one signed message and returns the HTTP status. Any status outside 200 to 299 is an error.
@@ -43,7 +43,7 @@ func postSigned(ctx context.Context, c *http.Client, s setting, id string, body 
 	req.Header.Set("Webhook-Signature", signMessage(s.Secrets, id, now, body))
 	res, err := c.Do(req)
 	if err != nil {
-		return 0, reach.Explain(err)
+		return 0, dial.Explain(err)
 	}
 	defer res.Body.Close()
 	_, _ = io.CopyN(io.Discard, res.Body, 1<<16) // allow connection reuse

@@ -7,7 +7,7 @@ import (
 
 	"github.com/recto-edge/recto/node/connect"
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/record"
+	"github.com/recto-edge/recto/node/store/record"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/recto-edge/recto/node/doc"
-	"github.com/recto-edge/recto/node/record"
+	"github.com/recto-edge/recto/node/store/record"
 )
 
 const (

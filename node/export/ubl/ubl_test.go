@@ -105,7 +105,7 @@ func TestWrite_KeepsTheLinesThatAddUp(t *testing.T) {
 // folder of the schemas of UBL 2.1, adds those.
 func TestWrite_IsValidByTheOfficialRules(t *testing.T) {
 	t.Parallel()
-	dir, files := t.TempDir(), []string{"../../postgres/testdata/samples.jsonl"}
+	dir, files := t.TempDir(), []string{"../../connect/postgres/testdata/samples.jsonl"}
 	files = append(files, filepath.SplitList(os.Getenv("RECTO_INVOICES"))...)
 	written := 0
 	for _, file := range files {

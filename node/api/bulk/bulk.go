@@ -1,0 +1,205 @@
+// Package bulk implements bulk actions on the documents selected in the list: export, reprocess, approve, assign,
+// tag and erase.
+//
+// Erasing always asks for confirmation first. A failure for one document does not stop the others, and the result
+// page names each failed document and the reason.
+package bulk
+
+import (
+	"context"
+	"io"
+	"strings"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/ui"
+)
+
+// maxSelection is the most documents that one form may name.
+const maxSelection = 500
+
+// Ports holds the node's services that bulk actions use.
+type Ports struct {
+	Documents api.Documents
+	Reviews   api.Reviews
+	Types     api.Types
+	People    func() ([]auth.User, error)
+	Desk      *review.Service
+	// Export prepares a file, and write produces its content.
+	Export func(ctx context.Context, ask doc.Export, say func(group, word string) string) (f doc.File, write func(context.Context, io.Writer) error, err error)
+}
+
+// handlers implements the bulk action routes.
+type handlers struct{ Ports }
+
+// Routes returns the routes of the bulk actions.
+func Routes(ports Ports) []api.Route {
+	p := handlers{ports}
+	routes := []api.Route{
+		{Method: "POST", Path: "/many/excel", Perm: auth.Read, Sees: "document.export", Page: true, Long: true, Summary: "several documents as an Excel file for people", Handle: p.exportExcel},
+		{Method: "POST", Path: "/many/read", Perm: auth.Retry, Page: true, Long: true, Action: "document.retry", Summary: "read several documents again, as another type if one is named", Handle: p.reprocessSelected},
+		{Method: "POST", Path: "/many/approve", Perm: auth.Review, Page: true, Long: true, Action: "document.review", Summary: "approve several documents in which nothing is open", Handle: p.approveSelected},
+		{Method: "POST", Path: "/many/assign", Perm: auth.Review, Page: true, Long: true, Action: "document.assign", Summary: "hand several documents on to somebody", Handle: p.assignSelected},
+		{Method: "POST", Path: "/many/as", Perm: auth.Retry, Page: true, Action: "document.ask", Summary: "ask as which type several documents are to be read", Handle: p.promptType},
+		{Method: "POST", Path: "/many/to", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "ask to whom several documents go", Handle: p.promptAssignee},
+		{Method: "POST", Path: "/many/mark", Perm: auth.Review, Page: true, Action: "document.ask", Summary: "ask for the tags of several documents", Handle: p.promptTag},
+		{Method: "POST", Path: "/many/tag", Perm: auth.Review, Page: true, Long: true, Action: "document.tag", Summary: "give several documents tags", Handle: p.tagSelected},
+		{Method: "POST", Path: "/many/examples", Perm: auth.TypesWrite, Page: true, Action: "document.ask", Summary: "make a document type of several documents", Handle: p.redirectToNewType},
+		{Method: "POST", Path: "/many/ask", Perm: auth.Erase, Page: true, Action: "document.ask", Summary: "ask whether several documents may go", Handle: p.promptErase},
+		{Method: "POST", Path: "/many/erase", Perm: auth.Erase, Page: true, Long: true, Action: "document.erase", Summary: "erase several documents", Handle: p.eraseSelected},
+	}
+	for i := range routes {
+		routes[i].Bulk = true // every change goes through apply
+	}
+	return routes
+}
+
+// selectedDocuments returns the distinct document IDs in the form, and a function that looks up its other values.
+// It fails if there are none, too many or an invalid one.
+func selectedDocuments(r *api.Request) (ids []doc.ID, value func(name string) string, err error) {
+	v, err := r.Form()
+	if err != nil {
+		return nil, nil, err
+	}
+	seen := map[string]bool{}
+	for _, s := range v["id"] {
+		if !doc.ID(s).Valid() {
+			return nil, nil, doc.Errorf(doc.Invalid, "%q is no id of a document", s)
+		}
+		if !seen[s] {
+			seen[s] = true
+			ids = append(ids, doc.ID(s))
+		}
+	}
+	switch {
+	case len(ids) == 0:
+		return nil, nil, doc.Errorf(doc.Invalid, "tick the documents first")
+	case len(ids) > maxSelection:
+		return nil, nil, doc.Errorf(doc.Invalid, "choose %d documents at most", maxSelection)
+	}
+	return ids, v.Get, nil
+}
+
+// applyAndRender calls do for every selected document and renders the outcome. done names the action on the result
+// page, and do receives a lookup for the form's other values.
+func (p handlers) applyAndRender(r *api.Request, done string, do func(ctx context.Context, id doc.ID, value func(string) string) error) error {
+	view, err := p.apply(r, done, do)
+	if err != nil {
+		return err
+	}
+	return r.Render(ui.PageMany, view)
+}
+
+// apply calls do for every selected document and returns the page that reports the outcome.
+func (p handlers) apply(r *api.Request, done string, do func(ctx context.Context, id doc.ID, value func(string) string) error) (ui.Many, error) {
+	ids, value, err := selectedDocuments(r)
+	if err != nil {
+		return ui.Many{}, err
+	}
+	view := ui.Many{Frame: r.Frame("documents"), Done: done}
+	for _, id := range ids {
+		name := p.documentName(r.Context(), id)
+		if err := r.ChangeDocument(id, func() error { return do(r.Context(), id, value) }); err != nil {
+			view.Refused = append(view.Refused, ui.Refused{ID: string(id), Name: name, Why: r.Reason(err)})
+			continue
+		}
+		view.Count++
+	}
+	return view, nil
+}
+
+// documentName returns a document's name, or its ID if the name is unavailable.
+func (p handlers) documentName(ctx context.Context, id doc.ID) string {
+	if rec, err := p.Documents.Get(ctx, id); err == nil && rec.Name != "" {
+		return rec.Name
+	}
+	return string(id)
+}
+
+// exportExcel streams the selected documents as a human-readable Excel file, in the order of the list.
+func (p handlers) exportExcel(r *api.Request) error {
+	ids, _, err := selectedDocuments(r)
+	if err != nil {
+		return err
+	}
+	for _, id := range ids {
+		if _, err := p.Documents.Get(r.Context(), id); err != nil { // omitted from the file
+			r.Refused(id, err)
+		}
+	}
+	ask := doc.Export{Format: doc.ExportXLSX, Readable: true, IDs: ids}
+	if rec, err := p.Documents.Get(r.Context(), ids[0]); err == nil && rec.Result != nil && p.allOfType(r.Context(), ids, rec.Result.Type) {
+		ask.Query.Type = rec.Result.Type
+	}
+	f, write, err := p.Export(r.Context(), ask, r.LabelTranslator(""))
+	if err != nil {
+		return err
+	}
+	return r.Stream(f.Media, f.Name, write)
+}
+
+// allOfType reports whether typ exists and all the documents are of that type. The export then has a column for
+// each of the type's fields.
+func (p handlers) allOfType(ctx context.Context, ids []doc.ID, typ string) bool {
+	if _, err := p.Types.Get(ctx, typ); err != nil {
+		return false
+	}
+	for _, id := range ids {
+		if rec, err := p.Documents.Get(ctx, id); err != nil || rec.Result == nil || rec.Result.Type != typ {
+			return false
+		}
+	}
+	return true
+}
+
+// reprocessSelected reprocesses the selected documents, as the form's type if it names one.
+func (p handlers) reprocessSelected(r *api.Request) error {
+	return p.applyAndRender(r, "read", func(ctx context.Context, id doc.ID, value func(string) string) error {
+		_, err := p.Documents.Retry(ctx, id, api.RetryOptions{Type: value("type"), By: r.Who().String()})
+		return err
+	})
+}
+
+// approveSelected approves the selected documents whose values need no review. It counts separately those that
+// then wait for a second approval.
+func (p handlers) approveSelected(r *api.Request) error {
+	pending := 0
+	view, err := p.apply(r, "approved", func(ctx context.Context, id doc.ID, _ func(string) string) error {
+		rec, err := p.Desk.ApproveUnopened(ctx, id, r.Who().String())
+		if err == nil && rec.State == doc.StateReview {
+			pending++
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	view.Pending = pending
+	return r.Render(ui.PageMany, view)
+}
+
+// assignSelected assigns the selected documents to the form's reviewer.
+func (p handlers) assignSelected(r *api.Request) error {
+	return p.applyAndRender(r, "assigned", func(ctx context.Context, id doc.ID, value func(string) string) error {
+		_, err := p.Desk.Assign(ctx, id, review.ActionRequest{By: r.Who().String()}, value("to"), "")
+		return err
+	})
+}
+
+// tagSelected adds the form's comma-separated tags to the selected documents.
+func (p handlers) tagSelected(r *api.Request) error {
+	return p.applyAndRender(r, "tagged", func(ctx context.Context, id doc.ID, value func(string) string) error {
+		_, err := p.Desk.Tag(ctx, id, review.ActionRequest{By: r.Who().String()}, strings.Split(value("tag"), ","), nil)
+		return err
+	})
+}
+
+// eraseSelected erases the selected documents.
+func (p handlers) eraseSelected(r *api.Request) error {
+	return p.applyAndRender(r, "erased", func(ctx context.Context, id doc.ID, _ func(string) string) error {
+		_, err := p.Reviews.Erase(ctx, id, r.Who().String())
+		return err
+	})
+}

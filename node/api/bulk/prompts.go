@@ -1,0 +1,77 @@
+package bulk
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/ui"
+)
+
+// renderPrompt renders the selected documents with a prompt for what the bulk action needs first. what names the
+// prompt, and options are its choices.
+func (p handlers) renderPrompt(r *api.Request, what string, options []ui.Option) error {
+	ids, _, err := selectedDocuments(r)
+	if err != nil {
+		return err
+	}
+	view := ui.Many{Frame: r.Frame("documents"), Ask: what, Options: options, Count: len(ids)}
+	for _, id := range ids {
+		view.Asked = append(view.Asked, ui.Link{ID: string(id), Name: p.documentName(r.Context(), id)})
+	}
+	return r.Render(ui.PageMany, view)
+}
+
+// maxTypeExamples is the most example documents that a new type is created from.
+const maxTypeExamples = 3
+
+// redirectToNewType redirects to the page for a new document type, with the first selected documents as its
+// examples.
+func (p handlers) redirectToNewType(r *api.Request) error {
+	ids, _, err := selectedDocuments(r)
+	if err != nil {
+		return err
+	}
+	q := url.Values{}
+	for i, id := range ids[:min(maxTypeExamples, len(ids))] {
+		q.Set("d"+strconv.Itoa(i), string(id))
+	}
+	return r.Redirect("/new-type?" + q.Encode())
+}
+
+// promptTag prompts for the tag to add to the selected documents.
+func (p handlers) promptTag(r *api.Request) error { return p.renderPrompt(r, "tag", nil) }
+
+// promptErase prompts the user to confirm erasing the selected documents.
+func (p handlers) promptErase(r *api.Request) error { return p.renderPrompt(r, "erase", nil) }
+
+// promptType prompts for the document type to apply to the selected documents.
+func (p handlers) promptType(r *api.Request) error {
+	types, err := p.Types.List(r.Context())
+	if err != nil {
+		return err
+	}
+	var options []ui.Option
+	for _, t := range types {
+		options = append(options, ui.Option{Value: t.Name, Text: cmp.Or(t.Title, t.Name)})
+	}
+	return p.renderPrompt(r, "type", options)
+}
+
+// promptAssignee prompts for the reviewer to whom the selected documents are assigned.
+func (p handlers) promptAssignee(r *api.Request) error {
+	people, err := p.People()
+	if err != nil {
+		return err
+	}
+	var options []ui.Option
+	for _, u := range people {
+		if slices.Contains(u.Role.Permissions(), auth.Review) {
+			options = append(options, ui.Option{Value: u.Name, Text: u.Name})
+		}
+	}
+	return p.renderPrompt(r, "person", options)
+}

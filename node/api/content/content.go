@@ -1,0 +1,86 @@
+// Package content serves the original files, page text and page images of documents to the web UI and the API.
+package content
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/http"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/worker"
+)
+
+// Content implements api.Content.
+type Content struct {
+	Get    func(ctx context.Context, id doc.ID) (doc.Record, error) // returns a document's latest revision
+	Store  blob.Store
+	Worker *worker.Worker
+}
+
+var _ api.Content = Content{}
+
+// Original implements api.Content.
+func (c Content) Original(ctx context.Context, id doc.ID) (api.Original, error) {
+	r, err := c.Get(ctx, id)
+	if err != nil {
+		return api.Original{}, err
+	}
+	f, err := c.openOriginal(ctx, r.SHA256)
+	if err != nil {
+		return api.Original{}, err
+	}
+	head := make([]byte, 512)
+	k, err := f.ReadAt(head, 0)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return api.Original{}, errors.Join(err, f.Close())
+	}
+	return api.Original{
+		Body: readCloser{blob.Reader(f), f}, Size: f.Size(), Name: r.Name,
+		ContentType: http.DetectContentType(head[:k]), SHA256: r.SHA256,
+	}, nil
+}
+
+// openOriginal opens the stored original file with the given hex SHA-256.
+func (c Content) openOriginal(ctx context.Context, sum string) (blob.File, error) {
+	key, err := blob.OriginalKeyHex(sum)
+	if err != nil {
+		return nil, err
+	}
+	return c.Store.Open(ctx, key)
+}
+
+type readCloser struct {
+	io.Reader
+	io.Closer
+}
+
+// Page implements api.Content.
+func (c Content) Page(ctx context.Context, id doc.ID, n int) (doc.Page, error) {
+	r, err := c.Get(ctx, id)
+	if err != nil {
+		return doc.Page{}, err
+	}
+	if r.Result == nil {
+		return doc.Page{}, doc.Errorf(doc.Conflict, "document %s has not been read yet (%s)", id, r.State)
+	}
+	reading, err := c.Worker.Words(ctx, r)
+	if err != nil {
+		return doc.Page{}, err
+	}
+	if n < 1 || n > len(reading.Pages) {
+		return doc.Page{}, doc.Errorf(doc.NotFound, "document %s has no page %d", id, n)
+	}
+	return reading.Pages[n-1], nil
+}
+
+// PageImage implements api.Content.
+func (c Content) PageImage(ctx context.Context, id doc.ID, n, width int) ([]byte, error) {
+	r, err := c.Get(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	return c.Worker.Picture(ctx, r, n, width)
+}

@@ -1,0 +1,264 @@
+// Package retention serves the page and API routes for retention periods, legal holds and proof of erasure.
+package retention
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/csv"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/compliance/retention"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/ui"
+)
+
+// Pages holds the dependencies of the retention handlers.
+type Pages struct {
+	Keeper *retention.Manager
+	Types  func(ctx context.Context) ([]doc.Type, error)
+	Named  func(by string) string // returns a principal's display name
+}
+
+// Outlook is the JSON response with the retention rules, the documents that are due, the legal holds and the
+// pending erasures.
+type Outlook struct {
+	doc.Keeping
+	Outlook []doc.KeepOutlook `json:"outlook"`
+	Holds   []doc.Hold        `json:"holds"`
+	Waiting []doc.Erasing     `json:"waiting,omitempty"` // awaiting a second person's approval
+}
+
+// HoldRequest is the request body for placing a legal hold on a document.
+type HoldRequest struct {
+	Reason string `json:"reason"`
+}
+
+const (
+	pagePath = "/retention"
+	apiPath  = "/api/v1/keeping"
+	holdPath = "/api/v1/documents/:id/hold"
+)
+
+// Routes returns the retention page, its forms and the API routes.
+func (p Pages) Routes() []api.Route {
+	days := []api.Query{{Name: "from", About: "first day of erasure: 2026-12-01"}, {Name: "to", About: "last day"}}
+	form := func(path, action, summary string, perm auth.Permission, do func(r *api.Request, typed url.Values) error) api.Route {
+		return forms.Form{Path: pagePath + path, Action: action, Summary: summary, Perm: perm, Again: p.renderPage, Do: func(r *api.Request, typed url.Values) (string, error) {
+			return pagePath, do(r, typed)
+		}}.Route()
+	}
+	return []api.Route{
+		{Method: "GET", Path: apiPath, Perm: auth.Keeping, Summary: "how long documents stay, what comes due, and what is on hold", Answer: Outlook{}, Handle: p.getRetention},
+		{Method: "PUT", Path: apiPath, Perm: auth.Maintain, Action: "keeping.set", Summary: "say how long documents stay", Body: doc.Keeping{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+			return p.saveRules(r, *r.Input().(*doc.Keeping))
+		}},
+		{Method: "PUT", Path: holdPath, Perm: auth.Erase, Action: "document.hold", Summary: "keep a document whatever its time says", Body: HoldRequest{}, Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+			return p.Keeper.Hold(r.Context(), r.Document(), r.Input().(*HoldRequest).Reason, r.Who().String())
+		}},
+		{Method: "DELETE", Path: holdPath, Perm: auth.Maintain, Action: "document.release", Summary: "end a hold", Status: http.StatusNoContent, Handle: func(r *api.Request) error {
+			return p.Keeper.Release(r.Context(), r.Document())
+		}},
+		{Method: "GET", Path: apiPath + "/erased", Perm: auth.Keeping, Long: true, Query: days, Summary: "proof of what was erased: which bytes, when and by whom, as CSV", Media: "text/csv", Handle: p.exportErasures},
+		{Method: "GET", Path: pagePath, Perm: auth.Keeping, Page: true, Summary: "how long documents stay", Handle: func(r *api.Request) error { return p.renderPage(r, nil, "") }},
+		{Method: "GET", Path: pagePath + "/erased.csv", Perm: auth.Keeping, Page: true, Long: true, Query: days, Summary: "proof of what was erased", Handle: p.exportErasures},
+		form("", "keeping.set", "say how long documents of a type stay", auth.Maintain, p.setRuleForm),
+		form("/country", "keeping.set", "take over the times of a country", auth.Maintain, p.applyCountryForm),
+		form("/two", "keeping.set", "say whether two people erase a document", auth.Maintain, p.setTwoPersonForm),
+		form("/hold", "document.hold", "keep a document whatever its time says", auth.Erase, func(r *api.Request, typed url.Values) error {
+			return p.Keeper.Hold(r.Context(), doc.ID(strings.TrimSpace(typed.Get("document"))), typed.Get("reason"), r.Who().String())
+		}),
+		form("/release", "document.release", "end a hold", auth.Maintain, func(r *api.Request, typed url.Values) error {
+			return p.Keeper.Release(r.Context(), doc.ID(typed.Get("document")))
+		}),
+	}
+}
+
+// getRetention responds with the retention rules, due documents, legal holds and pending erasures that the caller
+// may see.
+func (p Pages) getRetention(r *api.Request) error {
+	out := Outlook{Holds: p.Keeper.Holds(r.Context()), Waiting: p.Keeper.Waiting(r.Context())}
+	var err error
+	if out.Keeping, err = p.Keeper.Rules(); err != nil {
+		return err
+	}
+	out.Rules = slices.DeleteFunc(out.Rules, func(rule doc.KeepRule) bool { return !inScope(r, rule.Type) })
+	if out.Rules == nil {
+		out.Rules = []doc.KeepRule{}
+	}
+	if out.Outlook, err = p.visibleOutlook(r); err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// inScope reports whether the caller may see the retention rule of a type. The default rule applies to every scope.
+func inScope(r *api.Request, typ string) bool { return typ == "*" || sight.Of(r.Context()).Covers(typ) }
+
+// visibleOutlook returns the retention forecast for the document types in the caller's access scope.
+func (p Pages) visibleOutlook(r *api.Request) ([]doc.KeepOutlook, error) {
+	all, err := p.Keeper.Outlook(r.Context())
+	return slices.DeleteFunc(all, func(o doc.KeepOutlook) bool { return !inScope(r, o.Type) }), err
+}
+
+// updateRules applies fn to the current retention rules and saves them.
+func (p Pages) updateRules(r *api.Request, fn func(s *doc.Keeping)) error {
+	s, err := p.Keeper.Rules()
+	if err != nil {
+		return err
+	}
+	fn(&s)
+	return p.saveRules(r, s)
+}
+
+// saveRules stores the retention rules and summarises them in the audit event, as in "invoice=8 receipt=8,erase
+// two".
+func (p Pages) saveRules(r *api.Request, s doc.Keeping) error {
+	if err := p.Keeper.Set(r.Context(), s); err != nil {
+		return err
+	}
+	var said []string
+	for _, rule := range s.Rules {
+		text := rule.Type + "=" + strconv.Itoa(rule.Years)
+		if rule.Erase {
+			text += ",erase"
+		}
+		said = append(said, text)
+	}
+	if s.Two {
+		said = append(said, "two")
+	}
+	r.Detail(cmp.Or(strings.Join(said, " "), "none"))
+	return nil
+}
+
+// replaceRule replaces the retention rule for rule.Type in s. A rule without a positive number of years only
+// removes the old rule.
+func replaceRule(s *doc.Keeping, rule doc.KeepRule) {
+	s.Rules = slices.DeleteFunc(s.Rules, func(old doc.KeepRule) bool { return old.Type == rule.Type })
+	if rule.Years > 0 {
+		s.Rules = append(s.Rules, rule)
+	}
+}
+
+// setRuleForm sets or removes the retention rule of the form's document type.
+func (p Pages) setRuleForm(r *api.Request, typed url.Values) error {
+	rule := doc.KeepRule{Type: typed.Get("type"), Erase: typed.Get("erase") != ""}
+	if years := typed.Get("years"); years != "" {
+		var err error
+		if rule.Years, err = strconv.Atoi(years); err != nil {
+			return doc.Errorf(doc.Invalid, "%q is no number of years", years)
+		}
+	}
+	return p.updateRules(r, func(s *doc.Keeping) { replaceRule(s, rule) })
+}
+
+// applyCountryForm applies the preset retention periods of the form's country.
+func (p Pages) applyCountryForm(r *api.Request, typed url.Values) error {
+	all, err := retention.Countries()
+	if err != nil {
+		return err
+	}
+	rules, ok := all[typed.Get("country")]
+	if !ok {
+		return doc.Errorf(doc.Invalid, "choose a country")
+	}
+	return p.updateRules(r, func(s *doc.Keeping) {
+		for _, rule := range rules {
+			replaceRule(s, rule)
+		}
+	})
+}
+
+// setTwoPersonForm turns two-person approval of erasures on or off.
+func (p Pages) setTwoPersonForm(r *api.Request, typed url.Values) error {
+	return p.updateRules(r, func(s *doc.Keeping) { s.Two = typed.Get("two") != "" })
+}
+
+// renderPage renders the retention page, with wrong as its error message if that is not empty.
+func (p Pages) renderPage(r *api.Request, _ url.Values, wrong string) error {
+	v := ui.Retention{Frame: r.Frame("people"), Error: wrong, Admin: r.Who().May(auth.Maintain)}
+	s, err := p.Keeper.Rules()
+	if err != nil {
+		return err
+	}
+	v.Two = s.Two
+	types, err := p.Types(r.Context())
+	if err != nil {
+		return err
+	}
+	titles := map[string]string{}
+	for _, t := range types {
+		titles[t.Name] = cmp.Or(t.Title, t.Name)
+		v.Types = append(v.Types, ui.Option{Value: t.Name, Text: titles[t.Name]})
+	}
+	outlook, err := p.visibleOutlook(r)
+	if err != nil {
+		return err
+	}
+	for _, o := range outlook {
+		v.Rules = append(v.Rules, ui.RetentionRule{
+			Type: o.Type, Title: cmp.Or(titles[o.Type], o.Type), Years: o.Years, Erase: o.Erase, Over: o.Over, Next: o.Next, ErasedAt: o.ErasedAt,
+			OverTo: o.OverTo.AddDate(0, 0, -1).Format(time.DateOnly), NextFrom: o.OverTo.Format(time.DateOnly), NextTo: o.OverTo.AddDate(1, 0, -1).Format(time.DateOnly),
+		})
+	}
+	countries, err := retention.Countries()
+	if err != nil {
+		return err
+	}
+	for _, c := range slices.Sorted(maps.Keys(countries)) {
+		v.Countries = append(v.Countries, ui.Option{Value: c})
+	}
+	for _, h := range p.Keeper.Holds(r.Context()) {
+		v.Holds = append(v.Holds, ui.Held{ID: string(h.Document), Reason: h.Reason, By: p.Named(h.By), At: h.At})
+	}
+	for _, w := range p.Keeper.Waiting(r.Context()) {
+		v.Waiting = append(v.Waiting, ui.Held{ID: string(w.Document), Name: cmp.Or(w.Name, string(w.Document)), By: p.Named(w.By), At: w.At})
+	}
+	return r.Render(ui.PageRetention, v)
+}
+
+// exportErasures responds with a CSV file of the documents erased in the requested date range, as proof of
+// erasure.
+func (p Pages) exportErasures(r *api.Request) error {
+	var from, to time.Time
+	for _, day := range []struct {
+		name string
+		into *time.Time
+		add  int
+	}{{"from", &from, 0}, {"to", &to, 1}} {
+		text := r.Query(day.name)
+		if text == "" {
+			continue
+		}
+		when, err := time.Parse(time.DateOnly, text)
+		if err != nil {
+			return doc.Errorf(doc.Invalid, "%q is no day: write it as 2026-11-23", text)
+		}
+		*day.into = when.AddDate(0, 0, day.add)
+	}
+	var out bytes.Buffer
+	w := csv.NewWriter(&out)
+	if err := w.Write([]string{"document", "sha256", "bytes", "received", "erased", "by", "person"}); err != nil {
+		return err
+	}
+	err := p.Keeper.Erased(r.Context(), from, to, func(e doc.Erased) error {
+		return w.Write([]string{string(e.Document), e.SHA256, strconv.FormatInt(e.Size, 10), e.ReceivedAt.UTC().Format(time.RFC3339), e.ErasedAt.UTC().Format(time.RFC3339), api.EscapeFormula(e.By), api.EscapeFormula(p.Named(e.By))})
+	})
+	if err != nil {
+		return err
+	}
+	w.Flush()
+	r.SetHeader("Content-Disposition", `attachment; filename="recto-erased.csv"`)
+	return r.Send("text/csv; charset=utf-8", out.Bytes())
+}

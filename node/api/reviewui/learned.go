@@ -1,0 +1,50 @@
+package reviewui
+
+import (
+	"github.com/recto-edge/recto/node/api"
+)
+
+// Learned describes what the system learned from a review and applies to later documents.
+type Learned struct {
+	Vendor   string         `json:"vendor,omitempty"`
+	New      bool           `json:"new,omitempty"`       // the vendor was unknown before
+	DayFirst *bool          `json:"day_first,omitempty"` // the vendor's date order, if newly learned
+	Labels   []LearnedLabel `json:"labels,omitempty"`
+	Places   []string       `json:"places,omitempty"` // titles of fields whose position the reviewer marked
+}
+
+// LearnedLabel is a printed label that now identifies a field.
+type LearnedLabel struct {
+	Label string `json:"label"`
+	Field string `json:"field"`
+	Title string `json:"title"`
+}
+
+// getLearned responds with what was learned from the last review of the document in the path.
+func (w Handlers) getLearned(r *api.Request) error {
+	id := r.Document()
+	rec, err := w.Desk.Records.Get(r.Context(), id)
+	if err != nil {
+		return err
+	}
+	l := w.Desk.Learned(id)
+	out := Learned{Vendor: l.Vendor, New: l.New, DayFirst: l.DayFirst}
+	title := titleFromName
+	if rec.Result != nil {
+		if t, err := w.Desk.Types.Get(r.Context(), rec.Result.Type); err == nil {
+			title = func(name string) string {
+				if spec, ok := t.Field(name); ok {
+					return fieldTitle(spec)
+				}
+				return titleFromName(name)
+			}
+		}
+	}
+	for _, x := range l.Labels {
+		out.Labels = append(out.Labels, LearnedLabel{Label: x.Label, Field: x.Field, Title: title(x.Field)})
+	}
+	for _, name := range l.Places {
+		out.Places = append(out.Places, title(name))
+	}
+	return r.JSON(out)
+}

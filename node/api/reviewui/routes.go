@@ -1,0 +1,184 @@
+// Package reviewui serves the review screen and the routes that claim, reject, assign and reopen documents.
+//
+// It determines what a reviewer sees: which values to check, in which order, why, and beside which part of the
+// page. Every page also works as a plain HTML form. Decisions about documents belong to package review.
+package reviewui
+
+import (
+	"context"
+	"errors"
+	"strconv"
+	"strings"
+
+	"github.com/getkin/kin-openapi/openapi3"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review"
+)
+
+// Content provides the words on a document's pages.
+type Content interface {
+	Page(ctx context.Context, id doc.ID, n int) (doc.Page, error)
+}
+
+// UserLister lists the users to whom a document can be assigned.
+type UserLister interface {
+	ListUsers() ([]auth.User, error)
+}
+
+// Handlers holds the dependencies of the review screen's HTTP handlers.
+type Handlers struct {
+	Desk    *review.Dispatcher
+	Content Content
+	People  UserLister     // may be nil
+	Books   SupplierChecks // may be nil
+}
+
+// Request and response bodies.
+type (
+	// ClaimRequest is the request body for claiming the next documents to review.
+	ClaimRequest struct {
+		Type string `json:"type,omitempty"`
+		Mine bool   `json:"mine,omitempty"` // only documents assigned to the caller
+		// Sample requests a random sample of accepted documents.
+		Sample bool     `json:"sample,omitempty"`
+		N      int      `json:"n,omitempty"`    // 1 to 3; 0: 1
+		Skip   []doc.ID `json:"skip,omitempty"` // documents the caller has finished with
+	}
+	// Change identifies the revision that the reviewer saw, and makes the request idempotent.
+	Change struct {
+		Revision uint64 `json:"revision,omitempty"` // 409 if a newer revision exists
+		Once     string `json:"once,omitempty"`     // idempotency key: a repeat gets the first response
+	}
+	// Rejection is the request body for rejecting a document.
+	Rejection struct {
+		Change
+		Reason string `json:"reason"` // unreadable, incomplete, duplicate, not_ours or other
+		Note   string `json:"note,omitempty"`
+	}
+	// Cutting is the request body for splitting a file's pages into documents.
+	Cutting struct {
+		Change
+		Documents []doc.SplitDocument `json:"documents,omitempty"` // a single entry with all pages: no split
+		Undo      bool                `json:"undo,omitempty"`      // revert the last split
+	}
+	// Assigning is the request body for assigning a document to a reviewer.
+	Assigning struct {
+		Change
+		To   string `json:"to"` // a user or a role; "" unassigns
+		Note string `json:"note,omitempty"`
+	}
+)
+
+// Routes returns the pages and API routes of the review screen.
+func Routes(w Handlers) []api.Route {
+	const base = "/api/v1/documents/:id"
+	only := []api.Query{{Name: "type", About: "only documents of this type"}, {Name: "mine", About: "only what was handed on to who asks", Schema: openapi3.NewBoolSchema()}, {Name: "sample", About: "accepted documents that were chosen at random", Schema: openapi3.NewBoolSchema()}}
+	return append(append(w.supplierCheckRoutes(), w.tagRoutes()...), []api.Route{
+		{Method: "POST", Path: "/api/v1/review/claims", Perm: auth.Review, Action: "review.claim", Summary: "the next documents to look at, most urgent first, kept from others for five minutes", Body: ClaimRequest{}, Answer: []review.Claim{}, Handle: w.claimNext},
+		{Method: "PUT", Path: base + "/claim", Perm: auth.Review, Action: "review.claim", Summary: "keep a document from others for five minutes more; 409 names who has it", Answer: review.Claim{}, Handle: w.extendClaim},
+		{Method: "DELETE", Path: base + "/claim", Perm: auth.Review, Action: "review.free", Summary: "give a document back to the queue", Status: 204, Handle: w.releaseClaim},
+		{Method: "POST", Path: base + "/reject", Perm: auth.Review, Action: "document.reject", Summary: "end the work on a document that is of no use, with the reason its sender hears", Body: Rejection{}, Answer: doc.Record{}, Handle: w.rejectDocument},
+		{Method: "POST", Path: base + "/assign", Perm: auth.Review, Action: "document.assign", Summary: "hand a document that waits for a look on to somebody", Body: Assigning{}, Answer: doc.Record{}, Handle: w.assignDocument},
+		{Method: "POST", Path: base + "/reopen", Perm: auth.Review, Action: "document.reopen", Summary: "take back the last approval or rejection, and what it taught", Body: Change{}, Answer: doc.Record{}, Handle: w.reopenDocument},
+		{Method: "POST", Path: base + "/parts", Perm: auth.Review, Action: "document.cut", Summary: "say into which documents the pages of a file fall, or take that back", Body: Cutting{}, Answer: doc.Record{}, Handle: w.splitFile},
+		{Method: "GET", Path: base + "/learned", Perm: auth.Review, Sees: "document.view", Summary: "what the last review of a document taught, for a while after it", Answer: Learned{}, Handle: w.getLearned},
+		{Method: "GET", Path: "/review", Perm: auth.Review, Page: true, Summary: "what waits for a look", Query: only, Handle: w.queuePage},
+		{Method: "POST", Path: "/review", Perm: auth.Review, Page: true, Action: "review.claim", Summary: "the next document to look at", Handle: w.startReview},
+		{Method: "GET", Path: "/review/:id", Perm: auth.Review, Sees: "document.view", Prefetch: true, Page: true, Summary: "check one document", Query: only, Handle: w.reviewPage},
+		{Method: "GET", Path: "/review/:id/pages", Perm: auth.Review, Sees: "document.view", Page: true, Summary: "cut a file into documents, or join them", Query: only, Handle: w.splitPage},
+		{Method: "POST", Path: "/review/:id/pages", Perm: auth.Review, Page: true, Action: "document.cut", Summary: "cut a file into documents, or take that back", Handle: w.submitSplitForm},
+		{Method: "POST", Path: "/review/:id", Perm: auth.Review, Page: true, Action: "document.review", Summary: "approve, reject or hand on, and go to the next document", Handle: w.submitReviewForm},
+	}...)
+}
+
+// reviewerOf returns the caller's identity in the form that package review uses.
+func reviewerOf(r *api.Request) review.Reviewer {
+	p := r.Who()
+	return review.Reviewer{Name: p.Name, Role: string(p.Role), By: p.String()}
+}
+
+// claimNext claims the next one to three documents for the caller and responds with the claims.
+func (w Handlers) claimNext(r *api.Request) error {
+	in := r.Input().(*ClaimRequest)
+	if in.N < 0 || in.N > 3 {
+		return doc.Errorf(doc.Invalid, "n: ask for 1 to 3 documents at a time")
+	}
+	out, err := w.Desk.Next(r.Context(), reviewerOf(r), review.QueueFilter{Type: in.Type, Mine: in.Mine, Sample: in.Sample, Skip: in.Skip}, max(in.N, 1))
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// extendClaim takes or extends the caller's claim on the document in the path.
+func (w Handlers) extendClaim(r *api.Request) error {
+	if _, err := w.Desk.Records.Get(r.Context(), r.Document()); err != nil {
+		return err
+	}
+	c, err := w.Desk.ClaimDocument(r.Context(), r.Document(), reviewerOf(r))
+	if err != nil {
+		return err
+	}
+	return r.JSON(c)
+}
+
+// releaseClaim returns the document in the path to the review queue.
+func (w Handlers) releaseClaim(r *api.Request) error {
+	if _, err := w.Desk.Records.Get(r.Context(), r.Document()); err != nil {
+		return err
+	}
+	w.Desk.Free(r.Context(), r.Document(), reviewerOf(r))
+	return nil
+}
+
+// toMove combines c with the caller's identity into a review.Move.
+func (c Change) toMove(r *api.Request) review.ActionRequest {
+	return review.ActionRequest{Revision: c.Revision, Once: c.Once, By: r.Who().String()}
+}
+
+// rejectDocument rejects the document in the path for the reason in the JSON body.
+func (w Handlers) rejectDocument(r *api.Request) error {
+	in := r.Input().(*Rejection)
+	return w.applyAndRespond(r, func() (doc.Record, error) {
+		return w.Desk.Reject(r.Context(), r.Document(), in.toMove(r), in.Reason, in.Note)
+	})
+}
+
+// assignDocument assigns the document in the path to the user or role in the JSON body.
+func (w Handlers) assignDocument(r *api.Request) error {
+	in := r.Input().(*Assigning)
+	return w.applyAndRespond(r, func() (doc.Record, error) {
+		return w.Desk.Assign(r.Context(), r.Document(), in.toMove(r), in.To, in.Note)
+	})
+}
+
+// reopenDocument undoes the last approval or rejection of the document in the path.
+func (w Handlers) reopenDocument(r *api.Request) error {
+	in := r.Input().(*Change)
+	return w.applyAndRespond(r, func() (doc.Record, error) { return w.Desk.Reopen(r.Context(), r.Document(), in.toMove(r)) })
+}
+
+// applyAndRespond runs change, releases the caller's claim on the document, and responds with the updated record
+// and its ETag.
+func (w Handlers) applyAndRespond(r *api.Request, change func() (doc.Record, error)) error {
+	rec, err := change()
+	if err != nil {
+		return err
+	}
+	w.Desk.Free(r.Context(), rec.ID, reviewerOf(r))
+	r.SetHeader("ETag", strconv.Quote(strconv.FormatUint(rec.Revision, 10)))
+	return r.JSON(rec)
+}
+
+// principalName returns a principal string of the form "kind:name" without its prefix.
+func principalName(by string) string {
+	if _, name, ok := strings.Cut(by, ":"); ok {
+		return name
+	}
+	return by
+}
+
+var errNoSuchDocument = errors.New("there is no document at this address")

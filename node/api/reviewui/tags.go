@@ -1,0 +1,47 @@
+package reviewui
+
+import (
+	"strings"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/review"
+)
+
+// Tagging is the request body for adding and removing a document's tags.
+type Tagging struct {
+	Change
+	Add    []string `json:"add,omitempty"`
+	Remove []string `json:"remove,omitempty"`
+}
+
+func (w Handlers) tagRoutes() []api.Route {
+	return []api.Route{
+		{Method: "POST", Path: "/api/v1/documents/:id/tags", Perm: auth.Review, Action: "document.tag", Summary: "give a document tags, and take others away", Body: Tagging{}, Answer: doc.Record{}, Handle: w.updateTags},
+		{Method: "POST", Path: "/documents/:id/tags", Perm: auth.Review, Page: true, Action: "document.tag", Summary: "give a document tags, and take others away", Handle: w.updateTagsForm},
+	}
+}
+
+// updateTags adds and removes the tags in the JSON body and responds with the updated record.
+func (w Handlers) updateTags(r *api.Request) error {
+	in := r.Input().(*Tagging)
+	rec, err := w.Desk.Tag(r.Context(), r.Document(), review.ActionRequest{Revision: in.Revision, Once: in.Once, By: r.Who().String()}, in.Add, in.Remove)
+	if err != nil {
+		return err
+	}
+	return r.JSON(rec)
+}
+
+// updateTagsForm adds the comma-separated tags entered on the document's page, and removes the tags that the form
+// names.
+func (w Handlers) updateTagsForm(r *api.Request) error {
+	v, err := r.Form()
+	if err != nil {
+		return err
+	}
+	if _, err := w.Desk.Tag(r.Context(), r.Document(), review.ActionRequest{By: r.Who().String()}, strings.Split(v.Get("tag"), ","), v["remove"]); err != nil {
+		return err
+	}
+	return r.Redirect("/documents/" + string(r.Document()))
+}

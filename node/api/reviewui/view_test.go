@@ -1,0 +1,104 @@
+package reviewui
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/ui"
+)
+
+func names(vs []ui.Value) (out []string) {
+	for _, v := range vs {
+		out = append(out, v.Name)
+	}
+	return out
+}
+
+// TestView_ThreeLists: what Recto did not accept is never among the sure values, and what is to be checked comes in
+// the order of the page, failed checks first and what is on no page last.
+func TestView_ThreeLists(t *testing.T) {
+	t.Parallel()
+	typ := doc.Type{Name: "bill", Needed: []string{"day", "total", "tax", "number", "place"}}
+	for _, name := range []string{"day", "total", "tax", "number", "place", "phone", "note", "city"} {
+		typ.Fields = append(typ.Fields, doc.FieldSpec{Name: name, Type: doc.Text, Required: name == "place"})
+	}
+	at := func(name string, page, x, y int, f doc.Field) doc.Field {
+		f.Name, f.Value, f.Type, f.Page, f.Box = name, name, doc.Text, page, &doc.Box{x, y, x + 80, y + 20}
+		return f
+	}
+	rec := doc.Record{State: doc.StateReview, Result: &doc.Result{Type: "bill", Pages: 2, Fields: []doc.Field{
+		at("day", 2, 10, 10, doc.Field{Confidence: 0.2}),
+		at("total", 1, 500, 900, doc.Field{Confidence: 0.9, FailedChecks: []string{"sum"}}),
+		at("tax", 1, 500, 203, doc.Field{Confidence: 0.1}),
+		at("number", 1, 10, 200, doc.Field{Confidence: 0.8}),
+		at("phone", 1, 10, 10, doc.Field{Confidence: 0.3}),
+		at("note", 1, 10, 30, doc.Field{Accepted: true, Passed: true, Confidence: 0.4}),
+		at("city", 1, 10, 50, doc.Field{Accepted: true, Confidence: 1}),
+	}}}
+	v := reviewView(rec, typ, []doc.Page{{Number: 1}, {Number: 2}})
+	for _, box := range v.Pages[0].Boxes {
+		if sure := box.Title == "City"; sure != (box.Level == "high") {
+			t.Errorf("on the page %s looks %s", box.Title, box.Level)
+		}
+	}
+	for what, got := range map[string][2][]string{
+		"to check": {names(v.Check), {"total", "number", "tax", "day", "place"}},
+		"in doubt": {names(v.Doubt), {"phone", "note"}},
+		"sure":     {names(v.Sure), {"city"}},
+	} {
+		if !slices.Equal(got[0], got[1]) {
+			t.Errorf("%s: %q, want %q", what, got[0], got[1])
+		}
+	}
+}
+
+// TestView_UnknownKind: where no type fits, the type is the question, not whatever stands beside something like a caption.
+func TestView_UnknownKind(t *testing.T) {
+	t.Parallel()
+	rec := doc.Record{State: doc.StateReview, Result: &doc.Result{
+		Type: "generic", Pages: 1, Warnings: []string{"no document type fits this document; the closest is invoice, with a probability of 10 %: choose the type by hand"},
+		Fields: []doc.Field{{Name: "nace_rev", Value: "2)", Type: doc.Text}},
+	}}
+	typ := doc.Type{Name: "generic", OpenKeys: true}
+	if v := reviewView(rec, typ, []doc.Page{{Number: 1}}); !v.Unknown || len(v.Check) != 0 || len(v.Doubt) != 1 {
+		t.Errorf("unknown %v, to check %q, in doubt %q", v.Unknown, names(v.Check), names(v.Doubt))
+	}
+	rec.Result.Guess = &doc.Guess{About: "a waste note"}
+	if v := reviewView(rec, typ, []doc.Page{{Number: 1}}); len(v.Check) != 1 {
+		t.Errorf("read by a model, to check %q", names(v.Check))
+	}
+}
+
+// TestNotices_AreThoseOfReading: the sentences by which notices are told apart are still what reading says.
+func TestNotices_AreThoseOfReading(t *testing.T) {
+	t.Parallel()
+	var source strings.Builder
+	err := filepath.WalkDir("../../extract", func(path string, d os.DirEntry, err error) error {
+		if err != nil || d.IsDir() || filepath.Ext(path) != ".go" {
+			return err
+		}
+		raw, err := os.ReadFile(path)
+		source.Write(raw)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, part := range doc.Asking() {
+		if !strings.Contains(source.String(), part) {
+			t.Errorf("nothing in node/extract says %q any more", part)
+		}
+	}
+	got := doc.Result{Warnings: []string{
+		"another document may begin on page 2, with a probability of 80 %: the file was not split",
+		"page 1: 280 words of the text layer cannot be seen on the page and were left out",
+		"Page 1 shows \"Total\" as 119.00; the e-invoice data says 129.00.",
+	}}.Notices()
+	if len(got) != 3 || !got[0].Question || got[1].Asks || !got[2].Asks || got[2].Question {
+		t.Errorf("%+v", got)
+	}
+}

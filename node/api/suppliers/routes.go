@@ -1,0 +1,234 @@
+// Package suppliers serves the pages and API routes that manage the organisation's own companies and its suppliers.
+//
+// An imported supplier list is always previewed before it is applied, with changed bank accounts first. The pages
+// work without JavaScript.
+package suppliers
+
+import (
+	"context"
+
+	"github.com/recto-edge/recto/node/api"
+	"github.com/recto-edge/recto/node/api/forms"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/site"
+)
+
+// CompanyStore manages the organisation's own companies.
+type CompanyStore interface {
+	Companies() []site.Company
+	SetCompanies(ctx context.Context, all []site.Company) error
+	// Proposed returns the company that appears to be the organisation's own, or nil, and the number of senders
+	// whose documents name it.
+	Proposed(ctx context.Context) (*site.Company, int, error)
+	// Decline prevents a company from being proposed again.
+	Decline(ctx context.Context, name string) error
+}
+
+// Suppliers lists, edits, merges and deletes suppliers.
+type Suppliers interface {
+	Suppliers(text, cursor string) (doc.SupplierPage, error)
+	Supplier(id string) (site.Supplier, []doc.ID, error)
+	SetSupplier(ctx context.Context, id string, s site.Supplier) (string, error)
+	SameSupplier(ctx context.Context, id, as string) error
+	Forget(ctx context.Context, id string) error
+}
+
+// ListImporter imports supplier lists exported by other software.
+type ListImporter interface {
+	// Import parses a list and returns the changes that it would make, without applying them.
+	Import(ctx context.Context, name string, raw []byte) (doc.SupplierImport, error)
+	// Use applies a list that Import parsed, or restores an earlier list.
+	Use(ctx context.Context, digest, name, by string) error
+}
+
+// Service combines the company and supplier operations that the handlers need.
+type Service interface {
+	CompanyStore
+	Suppliers
+	ListImporter
+	// WaitLoaded waits briefly for the suppliers after a start. Errors: Unavailable.
+	WaitLoaded(ctx context.Context) error
+}
+
+// Request and response bodies.
+type (
+	// Using is the request body that selects a supplier list to apply.
+	Using struct {
+		Digest string `json:"digest"`
+		Name   string `json:"name,omitempty"` // file name shown to users
+	}
+	// SameAs is the request body that names the supplier to merge into.
+	SameAs struct {
+		ID string `json:"id"`
+	}
+	// Entered is the request body with a manually entered supplier.
+	Entered struct{ site.Supplier }
+	// Detail is a supplier with the documents from which its data was learned.
+	Detail struct {
+		site.Supplier
+		ID     string   `json:"id"`
+		Papers []doc.ID `json:"papers"`
+	}
+	// Site lists the organisation's own companies.
+	Site struct {
+		Companies []site.Company `json:"companies"`
+	}
+)
+
+// maxListBytes is the maximum size of an uploaded supplier list.
+const maxListBytes = 64 << 20
+
+const octetStream = "application/octet-stream"
+
+// handlers implements the company and supplier routes.
+type handlers struct{ books Service }
+
+// Routes returns the pages and API routes for companies and suppliers.
+func Routes(b Service) []api.Route {
+	p := handlers{b}
+	const base = "/api/v1/suppliers"
+	form := func(path, action, summary string, do func(*api.Request, values) (string, error)) api.Route {
+		return forms.Form{Path: path, Perm: auth.Suppliers, Action: action, Summary: summary, Do: do, Again: p.renderListWithError}.Route()
+	}
+	routes := []api.Route{
+		{Method: "GET", Path: "/api/v1/site", Perm: auth.Read, Summary: "who the site is", Answer: Site{}, Handle: p.getCompanies},
+		{Method: "PUT", Path: "/api/v1/site", Perm: auth.Suppliers, Action: "site.set", Summary: "say who the site is", Body: Site{}, Answer: Site{}, Handle: p.setCompanies},
+		{Method: "GET", Path: base, Perm: auth.Read, Summary: "suppliers by name, 50 at a time", Query: []api.Query{{Name: "q", About: "words in name, number, VAT number or account"}, {Name: "after", About: "cursor from next"}}, Answer: doc.SupplierPage{}, Handle: p.listSuppliers},
+		{Method: "POST", Path: base + "/import", Perm: auth.Suppliers, Action: "suppliers.import", Summary: "read a list of suppliers as a program exports it, and say what it would change", Query: []api.Query{{Name: "name", About: "name of the file"}}, Upload: octetStream, Answer: doc.SupplierImport{}, Long: true, Handle: p.previewImport},
+		{Method: "POST", Path: base + "/use", Perm: auth.Suppliers, Action: "suppliers.use", Summary: "use a list that was read, or put an earlier one back", Body: Using{}, Status: 204, Long: true, Handle: p.applyList},
+		{Method: "POST", Path: base, Perm: auth.Suppliers, Action: "suppliers.add", Summary: "add a supplier", Body: Entered{}, Answer: Detail{}, Handle: func(r *api.Request) error { return p.saveSupplier(r, "") }},
+		{Method: "GET", Path: base + "/:supplier", Perm: auth.Read, Summary: "one supplier", Answer: Detail{}, Handle: p.getSupplier},
+		{Method: "PUT", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.set", Summary: "change a supplier", Body: Entered{}, Answer: Detail{}, Handle: p.updateSupplier},
+		{Method: "POST", Path: base + "/:supplier/same", Perm: auth.Suppliers, Action: "suppliers.same", Summary: "make a supplier one with another, which stays", Body: SameAs{}, Status: 204, Handle: p.mergeSupplier},
+		{Method: "DELETE", Path: base + "/:supplier", Perm: auth.Suppliers, Action: "suppliers.forget", Summary: "forget a supplier, in kept lists too", Status: 204, Long: true, Handle: p.deleteSupplier},
+		{Method: "GET", Path: "/suppliers", Perm: auth.Read, Page: true, Summary: "suppliers, and who the site is", Handle: func(r *api.Request) error { return p.renderList(r, listPageState{}) }},
+		{Method: "POST", Path: "/suppliers/import", Perm: auth.Suppliers, Page: true, Action: "suppliers.import", Summary: "read a list of suppliers", Long: true, Handle: p.previewImportForm},
+		{Method: "GET", Path: "/suppliers/import", Perm: auth.Read, Page: true, Summary: "suppliers, where a preview is reloaded", Handle: func(r *api.Request) error { return r.Redirect("/suppliers") }},
+		withoutTimeout(form("/suppliers/use", "suppliers.use", "use a list of suppliers", p.applyListForm)),
+		form("/suppliers/us", "site.set", "say who the site is", p.companyForm),
+		form("/suppliers", "suppliers.add", "add a supplier", p.addSupplierForm),
+		{Method: "GET", Path: "/suppliers/:supplier", Perm: auth.Read, Page: true, Summary: "one supplier", Handle: func(r *api.Request) error { return p.renderSupplier(r, nil, "") }},
+		p.supplierFormRoute("", "suppliers.set", "change a supplier", p.updateSupplierForm),
+		p.supplierFormRoute("/trust", "suppliers.set", "vouch for an account", p.trustAccountForm),
+		p.supplierFormRoute("/same", "suppliers.same", "make two suppliers one", p.mergeSupplierForm),
+		withoutTimeout(p.supplierFormRoute("/forget", "suppliers.forget", "forget a supplier", p.deleteSupplierForm)),
+	}
+	for i := range routes {
+		routes[i].Of = doc.TypeBooked // supplier data is derived from invoices
+		handle := routes[i].Handle
+		routes[i].Handle = func(r *api.Request) error {
+			if err := b.WaitLoaded(r.Context()); err != nil {
+				return err
+			}
+			return handle(r)
+		}
+	}
+	return routes
+}
+
+// withoutTimeout lifts the time limit of a route that rewrites whole lists.
+func withoutTimeout(r api.Route) api.Route {
+	r.Long = true
+	return r
+}
+
+// getCompanies responds with the organisation's own companies as JSON.
+func (p handlers) getCompanies(r *api.Request) error {
+	all := p.books.Companies()
+	if all == nil {
+		all = []site.Company{}
+	}
+	return r.JSON(Site{all})
+}
+
+// setCompanies replaces the organisation's own companies and responds with the new list.
+func (p handlers) setCompanies(r *api.Request) error {
+	if err := p.books.SetCompanies(r.Context(), r.Input().(*Site).Companies); err != nil {
+		return err
+	}
+	return p.getCompanies(r)
+}
+
+// listSuppliers responds with one page of matching suppliers as JSON.
+func (p handlers) listSuppliers(r *api.Request) error {
+	out, err := p.books.Suppliers(r.Query("q"), r.Query("after"))
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// previewImport parses an uploaded supplier list and responds with the changes that it would make.
+func (p handlers) previewImport(r *api.Request) error {
+	name, raw, err := r.File(maxListBytes)
+	if err != nil {
+		return err
+	}
+	out, err := p.books.Import(r.Context(), name, raw)
+	if err != nil {
+		return err
+	}
+	return r.JSON(out)
+}
+
+// applyList applies the supplier list that the JSON body identifies by its digest.
+func (p handlers) applyList(r *api.Request) error {
+	in := r.Input().(*Using)
+	return p.books.Use(r.Context(), in.Digest, in.Name, r.Who().String())
+}
+
+// getSupplier responds with the supplier named in the path.
+func (p handlers) getSupplier(r *api.Request) error {
+	id, err := r.Param("supplier")
+	if err != nil {
+		return err
+	}
+	return p.sendSupplier(r, id)
+}
+
+// sendSupplier responds with supplier id and its source documents as JSON.
+func (p handlers) sendSupplier(r *api.Request, id string) error {
+	s, papers, err := p.books.Supplier(id)
+	if err != nil {
+		return err
+	}
+	return r.JSON(Detail{s, id, papers})
+}
+
+// updateSupplier replaces the supplier named in the path with the JSON body.
+func (p handlers) updateSupplier(r *api.Request) error {
+	id, err := r.Param("supplier")
+	if err != nil {
+		return err
+	}
+	return p.saveSupplier(r, id)
+}
+
+// saveSupplier stores the JSON body as supplier id, or as a new supplier if id is empty, and responds with the
+// result.
+func (p handlers) saveSupplier(r *api.Request, id string) error {
+	id, err := p.books.SetSupplier(r.Context(), id, r.Input().(*Entered).Supplier)
+	if err != nil {
+		return err
+	}
+	return p.sendSupplier(r, id)
+}
+
+// mergeSupplier merges the supplier named in the path into the supplier named in the JSON body.
+func (p handlers) mergeSupplier(r *api.Request) error {
+	id, err := r.Param("supplier")
+	if err != nil {
+		return err
+	}
+	return p.books.SameSupplier(r.Context(), id, r.Input().(*SameAs).ID)
+}
+
+// deleteSupplier deletes the supplier named in the path, also from stored lists.
+func (p handlers) deleteSupplier(r *api.Request) error {
+	id, err := r.Param("supplier")
+	if err != nil {
+		return err
+	}
+	return p.books.Forget(r.Context(), id)
+}

@@ -1,0 +1,257 @@
+// Package secrets encrypts the secrets in the cluster's shared settings and manages the encryption key.
+//
+// It guarantees that an encrypted value can be decrypted on every node and nowhere else: the key is stored in the
+// data directories, never in the settings, and so is in no backup. Each value is bound to its kind and key. Values
+// written before there was an encryption key stay readable.
+package secrets
+
+import (
+	"bytes"
+	"context"
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// State is the replicated store of the settings that all nodes share.
+type State interface {
+	Get(kind, key string) (value []byte, version uint64, ok bool)
+	List(kind string) map[string][]byte
+	// Put writes a value if its current version equals expect, and returns Conflict otherwise.
+	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
+	Delete(ctx context.Context, kind, key string) error
+	Watch(kind string) (changed <-chan struct{}, stop func())
+}
+
+// Peers provides access to the other nodes.
+type Peers interface {
+	// Others returns the IDs of the other nodes, including unreachable ones.
+	Others() []string
+	// Get fetches JSON from the node id.
+	Get(ctx context.Context, id, path string, limit int64, into any) error
+}
+
+// Path is the route on which nodes fetch keys from each other: GET Path + key name.
+const Path = "/seal/"
+
+const (
+	keyFile         = "seal.json"
+	encryptedPrefix = "sealed:" // prefix of an encrypted value; other values are JSON
+	keyEntryKind    = "seal"    // settings entry that names the current key
+	currentKeyEntry = "current"
+	maxKeyResponse  = 1 << 12
+)
+
+// Box holds the encryption keys, and encrypts and decrypts settings with them. It is safe for concurrent use.
+type Box struct {
+	path   string
+	state  State
+	others Peers
+	log    *slog.Logger
+	tasks  *background.Group
+
+	mu       sync.Mutex
+	keys     map[string][]byte // by name, including old keys
+	missing  map[string]bool   // names of keys that this node does not have yet
+	wake     chan struct{}
+	watchers map[chan struct{}]struct{} // notified when a key arrives
+}
+
+// Open loads this node's keys from the data directory dir, and fetches missing keys from other nodes in the
+// background until Close is called.
+func Open(dir string, state State, others Peers, log *slog.Logger) (*Box, error) {
+	b := &Box{
+		path: filepath.Join(dir, keyFile), state: state, others: others, log: log, tasks: background.New(),
+		keys: map[string][]byte{}, missing: map[string]bool{}, wake: make(chan struct{}, 1), watchers: map[chan struct{}]struct{}{},
+	}
+	raw, err := os.ReadFile(b.path)
+	if err == nil {
+		err = json.Unmarshal(raw, &b.keys)
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("read the key that secrets are sealed with: %w", err)
+	}
+	b.tasks.Go(b.fetchMissingKeys)
+	return b, nil
+}
+
+// Close stops fetching keys from other nodes.
+func (b *Box) Close() { b.tasks.Stop() }
+
+// keyFingerprint returns a name that identifies a key without revealing it.
+func keyFingerprint(key []byte) string {
+	sum := sha256.Sum256(append([]byte("recto seal "), key...))
+	return hex.EncodeToString(sum[:8])
+}
+
+// Answer is the response to another node's request for a key.
+type Answer struct {
+	Key []byte `json:"key"`
+}
+
+// Key returns the named key for another node, or NotFound.
+func (b *Box) Key(name string) (Answer, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	key, ok := b.keys[name]
+	if !ok {
+		return Answer{}, doc.Errorf(doc.NotFound, "this member has no such key")
+	}
+	return Answer{key}, nil
+}
+
+// saveKey adds key to the keyring and writes the key file durably.
+func (b *Box) saveKey(key []byte) error {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	keys := maps.Clone(b.keys)
+	keys[keyFingerprint(key)] = key
+	raw, err := json.Marshal(keys)
+	if err == nil {
+		err = durable.WriteFile(b.path, bytes.NewReader(raw))
+	}
+	if err != nil {
+		return fmt.Errorf("keep the key that secrets are sealed with: %w", err)
+	}
+	b.keys = keys
+	delete(b.missing, keyFingerprint(key))
+	return nil
+}
+
+// fetchKey obtains the named key from another node unless this node has it. NotFound is definitive: no node has
+// the key.
+func (b *Box) fetchKey(ctx context.Context, name string) error {
+	if _, err := b.Key(name); err == nil {
+		return nil
+	}
+	var away []error
+	for _, id := range b.others.Others() {
+		var a Answer
+		err := b.others.Get(ctx, id, Path+name, maxKeyResponse, &a)
+		if err == nil && keyFingerprint(a.Key) == name {
+			return b.saveKey(a.Key)
+		}
+		if doc.CodeOf(err) != doc.NotFound {
+			away = append(away, err)
+		}
+	}
+	if len(away) > 0 {
+		return doc.Errorf(doc.Unavailable, "the key that secrets are sealed with is on a member that does not answer: %w", errors.Join(away...))
+	}
+	return doc.Errorf(doc.NotFound, "no member has the key that this was sealed with")
+}
+
+// currentKey returns the key for new encryptions, generating one if no node has it.
+func (b *Box) currentKey(ctx context.Context) (name string, key []byte, err error) {
+	for range 5 {
+		raw, version, ok := b.state.Get(keyEntryKind, currentKeyEntry)
+		if ok {
+			err = b.fetchKey(ctx, string(raw))
+			if a, here := b.Key(string(raw)); here == nil {
+				return string(raw), a.Key, nil
+			}
+			if doc.CodeOf(err) != doc.NotFound {
+				return "", nil, err
+			}
+		}
+		key = make([]byte, 32)
+		rand.Read(key) //nolint:errcheck // never fails
+		if err := b.saveKey(key); err != nil {
+			return "", nil, err
+		}
+		err = b.state.Put(ctx, keyEntryKind, currentKeyEntry, []byte(keyFingerprint(key)), version)
+		if err == nil {
+			return keyFingerprint(key), key, nil
+		}
+		if doc.CodeOf(err) != doc.Conflict { // on Conflict, another node was first
+			return "", nil, err
+		}
+	}
+	return "", nil, err
+}
+
+// newAEAD returns an AES-GCM cipher with random nonces for key.
+func newAEAD(key []byte) (cipher.AEAD, error) {
+	block, err := aes.NewCipher(key)
+	if err != nil {
+		return nil, err
+	}
+	return cipher.NewGCMWithRandomNonce(block)
+}
+
+// encrypt encrypts plain with the current key, binding it to place as additional data.
+func (b *Box) encrypt(ctx context.Context, place string, plain []byte) ([]byte, error) {
+	name, key, err := b.currentKey(ctx)
+	if err != nil {
+		return nil, err
+	}
+	a, err := newAEAD(key)
+	if err != nil {
+		return nil, fmt.Errorf("seal: %w", err)
+	}
+	return []byte(encryptedPrefix + name + ":" + base64.StdEncoding.EncodeToString(a.Seal(nil, nil, plain, []byte(place)))), nil
+}
+
+// errKeyMissing means that a value cannot be decrypted on this node, or not yet.
+var errKeyMissing = errors.New("it is sealed with a key that this member does not have")
+
+// decrypt decrypts the value bound to place; an unencrypted value is returned unchanged. It makes no network
+// calls: a missing key is fetched in the background, and watchers are notified when it arrives.
+func (b *Box) decrypt(place string, value []byte) ([]byte, error) {
+	rest, sealed := strings.CutPrefix(string(value), encryptedPrefix)
+	if !sealed {
+		return value, nil
+	}
+	name, text, _ := strings.Cut(rest, ":")
+	body, err := base64.StdEncoding.DecodeString(text)
+	if err != nil {
+		return nil, fmt.Errorf("open a sealed value: %w", err)
+	}
+	b.mu.Lock()
+	key, ok := b.keys[name]
+	if !ok {
+		b.missing[name] = true
+	}
+	b.mu.Unlock()
+	if !ok {
+		select {
+		case b.wake <- struct{}{}:
+		default:
+		}
+		return nil, errKeyMissing
+	}
+	a, err := newAEAD(key)
+	if err != nil {
+		return nil, fmt.Errorf("open a sealed value: %w", err)
+	}
+	plain, err := a.Open(nil, nil, body, []byte(place))
+	if err != nil {
+		return nil, fmt.Errorf("open a sealed value: %w", err)
+	}
+	return plain, nil
+}
+
+// missingKeys returns the names of the keys that were needed but are not on this node.
+func (b *Box) missingKeys() []string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return slices.Sorted(maps.Keys(b.missing))
+}

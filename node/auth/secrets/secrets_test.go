@@ -1,0 +1,169 @@
+package secrets
+
+import (
+	"context"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// shared are settings that several members see.
+type shared struct {
+	mu      sync.Mutex
+	values  map[string][]byte
+	version uint64
+}
+
+func (s *shared) Get(kind, key string) ([]byte, uint64, bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	v, ok := s.values[kind+"/"+key]
+	if !ok {
+		return nil, 0, false
+	}
+	return v, s.version, true
+}
+
+func (s *shared) List(kind string) map[string][]byte {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	out := map[string][]byte{}
+	for k, v := range s.values {
+		if rest, ok := strings.CutPrefix(k, kind+"/"); ok {
+			out[rest] = v
+		}
+	}
+	return out
+}
+
+func (s *shared) Put(_ context.Context, kind, key string, value []byte, expect uint64) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if _, there := s.values[kind+"/"+key]; there != (expect != 0) {
+		return doc.Errorf(doc.Conflict, "somebody was first")
+	}
+	s.version++
+	s.values[kind+"/"+key] = value
+	return nil
+}
+
+func (s *shared) Delete(_ context.Context, kind, key string) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.values, kind+"/"+key)
+	return nil
+}
+
+func (s *shared) Watch(string) (<-chan struct{}, func()) { return make(chan struct{}), func() {} }
+
+// box is one member; others are those it can ask.
+type box struct {
+	*Box
+	others map[string]*box
+	away   bool
+}
+
+func (b *box) Others() (out []string) {
+	for id := range b.others {
+		out = append(out, id)
+	}
+	return out
+}
+
+func (b *box) Get(_ context.Context, id, path string, _ int64, into any) error {
+	o := b.others[id]
+	if o.away {
+		return doc.Errorf(doc.Unavailable, "away")
+	}
+	a, err := o.Key(strings.TrimPrefix(path, Path))
+	*into.(*Answer) = a
+	return err
+}
+
+func member(t *testing.T, s State, dir string, others map[string]*box) *box {
+	t.Helper()
+	b := &box{others: others}
+	var err error
+	if b.Box, err = Open(dir, s, b, slog.New(slog.DiscardHandler)); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(b.Close)
+	return b
+}
+
+const secret = `{"secret":"opensesame"}`
+
+func TestSettings_AreSealedAndOpenOnAllMembers(t *testing.T) {
+	t.Parallel()
+	s := &shared{values: map[string][]byte{"bucket/old": []byte(`{"plain":1}`)}}
+	dir := t.TempDir()
+	a := member(t, s, dir, nil)
+	b := member(t, s, t.TempDir(), map[string]*box{"a": a})
+	if err := a.Settings().Put(t.Context(), "bucket", "x", []byte(secret), 0); err != nil {
+		t.Fatal(err)
+	}
+	for k, v := range s.values {
+		if strings.Contains(string(v), "opensesame") {
+			t.Errorf("%s is not sealed: %s", k, v)
+		}
+	}
+	came, stop := b.Settings().Watch("bucket")
+	defer stop()
+	if v, _, ok := b.Settings().Get("bucket", "x"); !ok || string(v) == secret {
+		t.Fatalf("opened without its key: %q, %v", v, ok)
+	}
+	select {
+	case <-came:
+	case <-time.After(30 * time.Second):
+		t.Fatal("nobody tells that the key has come")
+	}
+	if v, _, _ := b.Settings().Get("bucket", "x"); string(v) != secret {
+		t.Errorf("another member reads %q", v)
+	}
+	if v := a.Settings().List("bucket"); string(v["x"]) != secret || string(v["old"]) != `{"plain":1}` {
+		t.Errorf("list: %q", v)
+	}
+	// Another member seals with the same key, and a restart keeps it.
+	if err := b.Settings().Put(t.Context(), "bucket", "y", []byte(secret), 0); err != nil {
+		t.Fatal(err)
+	}
+	again := member(t, s, dir, nil)
+	if v, _, _ := again.Settings().Get("bucket", "y"); string(v) != secret {
+		t.Errorf("after a restart: %q", v)
+	}
+	// A value that was moved to another place does not open there.
+	s.values["bucket/z"] = s.values["bucket/y"]
+	if v, _, _ := a.Settings().Get("bucket", "z"); string(v) == secret {
+		t.Error("a sealed value opens at another place")
+	}
+	if info, err := os.Stat(filepath.Join(dir, keyFile)); err != nil || info.Mode().Perm() != 0o600 {
+		t.Errorf("the key's file: %v, %v", info, err)
+	}
+}
+
+func TestSettings_WhenNobodyHasTheKey(t *testing.T) {
+	t.Parallel()
+	s := &shared{values: map[string][]byte{}}
+	old := member(t, s, t.TempDir(), nil)
+	if err := old.Settings().Put(t.Context(), "bucket", "x", []byte(secret), 0); err != nil {
+		t.Fatal(err)
+	}
+	next := member(t, s, t.TempDir(), map[string]*box{"old": old}) // as after a restore elsewhere
+	old.away = true
+	if err := next.Settings().Put(t.Context(), "bucket", "y", []byte(secret), 0); doc.CodeOf(err) != doc.Unavailable {
+		t.Errorf("a second key while the first may come back: %v", err)
+	}
+	next.others = nil
+	if err := next.Settings().Put(t.Context(), "bucket", "y", []byte(secret), 0); err != nil {
+		t.Fatal(err)
+	}
+	if v, _, _ := next.Settings().Get("bucket", "y"); string(v) != secret {
+		t.Errorf("sealed with a new key: %q", v)
+	}
+}

@@ -1,0 +1,169 @@
+package secrets
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"time"
+)
+
+const (
+	fetchTimeout       = 5 * time.Second
+	fetchRetryInterval = 10 * time.Second // between attempts to fetch a key that no node had
+)
+
+// fetchMissingKeys fetches missing keys from other nodes until ctx is done.
+func (b *Box) fetchMissingKeys(ctx context.Context) {
+	tick := time.NewTicker(fetchRetryInterval)
+	defer tick.Stop()
+	for {
+		found := false
+		for _, name := range b.missingKeys() {
+			ask, cancel := context.WithTimeout(ctx, fetchTimeout)
+			err := b.fetchKey(ask, name)
+			cancel()
+			found = found || err == nil
+			if err != nil {
+				b.log.Debug("a sealed setting cannot be opened yet", "error", err)
+			}
+		}
+		if found {
+			b.notifyWatchers()
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-b.wake:
+			if !sleepContext(ctx, time.Second) { // rate limit, so that repeated lookups do not load other nodes
+				return
+			}
+		case <-tick.C:
+		}
+	}
+}
+
+// sleepContext waits for d and reports whether it elapsed before ctx was done.
+func sleepContext(ctx context.Context, d time.Duration) bool {
+	t := time.NewTimer(d)
+	defer t.Stop()
+	select {
+	case <-ctx.Done():
+		return false
+	case <-t.C:
+		return true
+	}
+}
+
+// notifyWatchers signals every watcher that a key has arrived. It never blocks.
+func (b *Box) notifyWatchers() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for c := range b.watchers {
+		select {
+		case c <- struct{}{}:
+		default:
+		}
+	}
+}
+
+// Settings is a view of the shared settings for storing secrets. It encrypts values on write and decrypts them on
+// read.
+type Settings struct{ b *Box }
+
+// Settings returns the encrypting view of the shared settings.
+func (b *Box) Settings() Settings { return Settings{b} }
+
+// associatedData returns the additional authenticated data that binds a value to its kind and key.
+func associatedData(kind, key string) string { return kind + "\x00" + key }
+
+// Get returns a decrypted value and its version. A value that cannot be decrypted on this node is returned still
+// encrypted, which no decoder accepts; Watch signals when its key arrives.
+func (s Settings) Get(kind, key string) (value []byte, version uint64, ok bool) {
+	raw, version, ok := s.b.state.Get(kind, key)
+	if !ok {
+		return nil, version, false
+	}
+	return s.decryptOrRaw(kind, key, raw), version, true
+}
+
+// decryptOrRaw decrypts raw, or logs the failure and returns raw unchanged.
+func (s Settings) decryptOrRaw(kind, key string, raw []byte) []byte {
+	plain, err := s.b.decrypt(associatedData(kind, key), raw)
+	if err != nil {
+		s.b.log.Warn("a setting cannot be opened on this member", "setting", kind+" "+key, "error", err)
+		return raw
+	}
+	return plain
+}
+
+// CanDecrypt reports whether a stored value can be decrypted, if necessary with
+// a key that it fetches from another member.
+func (s Settings) CanDecrypt(ctx context.Context, kind, key string) bool {
+	raw, _, _ := s.b.state.Get(kind, key)
+	_, err := s.b.decrypt(associatedData(kind, key), raw)
+	if !errors.Is(err, errKeyMissing) {
+		return err == nil
+	}
+	name, _, _ := strings.Cut(strings.TrimPrefix(string(raw), encryptedPrefix), ":")
+	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
+	defer cancel()
+	if s.b.fetchKey(ctx, name) != nil {
+		return false
+	}
+	s.b.notifyWatchers()
+	return true
+}
+
+// List returns all values of a kind, by key, decrypted as by Get.
+func (s Settings) List(kind string) map[string][]byte {
+	out := s.b.state.List(kind)
+	for key, raw := range out {
+		out[key] = s.decryptOrRaw(kind, key, raw)
+	}
+	return out
+}
+
+// Put encrypts and writes a value if its current version equals expect (0: the key must not exist).
+func (s Settings) Put(ctx context.Context, kind, key string, value []byte, expect uint64) error {
+	sealed, err := s.b.encrypt(ctx, associatedData(kind, key), value)
+	if err != nil {
+		return err
+	}
+	return s.b.state.Put(ctx, kind, key, sealed, expect)
+}
+
+// Delete removes a value.
+func (s Settings) Delete(ctx context.Context, kind, key string) error {
+	return s.b.state.Delete(ctx, kind, key)
+}
+
+// Watch signals changes to values of a kind, and the arrival of encryption keys, until stop is called.
+func (s Settings) Watch(kind string) (changed <-chan struct{}, stop func()) {
+	out, ended := make(chan struct{}, 1), make(chan struct{})
+	from, end := s.b.state.Watch(kind)
+	s.b.mu.Lock()
+	s.b.watchers[out] = struct{}{}
+	s.b.mu.Unlock()
+	s.b.tasks.Go(func(ctx context.Context) {
+		for {
+			select {
+			case <-from:
+				select {
+				case out <- struct{}{}:
+				default:
+				}
+			case <-ended:
+				return
+			case <-ctx.Done():
+				return
+			}
+		}
+	})
+	return out, func() {
+		end()
+		close(ended)
+		s.b.mu.Lock()
+		delete(s.b.watchers, out)
+		s.b.mu.Unlock()
+	}
+}

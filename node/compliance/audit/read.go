@@ -1,0 +1,214 @@
+package audit
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"iter"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob"
+)
+
+// maxObject is the maximum size in bytes of an audit object, which holds at most one node's events for one day.
+const maxObject = 256 << 20
+
+// Read returns up to q.Limit events that match q, newest first, and reports whether there are more.
+func (j *Log) Read(ctx context.Context, q doc.DeedQuery) (deeds []doc.Deed, more bool, err error) {
+	for d, err := range j.All(ctx, q) {
+		if err != nil {
+			return nil, false, err
+		}
+		if len(deeds) == q.Limit {
+			return deeds, true, nil
+		}
+		deeds = append(deeds, d)
+	}
+	return deeds, false, nil
+}
+
+// All iterates over all events that match q, newest first, holding one day in memory at a time. The iteration ends
+// after an error.
+func (j *Log) All(ctx context.Context, q doc.DeedQuery) iter.Seq2[doc.Deed, error] {
+	return func(yield func(doc.Deed, error) bool) {
+		days, err := j.listDays(ctx)
+		if err != nil {
+			yield(doc.Deed{}, err)
+			return
+		}
+		for _, day := range slices.Backward(days) {
+			at, err := time.Parse(time.DateOnly, day)
+			if err != nil || at.Add(24*time.Hour).Before(q.From) || !q.To.IsZero() && !at.Before(q.To) {
+				continue
+			}
+			all, err := j.eventsOfDay(ctx, at)
+			if err != nil {
+				yield(doc.Deed{}, err)
+				return
+			}
+			for _, d := range slices.Backward(all) {
+				if q.Matches(d) && !yield(d, nil) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// listDays returns the dates (YYYY-MM-DD) that have audit events, oldest first.
+func (j *Log) listDays(ctx context.Context) ([]string, error) {
+	var out []string
+	for after := ""; ; {
+		next := ""
+		err := j.cfg.Store.List(ctx, prefix, after, func(i blob.Info) error {
+			next, _, _ = strings.Cut(strings.TrimPrefix(i.Key, prefix), "/")
+			return blob.Stop
+		})
+		if err != nil {
+			return nil, fmt.Errorf("read who did what: %w", err)
+		}
+		if next == "" {
+			return out, nil
+		}
+		out = append(out, next)
+		after = prefix + next + "/z" // skips the rest of that day, whose keys begin with digits
+	}
+}
+
+// eventsOfDay returns the events of all nodes for one day, oldest first. An event that is stored twice because
+// compaction is incomplete is returned once.
+func (j *Log) eventsOfDay(ctx context.Context, at time.Time) ([]doc.Deed, error) {
+	lines, err := j.entriesOfDay(ctx, at, "")
+	if err != nil {
+		return nil, err
+	}
+	var out []doc.Deed
+	for _, l := range lines {
+		out = append(out, l.Deeds...)
+	}
+	slices.SortStableFunc(out, func(a, b doc.Deed) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.By, b.By)) })
+	return slices.Compact(dropCompletedIntents(out)), nil
+}
+
+// storedEntry is a parsed entry together with its raw line and the key of the object that contains it.
+type storedEntry struct {
+	entry
+	raw []byte
+	key string
+}
+
+// entriesOfDay returns the entries that a node wrote for one day, or those of all nodes if member is empty.
+func (j *Log) entriesOfDay(ctx context.Context, at time.Time, member string) ([]storedEntry, error) {
+	keys, err := j.listKeys(ctx, at, member)
+	if err != nil {
+		return nil, err
+	}
+	var out []storedEntry
+	for _, key := range keys {
+		some, err := j.readObject(ctx, key)
+		if doc.CodeOf(err) == doc.NotFound {
+			return j.entriesOfDay(ctx, at, member) // compacted meanwhile
+		}
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, some...)
+	}
+	return out, nil
+}
+
+// readObject reads the audit object with the given key and returns its entries.
+func (j *Log) readObject(ctx context.Context, key string) ([]storedEntry, error) {
+	raw, err := blob.ReadAll(ctx, j.cfg.Store, key, maxObject)
+	if err != nil {
+		return nil, fmt.Errorf("read who did what: %w", err)
+	}
+	return parseEntries(key, raw)
+}
+
+// parseEntries parses the JSON lines of an audit object. A bare, unchained event becomes an entry with number 0.
+func parseEntries(key string, raw []byte) ([]storedEntry, error) {
+	var out []storedEntry
+	for text := range bytes.Lines(raw) {
+		l := storedEntry{raw: bytes.TrimSuffix(text, []byte("\n")), key: key}
+		err := json.Unmarshal(l.raw, &l.entry)
+		if err == nil && l.Number == 0 {
+			l.Deeds = make([]doc.Deed, 1)
+			err = json.Unmarshal(l.raw, &l.Deeds[0])
+		}
+		if err != nil {
+			return nil, fmt.Errorf("read who did what, in %s: %w", key, err)
+		}
+		out = append(out, l)
+	}
+	return out, nil
+}
+
+// listKeys returns the keys of a node's audit objects for one day, or those of all nodes if member is empty.
+func (j *Log) listKeys(ctx context.Context, at time.Time, member string) ([]string, error) {
+	var keys []string
+	err := j.cfg.Store.List(ctx, dayPrefix(at), "", func(i blob.Info) error {
+		if member == "" || strings.Contains(i.Key, "-"+member+"-") {
+			keys = append(keys, i.Key)
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read who did what: %w", err)
+	}
+	return keys, nil
+}
+
+// compactPastDays merges this node's audit objects for each past day into one object.
+func (j *Log) compactPastDays(ctx context.Context) {
+	days, err := j.listDays(ctx)
+	today := time.Now().UTC().Format(time.DateOnly)
+	for _, day := range days {
+		at, bad := time.Parse(time.DateOnly, day)
+		if err != nil || bad != nil || day >= today {
+			continue
+		}
+		err = j.compactDay(ctx, at)
+	}
+	if err != nil && ctx.Err() == nil {
+		j.cfg.Logger.Warn("the journal of past days is not tidied up; it is complete all the same", "error", err)
+	}
+}
+
+// compactDay merges this node's audit objects for one day into a single object and then deletes the originals.
+func (j *Log) compactDay(ctx context.Context, day time.Time) error {
+	keys, err := j.listKeys(ctx, day, j.cfg.Member)
+	if err != nil || len(keys) < 2 {
+		return err
+	}
+	lines, err := j.entriesOfDay(ctx, day, j.cfg.Member)
+	if err != nil || len(lines) == 0 {
+		return err
+	}
+	slices.SortStableFunc(lines, func(a, b storedEntry) int {
+		return cmp.Or(cmp.Compare(a.Number, b.Number), bytes.Compare(a.raw, b.raw))
+	})
+	lines = slices.CompactFunc(lines, func(a, b storedEntry) bool { return bytes.Equal(a.raw, b.raw) })
+	var body bytes.Buffer
+	for _, l := range lines {
+		body.Write(append(l.raw, '\n'))
+	}
+	joined := j.objectKey(lines[0].Deeds[0].At, body.Bytes())
+	if err := j.cfg.Store.Put(ctx, joined, bytes.NewReader(body.Bytes()), int64(body.Len())); err != nil {
+		return fmt.Errorf("bring together who did what: %w", err)
+	}
+	for _, key := range keys {
+		if key == joined {
+			continue
+		}
+		if err := j.cfg.Store.Delete(ctx, key); err != nil {
+			return fmt.Errorf("remove what was brought together: %w", err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,183 @@
+package retention
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// automaticActor is the actor named in records and audit events for automatic erasure.
+const automaticActor = "keeping"
+
+// noticePeriod is how long an automatic erasure is announced before it happens.
+const noticePeriod = 30 * 24 * time.Hour
+
+// expiryCutoff returns the date before which documents must have arrived for their retention period under r to
+// have expired at now.
+func expiryCutoff(r doc.KeepRule, now time.Time) time.Time {
+	return time.Date(now.UTC().Year()-r.Years, 1, 1, 0, 0, 0, 0, time.UTC)
+}
+
+// Outlook returns, for each retention rule, how many documents have expired, how many expire at the end of this
+// year, and when the next automatic erasure is due.
+func (k *Manager) Outlook(ctx context.Context) ([]doc.KeepOutlook, error) {
+	return k.outlookAt(ctx, time.Now())
+}
+
+// outlookAt is Outlook at the time now.
+func (k *Manager) outlookAt(ctx context.Context, now time.Time) ([]doc.KeepOutlook, error) {
+	s, _, err := k.loadRules()
+	if err != nil {
+		return nil, err
+	}
+	out := []doc.KeepOutlook{}
+	for _, r := range s.Rules {
+		o := doc.KeepOutlook{KeepRule: r, OverTo: expiryCutoff(r, now)}
+		if r.Years > 0 {
+			if o.Over, err = k.countDocuments(ctx, s.Keeping, r.Type, time.Time{}, o.OverTo); err != nil {
+				return nil, err
+			}
+			if o.Next, err = k.countDocuments(ctx, s.Keeping, r.Type, o.OverTo, o.OverTo.AddDate(1, 0, 0)); err != nil {
+				return nil, err
+			}
+		}
+		if r.Erase {
+			o.ErasedAt = nextErasure(s.Since[r.Type], o.Over > 0, now)
+		}
+		out = append(out, o)
+	}
+	return out, nil
+}
+
+// nextErasure returns when a rule that has applied since the given time next erases documents: a notice period
+// after it was set, if documents are due, or else a notice period after the end of a year.
+func nextErasure(since time.Time, due bool, now time.Time) time.Time {
+	first, year := since.Add(noticePeriod), time.Date(now.UTC().Year(), 1, 1, 0, 0, 0, 0, time.UTC)
+	if due && first.After(now) {
+		return first
+	}
+	if !due || !year.Add(noticePeriod).After(now) {
+		year = year.AddDate(1, 0, 0)
+	}
+	return year.Add(noticePeriod)
+}
+
+// countDocuments returns the number of documents that arrived in [since, until) and fall under the rule for typ.
+// The default rule covers the types without a rule of their own.
+func (k *Manager) countDocuments(ctx context.Context, s doc.Keeping, typ string, since, until time.Time) (n int, err error) {
+	matched := func(typ string, state doc.State) int {
+		list, failed := k.cfg.Documents.List(ctx, doc.Query{Type: typ, State: state, Since: since, Until: until, Limit: 1})
+		err = cmp.Or(err, failed)
+		return list.Matched
+	}
+	if typ != defaultRuleType {
+		n = matched(typ, "")
+		return n, err
+	}
+	n = matched("", "") - matched("", doc.StateErased) // erased documents no longer have a type
+	for _, r := range s.Rules {
+		if r.Type != defaultRuleType {
+			n -= matched(r.Type, "")
+		}
+	}
+	return max(n, 0), err
+}
+
+// sweepExpired erases the expired documents of all rules with automatic erasure. It does nothing unless this node
+// runs the leader tasks.
+func (k *Manager) sweepExpired(ctx context.Context, now time.Time) {
+	duty, done, yes := k.cfg.OnDuty(ctx)
+	defer done()
+	if !yes {
+		return
+	}
+	s, _, err := k.loadRules()
+	for _, r := range s.Rules {
+		if err == nil && r.Erase && r.Years > 0 && !now.Before(s.Since[r.Type].Add(noticePeriod)) {
+			err = k.eraseExpiredByRule(duty, s.Keeping, r, now)
+		}
+	}
+	if err != nil && ctx.Err() == nil {
+		k.cfg.Logger.Warn("documents whose time is over are erased later", "error", err)
+	}
+}
+
+const listPageSize = 200
+
+// eraseExpiredByRule erases the documents under the rule r whose retention period ended at least noticePeriod ago.
+func (k *Manager) eraseExpiredByRule(ctx context.Context, s doc.Keeping, r doc.KeepRule, now time.Time) error {
+	q := doc.Query{Until: expiryCutoff(r, now.Add(-noticePeriod)), Limit: listPageSize}
+	if r.Type != defaultRuleType {
+		q.Type = r.Type
+	}
+	for {
+		list, err := k.cfg.Documents.List(ctx, q)
+		if err != nil {
+			return err
+		}
+		for _, d := range list.Documents {
+			if own, _ := ruleForType(s, d.Type); own != r || d.State == doc.StateErased {
+				continue
+			}
+			if err := k.eraseAndAudit(ctx, d.ID, now); err != nil {
+				return err
+			}
+		}
+		if q.Cursor = list.Next; q.Cursor == "" {
+			return nil
+		}
+	}
+}
+
+// eraseAndAudit erases one expired document, unless it is protected, and writes audit events before and after.
+func (k *Manager) eraseAndAudit(ctx context.Context, id doc.ID, now time.Time) error {
+	rec, err := k.cfg.Documents.Get(ctx, id)
+	if err != nil {
+		return err
+	}
+	if err := k.authoriseErasureAt(ctx, rec, automaticActor, now); err != nil {
+		if doc.CodeOf(err) == doc.Conflict { // under legal hold, or its type has changed
+			return nil
+		}
+		return err
+	}
+	event := doc.Deed{At: now.UTC(), By: automaticActor, Name: automaticActor, Action: "document.erase", Document: id, Status: http.StatusProcessing}
+	if err := k.cfg.Tell(ctx, event); err != nil { // nothing is erased without an audit event
+		return err
+	}
+	event.Status = http.StatusOK
+	if _, err = k.cfg.Documents.Erase(ctx, id, automaticActor); err != nil {
+		event.Status = http.StatusInternalServerError
+	}
+	return errors.Join(err, k.cfg.Tell(ctx, event))
+}
+
+// Erased calls each with the tombstone of every document erased in [from, to). A zero to means no upper limit.
+func (k *Manager) Erased(ctx context.Context, from, to time.Time, each func(doc.Erased) error) error {
+	q := doc.Query{State: doc.StateErased, Limit: listPageSize}
+	for {
+		list, err := k.cfg.Documents.List(ctx, q)
+		if err != nil {
+			return err
+		}
+		for _, d := range list.Documents {
+			if d.UpdatedAt.Before(from) || !to.IsZero() && !d.UpdatedAt.Before(to) {
+				continue
+			}
+			r, err := k.cfg.Documents.Get(ctx, d.ID)
+			if err != nil {
+				return err
+			}
+			if err := each(doc.Erased{Document: r.ID, SHA256: r.SHA256, Size: r.Size, ReceivedAt: r.ReceivedAt, ErasedAt: r.UpdatedAt, By: r.By}); err != nil {
+				return err
+			}
+		}
+		if q.Cursor = list.Next; q.Cursor == "" {
+			return nil
+		}
+	}
+}

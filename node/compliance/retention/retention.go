@@ -1,0 +1,375 @@
+// Package retention implements document retention: retention periods by document type, and legal holds.
+//
+// It guarantees that no role can erase a document within its retention period or under legal hold, and that
+// automatic erasure is announced 30 days in advance. The erasure itself is left to the document store.
+package retention
+
+import (
+	"cmp"
+	"context"
+	_ "embed"
+	"encoding/json"
+	"fmt"
+	"log/slog"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// State is the key-value store replicated to all nodes.
+type State interface {
+	Get(kind, key string) (value []byte, version uint64, ok bool)
+	List(kind string) map[string][]byte
+	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
+	Delete(ctx context.Context, kind, key string) error
+}
+
+// Kinds and keys of the entries in State.
+const (
+	kindKeeping = "keeping"
+	keyRules    = "rules"
+	kindHold    = "hold"    // legal holds, by document ID
+	kindErasing = "erasing" // first requests of two-person erasures, by document ID
+)
+
+// Documents is the part of the document store that retention needs.
+type Documents interface {
+	Get(ctx context.Context, id doc.ID) (doc.Record, error)
+	List(ctx context.Context, q doc.Query) (doc.List, error)
+	Revisions(ctx context.Context, id doc.ID) ([]doc.Record, error)
+	Erase(ctx context.Context, id doc.ID, by string) (doc.Record, error)
+}
+
+// Config holds the dependencies of a Manager.
+type Config struct {
+	State     State
+	Documents Documents
+	// OnDuty reports whether this node currently runs the leader tasks.
+	OnDuty func(context.Context) (duty context.Context, done func(), yes bool)
+	// Tell writes an audit event for an automatic erasure.
+	Tell   func(context.Context, doc.Deed) error
+	Logger *slog.Logger
+}
+
+// Manager enforces retention periods and legal holds. It is safe for concurrent use.
+type Manager struct {
+	cfg   Config
+	group *background.Group
+}
+
+const sweepInterval = time.Hour // between sweeps for expired documents
+
+// Open returns a Manager. Until Close, the Manager periodically erases documents whose retention period ended 30
+// days ago, if their rule enables automatic erasure.
+func Open(cfg Config) *Manager {
+	k := &Manager{cfg: cfg, group: background.New()}
+	k.group.Every(sweepInterval, func(ctx context.Context) { k.sweepExpired(ctx, time.Now()) })
+	return k
+}
+
+// Close stops the automatic erasure.
+func (k *Manager) Close() { k.group.Stop() }
+
+// defaultRuleType is the type of the rule that covers document types without a rule of their own.
+const defaultRuleType = "*"
+
+// Rules returns the retention settings.
+func (k *Manager) Rules() (doc.Keeping, error) {
+	s, _, err := k.loadRules()
+	return s.Keeping, err
+}
+
+// storedRules is the stored form of the retention settings.
+type storedRules struct {
+	doc.Keeping
+	// Since holds, by type, when an erasing rule was last extended to more documents. The notice period for those
+	// documents starts then.
+	Since map[string]time.Time `json:"since,omitempty"`
+}
+
+// loadRules returns the stored retention settings and their version.
+func (k *Manager) loadRules() (s storedRules, version uint64, err error) {
+	raw, version, ok := k.cfg.State.Get(kindKeeping, keyRules)
+	if ok {
+		if err := json.Unmarshal(raw, &s); err != nil {
+			return s, version, fmt.Errorf("read how long documents stay: %w", err)
+		}
+	}
+	return s, version, nil
+}
+
+// Limits of a legal hold in characters: one reason, and all reasons of a document.
+const (
+	maxHoldReason  = 1000
+	maxHoldReasons = 10_000
+)
+
+// maxRetentionYears is the longest retention period that can be set.
+const maxRetentionYears = 100
+
+// Set validates and stores the retention settings. Errors: Invalid, Conflict (concurrent change), Unavailable.
+func (k *Manager) Set(ctx context.Context, s doc.Keeping) error {
+	return k.setRulesAt(ctx, s, time.Now())
+}
+
+// setRulesAt is Set at the time now. It restarts the notice period of each erasing rule that now covers more
+// documents.
+func (k *Manager) setRulesAt(ctx context.Context, s doc.Keeping, now time.Time) error {
+	seen := map[string]bool{}
+	for _, r := range s.Rules {
+		if r.Type == "" || seen[r.Type] {
+			return doc.Errorf(doc.Invalid, "each type has one time: %q has none or several", r.Type)
+		}
+		if r.Years < 0 || r.Years > maxRetentionYears || r.Erase && r.Years == 0 {
+			return doc.Errorf(doc.Invalid, "%s: use a number of years from 1 to %d", r.Type, maxRetentionYears)
+		}
+		seen[r.Type] = true
+	}
+	slices.SortFunc(s.Rules, func(a, b doc.KeepRule) int { return strings.Compare(a.Type, b.Type) })
+	old, version, err := k.loadRules()
+	if err != nil {
+		return err
+	}
+	next := storedRules{Keeping: s, Since: map[string]time.Time{}}
+	dropped := slices.ContainsFunc(old.Rules, func(r doc.KeepRule) bool { return !seen[r.Type] }) // its documents now fall under the default rule
+	for _, r := range s.Rules {
+		if !r.Erase {
+			continue
+		}
+		was, _ := ruleForType(old.Keeping, r.Type)
+		if next.Since[r.Type] = old.Since[was.Type]; !was.Erase || r.Years < was.Years || r.Type == defaultRuleType && dropped {
+			next.Since[r.Type] = now.UTC()
+		}
+	}
+	return k.putJSON(ctx, kindKeeping, keyRules, next, version)
+}
+
+// putJSON stores v as JSON in State if the entry still has the given version.
+func (k *Manager) putJSON(ctx context.Context, kind, key string, v any, version uint64) error {
+	raw, err := json.Marshal(v)
+	if err != nil {
+		return err
+	}
+	return k.cfg.State.Put(ctx, kind, key, raw, version)
+}
+
+//go:embed countries.json
+var countries []byte
+
+// Countries returns the statutory retention rules of each country.
+func Countries() (map[string][]doc.KeepRule, error) {
+	var years map[string]map[string]int
+	if err := json.Unmarshal(countries, &years); err != nil {
+		return nil, fmt.Errorf("read the times of countries: %w", err)
+	}
+	out := map[string][]doc.KeepRule{}
+	for country, types := range years {
+		for _, t := range slices.Sorted(maps.Keys(types)) {
+			out[country] = append(out[country], doc.KeepRule{Type: t, Years: types[t]})
+		}
+	}
+	return out, nil
+}
+
+// ruleForType returns the retention rule for the document type typ, or else the default rule. It returns false if
+// neither exists.
+func ruleForType(s doc.Keeping, typ string) (doc.KeepRule, bool) {
+	for _, t := range []string{typ, defaultRuleType} {
+		if i := slices.IndexFunc(s.Rules, func(r doc.KeepRule) bool { return r.Type == t }); i >= 0 {
+			return s.Rules[i], true
+		}
+	}
+	return doc.KeepRule{}, false
+}
+
+// retentionEnd returns the first date on which a document that arrived at the given time may be erased under r.
+// The period starts at the end of the year of arrival.
+func retentionEnd(r doc.KeepRule, at time.Time) time.Time {
+	return time.Date(at.UTC().Year()+1+r.Years, 1, 1, 0, 0, 0, 0, time.UTC)
+}
+
+// May returns nil if the user by may erase the document now, and otherwise a Conflict with the reason. If
+// two-person approval is required, the first call records the request and returns a Conflict.
+func (k *Manager) May(ctx context.Context, r doc.Record, by string) error {
+	return k.authoriseErasureAt(ctx, r, by, time.Now())
+}
+
+// CheckHold returns a Conflict if a document is under legal hold, and otherwise nil.
+func (k *Manager) CheckHold(id doc.ID) error {
+	if h, ok := k.loadHold(id); ok {
+		return doc.Errorf(doc.Conflict, "%s is on hold: %s", id, h.Reason)
+	}
+	return nil
+}
+
+// checkProtection returns a Conflict if a document is under legal hold or within a retention period. It also reports
+// whether erasing the document needs two people.
+func (k *Manager) checkProtection(ctx context.Context, r doc.Record, now time.Time) (two bool, err error) {
+	if err := k.CheckHold(r.ID); err != nil {
+		return false, err
+	}
+	s, _, err := k.loadRules()
+	if err != nil {
+		return false, err
+	}
+	if last, kept := retainedUntil(s.Keeping, r, now); kept {
+		return false, doc.Errorf(doc.Conflict, "%s must be kept until %s", r.ID, last)
+	}
+	doubt, err := k.checkEarlierTypes(ctx, s.Keeping, r, now)
+	return s.Two || doubt, err
+}
+
+// authoriseErasureAt is May at the time now. Automatic erasure needs no second approval.
+func (k *Manager) authoriseErasureAt(ctx context.Context, r doc.Record, by string, now time.Time) error {
+	if r.State == doc.StateErased {
+		return nil
+	}
+	two, err := k.checkProtection(ctx, r, now)
+	if err != nil || by == automaticActor || !two {
+		return err
+	}
+	return k.requireSecondApproval(ctx, r.ID, by, now)
+}
+
+// retainedUntil returns the last day of the retention period for the type of the revision r, and whether the
+// period is still running.
+func retainedUntil(s doc.Keeping, r doc.Record, now time.Time) (last string, kept bool) {
+	rule, _ := ruleForType(s, r.Kind())
+	end := retentionEnd(rule, r.ReceivedAt)
+	return end.AddDate(0, 0, -1).Format(time.DateOnly), rule.Years > 0 && now.Before(end)
+}
+
+// checkEarlierTypes prevents a change of type from shortening a document's retention period. If the document was
+// completed under an earlier type whose period is still running, other systems may have booked it, so the result
+// is a Conflict. If it had such a type only before completion, the type may have been misread, and doubt reports
+// that erasure needs two-person approval.
+func (k *Manager) checkEarlierTypes(ctx context.Context, s doc.Keeping, r doc.Record, now time.Time) (doubt bool, err error) {
+	if len(s.Rules) == 0 {
+		return false, nil
+	}
+	revisions, err := k.cfg.Documents.Revisions(ctx, r.ID)
+	if err != nil {
+		return false, err
+	}
+	for _, was := range revisions {
+		last, kept := retainedUntil(s, was, now)
+		if !kept || was.Kind() == "" {
+			continue
+		}
+		if was.State == doc.StateDone {
+			return false, doc.Errorf(doc.Conflict, "%s was done as %s, and so must be kept until %s", r.ID, was.Kind(), last)
+		}
+		doubt = true
+	}
+	return doubt, nil
+}
+
+// erasureRequest is the first request to erase a document, stored until a second user approves.
+type erasureRequest struct {
+	By string    `json:"by"`
+	At time.Time `json:"at"`
+}
+
+const erasureRequestTTL = 30 * 24 * time.Hour // after which an unapproved request expires
+
+// authenticatedIdentity returns by without the user name that an API client adds after its key. That name is
+// unverified, so one key counts as one person.
+func authenticatedIdentity(by string) string {
+	who, _, _ := strings.Cut(by, "/")
+	return who
+}
+
+// requireSecondApproval returns nil if a different user has already requested the erasure, and consumes that
+// request. Otherwise it records the request of by and returns a Conflict.
+func (k *Manager) requireSecondApproval(ctx context.Context, id doc.ID, by string, now time.Time) error {
+	raw, version, ok := k.cfg.State.Get(kindErasing, string(id))
+	var first erasureRequest
+	if ok && json.Unmarshal(raw, &first) == nil && now.Sub(first.At) < erasureRequestTTL && authenticatedIdentity(first.By) != authenticatedIdentity(by) {
+		return k.cfg.State.Delete(ctx, kindErasing, string(id))
+	}
+	if err := k.putJSON(ctx, kindErasing, string(id), erasureRequest{By: by, At: now.UTC()}, version); err != nil {
+		return err
+	}
+	return doc.Errorf(doc.Conflict, "noted: %s is erased when a second person erases it, too", id)
+}
+
+// Waiting returns the erasure requests that await a second approval, newest first.
+func (k *Manager) Waiting(ctx context.Context) []doc.Erasing {
+	out := []doc.Erasing{}
+	for id, raw := range k.cfg.State.List(kindErasing) {
+		var first erasureRequest
+		if json.Unmarshal(raw, &first) != nil || time.Since(first.At) >= erasureRequestTTL {
+			continue
+		}
+		if r, err := k.cfg.Documents.Get(ctx, doc.ID(id)); err == nil && r.State != doc.StateErased {
+			out = append(out, doc.Erasing{Document: r.ID, Name: r.Name, By: first.By, At: first.At})
+		}
+	}
+	slices.SortFunc(out, func(a, b doc.Erasing) int { return b.At.Compare(a.At) })
+	return out
+}
+
+// loadHold returns the legal hold on a document, if there is one.
+func (k *Manager) loadHold(id doc.ID) (h doc.Hold, ok bool) {
+	raw, _, ok := k.cfg.State.Get(kindHold, string(id))
+	if ok && json.Unmarshal(raw, &h) != nil {
+		h.Reason = "?" // an unreadable hold still applies
+	}
+	return h, ok
+}
+
+// Hold places a document under legal hold until Release, or adds reason to its existing hold. Errors: Invalid,
+// NotFound.
+func (k *Manager) Hold(ctx context.Context, id doc.ID, reason, by string) error {
+	if reason = strings.TrimSpace(reason); reason == "" {
+		return doc.Errorf(doc.Invalid, "say why: somebody will want to know in ten years")
+	}
+	if utf8.RuneCountInString(reason) > maxHoldReason {
+		return doc.Errorf(doc.Invalid, "the reason is longer than %d characters: shorten it", maxHoldReason)
+	}
+	if r, err := k.cfg.Documents.Get(ctx, id); err != nil || r.State == doc.StateErased {
+		return cmp.Or(err, error(doc.Errorf(doc.NotFound, "there is no document %s", id)))
+	}
+	_, version, _ := k.cfg.State.Get(kindHold, string(id))
+	h, held := k.loadHold(id)
+	switch {
+	case !held:
+		h = doc.Hold{Document: id, Reason: reason, By: by, At: time.Now().UTC()}
+	case !strings.Contains("; "+h.Reason+"; ", "; "+reason+"; "): // whoever releases the hold must see all reasons
+		if h.Reason += "; " + reason; utf8.RuneCountInString(h.Reason) > maxHoldReasons {
+			return doc.Errorf(doc.Invalid, "the document stays on hold, but the reason was not added: its reasons would exceed %d characters", maxHoldReasons)
+		}
+	}
+	return k.putJSON(ctx, kindHold, string(id), h, version)
+}
+
+// Release removes the legal hold from a document.
+func (k *Manager) Release(ctx context.Context, id doc.ID) error {
+	if _, ok := k.loadHold(id); !ok {
+		return doc.Errorf(doc.NotFound, "%s is not on hold", id)
+	}
+	return k.cfg.State.Delete(ctx, kindHold, string(id))
+}
+
+// Holds returns the legal holds on the documents in the caller's access scope, newest first.
+func (k *Manager) Holds(ctx context.Context) []doc.Hold {
+	out := []doc.Hold{}
+	for id := range k.cfg.State.List(kindHold) {
+		if sight.Of(ctx).Limited() {
+			if _, err := k.cfg.Documents.Get(ctx, doc.ID(id)); err != nil {
+				continue
+			}
+		}
+		h, _ := k.loadHold(doc.ID(id))
+		h.Document = doc.ID(id)
+		out = append(out, h)
+	}
+	slices.SortFunc(out, func(a, b doc.Hold) int { return b.At.Compare(a.At) })
+	return out
+}

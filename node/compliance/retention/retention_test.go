@@ -1,0 +1,289 @@
+package retention
+
+import (
+	"context"
+	"log/slog"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+type state map[string][]byte
+
+func (s state) Get(kind, key string) ([]byte, uint64, bool) {
+	v, ok := s[kind+"/"+key]
+	return v, 0, ok
+}
+func (s state) List(kind string) map[string][]byte {
+	out := map[string][]byte{}
+	for k, v := range s {
+		if key, ok := strings.CutPrefix(k, kind+"/"); ok {
+			out[key] = v
+		}
+	}
+	return out
+}
+func (s state) Put(_ context.Context, kind, key string, v []byte, _ uint64) error {
+	s[kind+"/"+key] = v
+	return nil
+}
+func (s state) Delete(_ context.Context, kind, key string) error { delete(s, kind+"/"+key); return nil }
+
+type documents map[doc.ID]doc.Record
+
+func (d documents) Get(_ context.Context, id doc.ID) (doc.Record, error) {
+	r, ok := d[id]
+	if !ok {
+		return r, doc.Errorf(doc.NotFound, "there is no document %s", id)
+	}
+	return r, nil
+}
+
+// Revisions gives what stands as "ID before", then the document.
+func (d documents) Revisions(_ context.Context, id doc.ID) ([]doc.Record, error) {
+	if was, ok := d[id+" before"]; ok {
+		return []doc.Record{was, d[id]}, nil
+	}
+	return []doc.Record{d[id]}, nil
+}
+
+func (d documents) List(_ context.Context, q doc.Query) (out doc.List, _ error) {
+	for _, id := range slices.Sorted(maps.Keys(d)) {
+		r := d[id]
+		if q.Type != "" && q.Type != r.Type || q.State != "" && q.State != r.State || !q.Until.IsZero() && !r.ReceivedAt.Before(q.Until) || r.ReceivedAt.Before(q.Since) {
+			continue
+		}
+		out.Documents = append(out.Documents, doc.Summary{ID: r.ID, Type: r.Type, State: r.State, UpdatedAt: r.UpdatedAt})
+	}
+	out.Matched = len(out.Documents)
+	return out, nil
+}
+
+func (d documents) Erase(_ context.Context, id doc.ID, by string) (doc.Record, error) {
+	r := d[id]
+	r.State, r.By, r.UpdatedAt = doc.StateErased, by, time.Now()
+	d[id] = r
+	return r, nil
+}
+
+func site(t *testing.T) (*Manager, documents, *[]doc.Deed) {
+	t.Helper()
+	papers := documents{}
+	for id, x := range map[doc.ID]struct {
+		typ  string
+		year int
+	}{"new": {"invoice", 2026}, "old": {"invoice", 2017}, "due": {"invoice", 2018}, "passport": {"identity", 2010}, "held": {"invoice", 2010}} {
+		papers[id] = doc.Record{Arrival: doc.Arrival{ID: id, Type: x.typ, ReceivedAt: time.Date(x.year, 6, 1, 0, 0, 0, 0, time.UTC)}, State: doc.StateDone}
+	}
+	var told []doc.Deed
+	k := Open(Config{
+		State: state{}, Documents: papers, Logger: slog.New(slog.DiscardHandler),
+		OnDuty: func(ctx context.Context) (context.Context, func(), bool) { return ctx, func() {}, true },
+		Tell: func(_ context.Context, d doc.Deed) error {
+			if d.Status != http.StatusProcessing {
+				told = append(told, d)
+			} else if papers[d.Document].State == doc.StateErased {
+				t.Errorf("%s was erased before its audit event was written", d.Document)
+			}
+			return nil
+		},
+	})
+	k.Close() // tests sweep on days of their own, and the keeper would on this one
+	return k, papers, &told
+}
+
+func TestNobodyErasesBeforeItsTime(t *testing.T) {
+	t.Parallel()
+	k, papers, _ := site(t)
+	now := time.Date(2026, 12, 21, 0, 0, 0, 0, time.UTC)
+	if err := k.authoriseErasureAt(t.Context(), papers["new"], "user:anna", now); err != nil {
+		t.Errorf("without a rule: %v", err)
+	}
+	if err := k.Set(t.Context(), doc.Keeping{Rules: []doc.KeepRule{{Type: "invoice", Years: 8}}}); err != nil {
+		t.Fatal(err)
+	}
+	if err := k.Hold(t.Context(), "held", "lawsuit 7/26", "user:anna"); err != nil {
+		t.Fatal(err)
+	}
+	for id, want := range map[doc.ID]string{"new": "2034-12-31", "due": "2026-12-31", "old": "", "passport": "", "held": "lawsuit 7/26"} {
+		err := k.authoriseErasureAt(t.Context(), papers[id], "user:anna", now)
+		if want == "" && err != nil || want != "" && (doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), want)) {
+			t.Errorf("%s: %v, want %q", id, err, want)
+		}
+	}
+	if err := k.Release(t.Context(), "held"); err != nil || k.authoriseErasureAt(t.Context(), papers["held"], "user:anna", now) != nil {
+		t.Errorf("released, it may go: %v", err)
+	}
+	for _, bad := range []doc.KeepRule{{Type: "", Years: 3}, {Type: "x", Years: -1}, {Type: "x", Years: 1000}, {Type: "x", Erase: true}} {
+		if err := k.Set(t.Context(), doc.Keeping{Rules: []doc.KeepRule{bad}}); doc.CodeOf(err) != doc.Invalid {
+			t.Errorf("%+v: %v", bad, err)
+		}
+	}
+}
+
+func TestTwoPeopleErase(t *testing.T) {
+	t.Parallel()
+	k, papers, _ := site(t)
+	if err := k.Set(t.Context(), doc.Keeping{Two: true}); err != nil {
+		t.Fatal(err)
+	}
+	for i, x := range []struct {
+		by string
+		ok bool
+	}{{"user:anna", false}, {"user:anna", false}, {"user:carl", true}, {"user:carl", false}, {"key:k/anna", true}, {"key:k/anna", false}, {"key:k/carl", false}, {"key:k", false}} {
+		if err := k.May(t.Context(), papers["old"], x.by); (err == nil) != x.ok {
+			t.Errorf("%d, %s: %v", i, x.by, err)
+		}
+		if waiting := k.Waiting(t.Context()); (len(waiting) == 0) != x.ok {
+			t.Errorf("%d, %s: %+v wait", i, x.by, waiting)
+		}
+	}
+}
+
+func TestWhatIsOverGoesByItself(t *testing.T) {
+	t.Parallel()
+	k, papers, told := site(t)
+	if err := k.setRulesAt(t.Context(), doc.Keeping{Two: true, Rules: []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}, {Type: "*", Years: 20, Erase: true}}}, day(2026, 11, 1)); err != nil {
+		t.Fatal(err)
+	}
+	if err := k.Hold(t.Context(), "held", "lawsuit", "user:anna"); err != nil {
+		t.Fatal(err)
+	}
+	left := func() (out []string) {
+		for id, r := range papers {
+			if r.State != doc.StateErased {
+				out = append(out, string(id))
+			}
+		}
+		slices.Sort(out)
+		return out
+	}
+	for _, x := range []struct {
+		at   time.Time
+		want string
+	}{
+		{time.Date(2026, 12, 21, 0, 0, 0, 0, time.UTC), "due held new passport"},
+		{time.Date(2027, 1, 15, 0, 0, 0, 0, time.UTC), "due held new passport"}, // people have a month to look
+		{time.Date(2027, 2, 1, 0, 0, 0, 0, time.UTC), "held new passport"},
+	} {
+		k.sweepExpired(t.Context(), x.at)
+		if got := strings.Join(left(), " "); got != x.want {
+			t.Errorf("%v: left %s, want %s", x.at, got, x.want)
+		}
+	}
+	if len(*told) != 2 || (*told)[0].Action != "document.erase" || (*told)[0].By != "keeping" {
+		t.Errorf("%+v", *told)
+	}
+	var proof []doc.Erased
+	if err := k.Erased(t.Context(), time.Time{}, time.Time{}, func(e doc.Erased) error { proof = append(proof, e); return nil }); err != nil || len(proof) != 2 {
+		t.Errorf("%+v, %v", proof, err)
+	}
+}
+
+func day(year int, month time.Month, d int) time.Time {
+	return time.Date(year, month, d, 0, 0, 0, 0, time.UTC)
+}
+
+func TestAnotherTypeEndsNoTime(t *testing.T) {
+	t.Parallel()
+	k, papers, _ := site(t)
+	now := day(2026, 12, 21)
+	if err := k.Set(t.Context(), doc.Keeping{Rules: []doc.KeepRule{{Type: "invoice", Years: 8}}}); err != nil {
+		t.Fatal(err)
+	}
+	was, letter := papers["new"], papers["new"]
+	letter.Type = "letter"
+	papers["new"], papers["new before"] = letter, was
+	for _, by := range []string{"user:anna", "user:carl", automaticActor} {
+		if err := k.authoriseErasureAt(t.Context(), letter, by, now); doc.CodeOf(err) != doc.Conflict || !strings.Contains(err.Error(), "done as invoice, and so must be kept until 2034-12-31") {
+			t.Errorf("what was done as an invoice, %s: %v", by, err)
+		}
+	}
+	if err := k.authoriseErasureAt(t.Context(), letter, "user:anna", day(2035, 1, 1)); err != nil {
+		t.Errorf("after its time: %v", err)
+	}
+	was.State = doc.StateReview
+	papers["new before"] = was
+	if first, second := k.authoriseErasureAt(t.Context(), letter, "user:anna", now), k.authoriseErasureAt(t.Context(), letter, "user:carl", now); first == nil || second != nil {
+		t.Errorf("what was only taken for an invoice goes when two say so: %v, %v", first, second)
+	}
+}
+
+// A rule that is new, or shorter, erases nothing that could not be seen for a month: 1 for 10 is a slip of the finger.
+func TestWhatIsLongOverIsShownFirst(t *testing.T) {
+	t.Parallel()
+	invoices, others := doc.KeepRule{Type: "invoice", Years: 30, Erase: true}, doc.KeepRule{Type: "*", Years: 8, Erase: true}
+	for name, x := range map[string]struct {
+		before, now []doc.KeepRule
+		over, next  int
+	}{
+		"new":               {nil, []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}}, 2, 1},
+		"begins to erase":   {[]doc.KeepRule{{Type: "invoice", Years: 8}}, []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}}, 2, 1},
+		"shorter":           {[]doc.KeepRule{invoices}, []doc.KeepRule{{Type: "invoice", Years: 8, Erase: true}}, 2, 1},
+		"one of the others": {[]doc.KeepRule{others, invoices}, []doc.KeepRule{others}, 3, 1},
+		"only the others":   {nil, []doc.KeepRule{others, invoices}, 1, 0},
+	} {
+		k, _, told := site(t)
+		for _, s := range []struct {
+			rules []doc.KeepRule
+			at    time.Time
+		}{{x.before, day(2020, 1, 1)}, {x.now, day(2026, 6, 1)}, {x.now, day(2026, 6, 20)}} { // the same again moves nothing
+			if err := k.setRulesAt(t.Context(), doc.Keeping{Rules: s.rules}, s.at); err != nil {
+				t.Fatal(err)
+			}
+		}
+		k.sweepExpired(t.Context(), day(2026, 6, 30))
+		o, err := k.outlookAt(t.Context(), day(2026, 6, 30))
+		if err != nil || len(*told) > 0 || o[0].Over != x.over || o[0].Next != x.next || !o[0].ErasedAt.Equal(day(2026, 7, 1)) {
+			t.Errorf("%s: %d erased, %+v, %v", name, len(*told), o, err)
+		}
+		if k.sweepExpired(t.Context(), day(2026, 7, 1)); len(*told) != x.over {
+			t.Errorf("%s: %d erased after a month, want %d", name, len(*told), x.over)
+		}
+	}
+	if got := nextErasure(time.Time{}, true, day(2027, 1, 15)); !got.Equal(day(2027, 1, 31)) {
+		t.Errorf("what came due with the year goes on %v", got)
+	}
+}
+
+func TestASecondHoldKeepsTheFirst(t *testing.T) {
+	t.Parallel()
+	k, _, _ := site(t)
+	for _, x := range [][2]string{{"lawsuit", "user:anna"}, {"tax audit", "user:carl"}, {"lawsuit", "user:carl"}} {
+		if err := k.Hold(t.Context(), "held", x[0], x[1]); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if h := k.Holds(t.Context()); len(h) != 1 || h[0].Reason != "lawsuit; tax audit" || h[0].By != "user:anna" {
+		t.Errorf("%+v", h)
+	}
+}
+
+func TestCountries(t *testing.T) {
+	t.Parallel()
+	all, err := Countries()
+	for country, years := range map[string]int{"DE": 8, "FR": 10} {
+		if want := []doc.KeepRule{{Type: "invoice", Years: years}}; err != nil || !slices.Equal(all[country], want) {
+			t.Errorf("%s: %v, %v", country, all[country], err)
+		}
+	}
+}
+
+func TestHoldReasonIsLimited(t *testing.T) {
+	t.Parallel()
+	k, _, _ := site(t)
+	if err := k.Hold(t.Context(), "held", strings.Repeat("ä", maxHoldReason+1), "user:anna"); doc.CodeOf(err) != doc.Invalid || len(k.Holds(t.Context())) > 0 {
+		t.Errorf("a reason over the limit: %v", err)
+	}
+	for i := range 10 {
+		err := k.Hold(t.Context(), "held", strings.Repeat(string(rune('a'+i)), maxHoldReason), "user:anna")
+		if (err != nil) != (i == 9) || len(k.Holds(t.Context())) != 1 {
+			t.Errorf("reason %d: %v", i+1, err)
+		}
+	}
+}

@@ -1,0 +1,21 @@
+# Azurite, only for tests: Microsoft's emulator of Azure Blob Storage. It is run as a
+# program of its own and never linked or shipped.
+AZURITE_VERSION := 3.35.0
+AZURITE_DIR     := $(CURDIR)/.cache/azurite/$(AZURITE_VERSION)
+AZURITE_BIN     := $(AZURITE_DIR)/node_modules/.bin/azurite-blob
+
+.PHONY: azurite
+azurite: $(AZURITE_BIN) ## install the Azurite emulator that Azure containers are tested against
+	@mkdir -p .cache/bin && ln -sfn $(AZURITE_BIN) .cache/bin/azurite
+
+$(AZURITE_BIN):
+	@command -v npm >/dev/null || { $(SUDO) apt-get update -qq && $(SUDO) apt-get install -y -qq --no-install-recommends nodejs npm >/dev/null; }
+	@echo "installing Azurite $(AZURITE_VERSION) for the tests (once; a minute)"
+	@mkdir -p $(AZURITE_DIR)
+	@nice -n 10 npm install --prefix $(AZURITE_DIR) --no-audit --no-fund --omit=optional --loglevel=error azurite@$(AZURITE_VERSION)
+
+# Many objects, dropped while node and object store are killed again and again.
+.PHONY: buckets
+buckets: minio azurite build ## 2,000 objects on MinIO and 200 on Azurite, through kills of Recto and of the servers
+	RECTO_BUCKET_LISTED=100000 $(GO) test -count=1 -timeout 60m -run ManyObjects -v ./node/connect/bucket
+	RECTO_BUCKET_OBJECTS=2000 RECTO_AZURE_OBJECTS=200 RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 90m -run 'OneDocumentAnObjectThroughKills' -v ./node/e2e

@@ -1,0 +1,243 @@
+// Package bucket imports documents from object stores: S3-compatible buckets and Azure Blob Storage containers.
+//
+// It guarantees that:
+//   - the bucket listing decides what is imported, so a lost event loses no document;
+//   - each object is imported once, by one node, and again only if its content changes;
+//   - nothing is moved or deleted unless configured, and never before the document has been processed;
+//   - an unreachable bucket blocks neither other buckets nor Recto.
+package bucket
+
+import (
+	"context"
+	"io"
+	"log/slog"
+	"maps"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// Documents submits documents and looks up their records.
+type Documents interface {
+	Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error)
+	Get(ctx context.Context, id doc.ID) (doc.Record, error)
+}
+
+// State is the replicated store that holds the bucket settings, with their secrets encrypted.
+type State interface {
+	Get(kind, key string) (value []byte, version uint64, ok bool)
+	List(kind string) map[string][]byte
+	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
+	Delete(ctx context.Context, kind, key string) error
+	// Watch signals changes to entries of a kind until stop is called.
+	Watch(kind string) (changed <-chan struct{}, stop func())
+}
+
+// LocalStore is the node-local key-value store that records which objects were imported. If it is lost, the
+// document log restores most records, and objects imported again are detected as duplicates.
+type LocalStore interface {
+	Get(keys ...string) ([][]byte, error) // nil for missing keys
+	Put(notes map[string][]byte) error    // atomic; a nil value deletes the key
+	// After returns, in order, up to limit keys that have the prefix and sort after key.
+	After(prefix, key string, limit int) ([]string, error)
+}
+
+// Members gives access to the nodes that share the import work.
+type Members interface {
+	// AcceptingNodes returns the IDs of the nodes that currently accept documents.
+	AcceptingNodes() []string
+	// Broadcast delivers n to HandlePeerMessage on the other nodes, on a best-effort basis.
+	Broadcast(ctx context.Context, n PeerMessage)
+}
+
+// PeerMessage is a message between nodes about a bucket. Without Taken it signals that the bucket changed.
+// Otherwise it lists imports that the document log does not show, because the content was a duplicate.
+type PeerMessage struct {
+	Name  string           `json:"name"`
+	Taken []ImportedObject `json:"taken,omitempty"`
+}
+
+// ImportedObject identifies an imported object and holds its import record.
+type ImportedObject struct {
+	Place string `json:"place"`
+	Key   string `json:"key"`
+	objectRecord
+}
+
+// Config holds the dependencies and settings of Buckets.
+type Config struct {
+	Self      string // ID of this node
+	Documents Documents
+	State     State
+	Notes     LocalStore
+	Members   Members
+	KnownType func(name string) bool
+	MaxBytes  int64         // size limit per object
+	URL       func() string // base URL of this node's API
+	// Ready reports whether this node has caught up with the existing documents.
+	Ready func() bool
+	// Report is called with a bucket's status whenever the status changes or the bucket is removed.
+	Report func(b doc.Bucket, gone bool)
+	Look   time.Duration // polling interval for a small bucket without events; 0 means a minute
+	Logger *slog.Logger
+}
+
+// Buckets manages the import from all configured buckets.
+type Buckets struct {
+	cfg     Config
+	index   objectIndex
+	readers *background.Group
+
+	mu   sync.Mutex
+	open map[string]*watcher // by name
+}
+
+// New returns a Buckets that is idle until Start is called.
+func New(cfg Config) *Buckets {
+	if cfg.Look <= 0 {
+		cfg.Look = time.Minute
+	}
+	return &Buckets{cfg: cfg, index: objectIndex{cfg.Notes, new(sync.Mutex)}, readers: background.New(), open: map[string]*watcher{}}
+}
+
+// Start watches the configured buckets and follows changes to the settings until Stop is called.
+func (b *Buckets) Start() {
+	changed, cancel := b.cfg.State.Watch(settingKind)
+	b.readers.Go(func(ctx context.Context) {
+		defer cancel()
+		for {
+			b.applySettings()
+			select {
+			case <-changed:
+			case <-ctx.Done():
+				b.stopAll()
+				return
+			}
+		}
+	})
+}
+
+// Stop stops all watchers and waits for them to finish.
+func (b *Buckets) Stop() { b.readers.Stop() }
+
+func (b *Buckets) stopAll() { b.stopWatchers(func(string, *watcher) bool { return true }) }
+
+// stopWatchers stops the watchers that which selects. It does not hold b.mu while waiting for them, because their
+// last imports call Changed, which must not block.
+func (b *Buckets) stopWatchers(which func(string, *watcher) bool) {
+	b.mu.Lock()
+	old := map[string]*watcher{}
+	for name, w := range b.open {
+		if which(name, w) {
+			old[name] = w
+			delete(b.open, name)
+		}
+	}
+	b.mu.Unlock()
+	for _, w := range old {
+		w.stop()
+	}
+}
+
+// applySettings starts, restarts and stops watchers to match the stored settings.
+func (b *Buckets) applySettings() {
+	now := b.cfg.State.List(settingKind)
+	var gone []string
+	b.stopWatchers(func(name string, w *watcher) bool {
+		raw, ok := now[name]
+		if !ok {
+			gone = append(gone, name)
+		}
+		return !ok || string(raw) != w.raw
+	})
+	for _, name := range gone {
+		b.cfg.Report(doc.Bucket{Name: name}, true)
+		b.cfg.Logger.Info("no documents are taken from this bucket any more", "bucket", name)
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for name, raw := range now {
+		if b.open[name] == nil {
+			b.open[name] = b.startWatcher(name, raw)
+		}
+	}
+}
+
+// HandlePeerMessage records the imports that another node reports in n or, if there are none, triggers a listing
+// of the bucket.
+func (b *Buckets) HandlePeerMessage(_ context.Context, n PeerMessage) (struct{}, error) {
+	for _, t := range n.Taken {
+		if err := b.index.recordImport(t.Place, t.Key, t.objectRecord, false); err != nil {
+			return struct{}{}, err
+		}
+	}
+	b.mu.Lock()
+	w := b.open[n.Name]
+	b.mu.Unlock()
+	if w == nil {
+		return struct{}{}, bucketNotFoundError(n.Name)
+	}
+	if len(n.Taken) == 0 {
+		w.triggerListing()
+	}
+	return struct{}{}, nil
+}
+
+// ScanNow makes all nodes list the named bucket now.
+func (b *Buckets) ScanNow(ctx context.Context, name string) error {
+	n := PeerMessage{Name: name}
+	if _, err := b.HandlePeerMessage(ctx, n); err != nil {
+		return err
+	}
+	b.cfg.Members.Broadcast(ctx, n)
+	return nil
+}
+
+// Changed must be called for every revision of every document, in log order. It records the imports of other nodes
+// and schedules results to be written back.
+func (b *Buckets) Changed(now doc.Record) {
+	var err error
+	if o := now.Origin; o != nil { // another node may have imported it
+		err = b.index.recordImport(o.Bucket, o.Key, objectRecord{Mark: o.Mark, Version: o.Version, Doc: now.ID, At: now.ReceivedAt}, false)
+	}
+	places := map[string]bool{}
+	// A document extracted from a container file is part of that file's result.
+	for id, depth := now.ID, 0; err == nil && now.State.Settled() && id != "" && depth < maxNestingDepth; depth++ {
+		var more map[string]bool
+		if more, err = b.index.markDocumentPending(id); err == nil {
+			maps.Copy(places, more)
+			id = b.parentOf(now, id)
+		}
+	}
+	if err != nil {
+		b.cfg.Logger.Warn("what was taken from a bucket cannot be noted: it may be taken again", "id", now.ID, "error", err)
+	}
+	if len(places) == 0 {
+		return
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for _, w := range b.open {
+		if places[w.addr.bucketURL()] {
+			w.triggerWriteBack()
+		}
+	}
+}
+
+// maxNestingDepth is the number of levels of nested documents that are followed.
+const maxNestingDepth = 5
+
+// parentOf returns the ID of the file that the document id was extracted from, or "" if there is none. It avoids a
+// lookup if now is that document's record.
+func (b *Buckets) parentOf(now doc.Record, id doc.ID) doc.ID {
+	if id == now.ID {
+		return now.Parent
+	}
+	r, err := b.cfg.Documents.Get(context.Background(), id)
+	if err != nil {
+		return ""
+	}
+	return r.Parent
+}

@@ -1,0 +1,130 @@
+package bucket
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+const pendingPageSize = 100 // pending objects fetched per query
+
+// Prefixes of the status notes about work that failed in a bucket. The reason follows the prefix.
+const (
+	notWritten = doc.ResultsWait
+	notTagged  = "objects are not tagged: "
+	notMoved   = "objects stay where they are: "
+)
+
+// runWriteBack writes results back and tags, moves or deletes imported objects as configured, until ctx ends.
+func (w *watcher) runWriteBack(ctx context.Context) {
+	tick := time.NewTicker(w.b.cfg.Look)
+	defer tick.Stop()
+	for {
+		err := w.processPending(ctx)
+		if ctx.Err() != nil {
+			return
+		}
+		w.setStatusNote(notWritten, messageOf(err))
+		if err != nil && !background.Pause(ctx, initialBackoff) {
+			return
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick.C:
+		case <-w.writeBackDue:
+		}
+	}
+}
+
+// processPending runs the write-back for all pending objects and returns one of the errors, if any. A failing
+// object does not block the others and is retried after them in later rounds. The round ends early only if many
+// objects in a row get no response.
+func (w *watcher) processPending(ctx context.Context) (failure error) {
+	silent := 0
+	for after := ""; ; {
+		keys, err := w.b.index.listPending(w.addr.bucketURL(), w.addr.prefix, after, pendingPageSize)
+		if err != nil {
+			return err
+		}
+		if len(keys) == 0 {
+			return cmp.Or(w.retryFailedWriteBacks(ctx), failure)
+		}
+		for _, key := range keys {
+			if _, again := w.failedWriteBacks[key]; again {
+				continue
+			}
+			err := w.tryWriteBack(ctx, key)
+			failure = cmp.Or(err, failure)
+			if silent++; err == nil || errors.Is(err, errRefused) {
+				silent = 0
+			}
+			if silent >= maxConsecutiveFailures || ctx.Err() != nil {
+				return failure
+			}
+		}
+		after = keys[len(keys)-1]
+	}
+}
+
+// retryFailedWriteBacks retries the objects that failed in earlier rounds, least recently tried first, until many
+// in a row fail again.
+func (w *watcher) retryFailedWriteBacks(ctx context.Context) (failure error) {
+	before := time.Now().Add(-w.b.cfg.Look)
+	keys := slices.SortedFunc(maps.Keys(w.failedWriteBacks), func(a, b string) int { return w.failedWriteBacks[a].at.Compare(w.failedWriteBacks[b].at) })
+	failures := 0
+	for _, key := range keys {
+		u := w.failedWriteBacks[key]
+		if failures >= maxConsecutiveFailures || u.at.After(before) {
+			failure = cmp.Or(failure, u.err)
+			break
+		}
+		err := w.tryWriteBack(ctx, key)
+		failure = cmp.Or(err, failure)
+		if failures++; err == nil {
+			failures = 0
+		}
+	}
+	return failure
+}
+
+// writeBackFailure records the last failed write-back of an object.
+type writeBackFailure struct {
+	at  time.Time // time of the last attempt
+	err error
+}
+
+// tryWriteBack runs writeBack for one object and records or clears its failure.
+func (w *watcher) tryWriteBack(ctx context.Context, key string) error {
+	err := w.writeBack(ctx, key)
+	if err == nil {
+		delete(w.failedWriteBacks, key)
+	} else if ctx.Err() == nil {
+		w.failedWriteBacks[key] = writeBackFailure{time.Now(), err}
+	}
+	return err
+}
+
+// setStatusNote sets the bucket's status note with the prefix what to the reason why. An empty reason removes the
+// note.
+func (w *watcher) setStatusNote(what, why string) {
+	w.mu.Lock()
+	same := why == "" && !slices.ContainsFunc(w.status.Notes, func(n string) bool { return strings.HasPrefix(n, what) }) || slices.Contains(w.status.Notes, what+why)
+	w.mu.Unlock()
+	if same {
+		return
+	}
+	w.updateStatus(func(s *doc.Bucket) {
+		s.Notes = slices.DeleteFunc(slices.Clone(s.Notes), func(n string) bool { return strings.HasPrefix(n, what) })
+		if why != "" {
+			s.Notes = append(s.Notes, what+why)
+		}
+	})
+}

@@ -1,0 +1,267 @@
+package bucket
+
+import (
+	"bytes"
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/credentials"
+	"github.com/minio/minio-go/v7/pkg/tags"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob/s3err"
+)
+
+// s3 is a Source backed by a bucket on an S3-compatible server. The server must support listing, reading and, for
+// results, writing; all other features are optional.
+type s3 struct {
+	c       *minio.Client
+	a       address
+	setting doc.BucketSetting
+}
+
+const (
+	dialTimeout  = 5 * time.Second
+	headTimeout  = 30 * time.Second // from the end of a request to the response header
+	maxAttempts  = 3
+	pageSize     = 1000
+	maxTags      = 10      // limit per object
+	maxCopyBytes = 5 << 30 // limit of a single copy request
+)
+
+func newS3(a address, s doc.BucketSetting) (*s3, error) {
+	tr, err := newTransport(a, s)
+	if err != nil {
+		return nil, err
+	}
+	c, err := minio.New(a.host, &minio.Options{
+		Creds: credentials.NewStaticV4(s.Key, s.Secret, ""), Secure: a.scheme == "https", Region: s.Region, Transport: s3err.WrapTransport(tr), MaxRetries: maxAttempts,
+	})
+	if err != nil {
+		return nil, doc.Errorf(doc.Invalid, "this is not the address of a bucket: %w", err)
+	}
+	return &s3{c, a, s}, nil
+}
+
+// newTransport returns an HTTP transport with dial and response timeouts that also trusts the certificate
+// authority in the setting.
+func newTransport(a address, s doc.BucketSetting) (*http.Transport, error) {
+	tr, err := minio.DefaultTransport(a.scheme == "https")
+	if err != nil {
+		return nil, err
+	}
+	tr.DialContext = (&net.Dialer{Timeout: dialTimeout}).DialContext
+	tr.ResponseHeaderTimeout = headTimeout
+	if s.CA == "" {
+		return tr, nil
+	}
+	pool, err := x509.SystemCertPool()
+	if err != nil {
+		pool = x509.NewCertPool()
+	}
+	if !pool.AppendCertsFromPEM([]byte(s.CA)) {
+		return nil, doc.Errorf(doc.Invalid, "the file of certificates holds no PEM certificate")
+	}
+	if tr.TLSClientConfig == nil {
+		tr.TLSClientConfig = &tls.Config{MinVersion: tls.VersionTLS12}
+	}
+	tr.TLSClientConfig.RootCAs = pool
+	return tr, nil
+}
+
+// List implements Source.
+func (s *s3) List(ctx context.Context, prefix, after string, fn func([]Object) error) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel() // stops the client's listing if fn fails
+	page := make([]Object, 0, pageSize)
+	for o := range s.c.ListObjectsIter(ctx, s.a.bucket, minio.ListObjectsOptions{Prefix: prefix, StartAfter: after, Recursive: true}) {
+		if o.Err != nil {
+			return s.translateError("list", o.Err)
+		}
+		page = append(page, Object{Key: o.Key, Mark: o.ETag, Size: o.Size})
+		if len(page) < pageSize {
+			continue
+		}
+		if err := fn(page); err != nil {
+			return err
+		}
+		page = page[:0]
+	}
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	return fn(page)
+}
+
+// Open implements Source.
+func (s *s3) Open(ctx context.Context, o Object) (io.ReadCloser, string, error) {
+	var opts minio.GetObjectOptions
+	if o.Mark != "" {
+		if err := opts.SetMatchETag(o.Mark); err != nil {
+			return nil, "", fmt.Errorf("read object: %w", err)
+		}
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	body, info, _, err := (&minio.Core{Client: s.c}).GetObject(ctx, s.a.bucket, o.Key, opts)
+	if err != nil {
+		cancel()
+		return nil, "", s.translateError("read", err)
+	}
+	return withStallTimeout(body, cancel), info.VersionID, nil
+}
+
+// Write implements Source.
+func (s *s3) Write(ctx context.Context, key string, body []byte) error {
+	// Buckets with Object Lock require a checksum.
+	_, err := s.c.PutObject(ctx, s.a.bucket, key, bytes.NewReader(body), int64(len(body)), minio.PutObjectOptions{ContentType: "application/json", SendContentMd5: true})
+	return s.translateError("write", err)
+}
+
+// Tag implements Source.
+func (s *s3) Tag(ctx context.Context, o Object, version string, more map[string]string) error {
+	now, err := s.c.GetObjectTagging(ctx, s.a.bucket, o.Key, minio.GetObjectTaggingOptions{VersionID: version})
+	before := map[string]string{}
+	if err == nil {
+		before = now.ToMap()
+	} else if minio.ToErrorResponse(err).Code != "NoSuchTagSet" {
+		return s.translateError("tag", err)
+	}
+	all, err := mergeTags(before, more)
+	if err != nil || maps.Equal(before, all) {
+		return err
+	}
+	set, err := tags.NewTags(all, true)
+	if err != nil {
+		return fmt.Errorf("tag object: %w", err)
+	}
+	return s.translateError("tag", s.c.PutObjectTagging(ctx, s.a.bucket, o.Key, set, minio.PutObjectTaggingOptions{VersionID: version}))
+}
+
+// mergeTags returns the tags before updated with more. An empty value in more removes that tag. It fails if the
+// result exceeds maxTags.
+func mergeTags(before, more map[string]string) (map[string]string, error) {
+	all := maps.Clone(before)
+	maps.Copy(all, more)
+	for k := range more {
+		if all[k] == "" {
+			delete(all, k)
+		}
+	}
+	if len(all) > maxTags {
+		return nil, doc.Errorf(doc.Conflict, "the object has %d tags already, and may have %d", len(before), maxTags)
+	}
+	return all, nil
+}
+
+// Copy implements Source. It also copies the tags and content type, except for an object that needs a multipart
+// copy.
+func (s *s3) Copy(ctx context.Context, o Object, version, to string) error {
+	now, err := s.c.StatObject(ctx, s.a.bucket, o.Key, minio.StatObjectOptions{VersionID: version})
+	if err != nil {
+		return s.translateError("copy", err)
+	}
+	dest := minio.CopyDestOptions{Bucket: s.a.bucket, Object: to}
+	src := minio.CopySrcOptions{Bucket: s.a.bucket, Object: o.Key, VersionID: version, MatchETag: o.Mark}
+	if now.Size > maxCopyBytes {
+		_, err = s.c.ComposeObject(ctx, dest, src)
+		return s.translateError("copy", err)
+	}
+	_, err = s.c.CopyObject(ctx, dest, src)
+	if code := minio.ToErrorResponse(err).Code; code == minio.AccessDenied || code == minio.NotImplemented {
+		dest.ReplaceTags = true // the key may be allowed to copy objects but not to read tags
+		_, err = s.c.CopyObject(ctx, dest, src)
+	}
+	return s.translateError("copy", err)
+}
+
+// Remove implements Source. It names no version, so a versioned bucket gets a delete marker, which Object Lock
+// allows.
+func (s *s3) Remove(ctx context.Context, o Object) error {
+	if o.Mark != "" {
+		now, err := s.c.StatObject(ctx, s.a.bucket, o.Key, minio.StatObjectOptions{})
+		if err != nil {
+			return s.translateError("remove", err)
+		}
+		if now.ETag != o.Mark {
+			return errGone
+		}
+	}
+	return s.translateError("remove", s.c.RemoveObject(ctx, s.a.bucket, o.Key, minio.RemoveObjectOptions{}))
+}
+
+// translateError converts a server or network error from the operation doing into a sentinel error or a message
+// for the administrator. The result never contains the secret.
+func (s *s3) translateError(doing string, err error) error {
+	var coded *doc.Error
+	if err == nil || errors.As(err, &coded) || errors.Is(err, context.Canceled) {
+		return err
+	}
+	say := func(format string, args ...any) error {
+		return &doc.Error{Code: doc.Unavailable, Message: fmt.Sprintf(format, args...), Err: err}
+	}
+	resp := minio.ErrorResponse{}
+	if !errors.As(err, &resp) || resp.StatusCode == 0 {
+		return unreachableError(s.a, err)
+	}
+	if isPermanentStatus(resp.StatusCode) {
+		err = fmt.Errorf("%w: %w", errRefused, err)
+	}
+	switch resp.Code {
+	case minio.NoSuchKey, minio.NoSuchVersion, minio.PreconditionFailed:
+		return errGone
+	case "InvalidObjectState":
+		return say("the object lies in an archive (storage class Glacier or the like): restore it at %s, and Recto takes it", s.a.host)
+	case minio.NoSuchBucket:
+		return say("there is no bucket %q at %s: make it, or correct the address", s.a.bucket, s.a.host)
+	case minio.InvalidAccessKeyID:
+		return say("%s does not know the key %q", s.a.host, s.setting.Key)
+	case minio.SignatureDoesNotMatch:
+		return say("%s does not accept the secret of key %q: set the bucket again", s.a.host, s.setting.Key)
+	case minio.AccessDenied, minio.AllAccessDisabled:
+		err = fmt.Errorf("%w: %w", errDenied, err)
+		return say("%s does not let key %q %s objects in bucket %q: give it that right", s.a.host, s.setting.Key, doing, s.a.bucket)
+	case minio.RequestTimeTooSkewed:
+		return say("the clocks of this machine and of %s differ too much: set them", s.a.host)
+	case minio.NotImplemented, minio.MethodNotAllowed, "UnsupportedOperation":
+		return fmt.Errorf("%w: %w", errUnsupported, err)
+	}
+	switch {
+	case resp.StatusCode == http.StatusBadGateway: // from a proxy in front of the server
+		return unreachableError(s.a, err)
+	case resp.StatusCode == http.StatusPreconditionFailed:
+		return errGone
+	case resp.StatusCode == http.StatusNotImplemented, resp.StatusCode == http.StatusMethodNotAllowed:
+		return fmt.Errorf("%w: %w", errUnsupported, err)
+	case resp.StatusCode == http.StatusForbidden:
+		return say("%s refuses key %q: check its rights on bucket %q", s.a.host, s.setting.Key, s.a.bucket)
+	}
+	return say("%s cannot %s an object right now (%s)", s.a.host, doing, strings.TrimSpace(resp.Code+" "+resp.Message))
+}
+
+// isPermanentStatus reports whether an HTTP status is an error that retrying will not fix.
+func isPermanentStatus(status int) bool {
+	return status/100 == 4 && status != http.StatusRequestTimeout && status != http.StatusTooManyRequests || status == http.StatusNotImplemented
+}
+
+// unreachableError returns the error for a server that does not respond properly or whose certificate is not
+// trusted.
+func unreachableError(a address, err error) error {
+	var unknown x509.UnknownAuthorityError
+	var host x509.HostnameError
+	var invalid x509.CertificateInvalidError
+	message := fmt.Sprintf("%s does not answer: check that it runs, the address, and whether it speaks %s", a.host, a.scheme)
+	if errors.As(err, &unknown) || errors.As(err, &host) || errors.As(err, &invalid) {
+		message = a.host + " shows a certificate that is not trusted: add the certificate of its authority (--trust)"
+	}
+	return &doc.Error{Code: doc.Unavailable, Message: message, Err: err}
+}

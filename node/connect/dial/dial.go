@@ -1,0 +1,189 @@
+// Package dial opens outbound connections to systems that an administrator configured, with protection against
+// SSRF. A private address is reached only if the settings list it, connections to public addresses are encrypted,
+// and errors reveal no more of a URL than the host.
+package dial
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+const (
+	dialTimeout = 10 * time.Second
+	idleTimeout = 90 * time.Second
+	// tcpUserTimeout is the Linux socket option TCP_USER_TIMEOUT, which limits how long sent data may stay
+	// unacknowledged.
+	tcpUserTimeout = 0x12
+	// RequestTimeout is the time limit for a request, from its first byte to the response.
+	RequestTimeout = 20 * time.Second
+)
+
+// Target is the connection policy for one external system: the allowed private addresses, the trusted CA and
+// whether TLS is used.
+type Target struct {
+	Private []string // allowed private addresses: 10.0.0.5, 10.0.0.0/24
+	CA      string   // PEM of the trusted CA; empty for the system roots
+	Plain   bool     // no TLS; only for addresses in Private
+}
+
+// Check returns an error if Private or CA cannot be parsed.
+func (t Target) Check() error {
+	_, err := parsePrefixes(t.Private)
+	if err == nil {
+		_, err = parseCertPool(t.CA)
+	}
+	return err
+}
+
+// dialer returns a net.Dialer that refuses disallowed addresses, whatever the host name resolves to.
+func (t Target) dialer() (*net.Dialer, error) {
+	private, err := parsePrefixes(t.Private)
+	return &net.Dialer{Timeout: dialTimeout, Control: func(network, address string, c syscall.RawConn) error { // runs after DNS resolution
+		at, err := netip.ParseAddrPort(address)
+		if err != nil {
+			return fmt.Errorf("not an address: %w", err)
+		}
+		if err := checkAddress(at.Addr(), private, t.Plain); err != nil || !strings.HasPrefix(network, "tcp") {
+			return err
+		}
+		return c.Control(func(fd uintptr) { // otherwise a silently broken connection hangs for 15 minutes
+			_ = syscall.SetsockoptInt(int(fd), syscall.IPPROTO_TCP, tcpUserTimeout, int(RequestTimeout.Milliseconds()))
+		})
+	}}, err
+}
+
+func (t Target) tlsConfig() (*tls.Config, error) {
+	roots, err := parseCertPool(t.CA)
+	return &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots}, err
+}
+
+// Client returns an HTTP client that enforces the policy and keeps up to atOnce idle connections per host. It
+// follows no redirects and uses no proxy, because the dialled address must be that of the target.
+func (t Target) Client(atOnce int) (*http.Client, error) {
+	dialer, err := t.dialer()
+	if err != nil {
+		return nil, err
+	}
+	encrypted, err := t.tlsConfig()
+	if err != nil {
+		return nil, err
+	}
+	return &http.Client{
+		Timeout: RequestTimeout,
+		Transport: &http.Transport{
+			DialContext: dialer.DialContext, TLSHandshakeTimeout: dialTimeout, IdleConnTimeout: idleTimeout, MaxIdleConnsPerHost: atOnce,
+			TLSClientConfig: encrypted, MaxResponseHeaderBytes: 1 << 16,
+		},
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}, nil
+}
+
+// Dial connects to host:port over TCP or UDP, with TLS unless Plain is set.
+func (t Target) Dial(ctx context.Context, network, address string) (net.Conn, error) {
+	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
+	defer cancel()
+	dialer, err := t.dialer()
+	if err != nil {
+		return nil, err
+	}
+	if t.Plain {
+		c, err := dialer.DialContext(ctx, network, address)
+		return c, Explain(err)
+	}
+	encrypted, err := t.tlsConfig()
+	if err != nil {
+		return nil, err
+	}
+	c, err := (&tls.Dialer{NetDialer: dialer, Config: encrypted}).DialContext(ctx, network, address)
+	return c, Explain(err)
+}
+
+// DialStartTLS opens an unencrypted TCP connection for a protocol that upgrades with STARTTLS, and returns the TLS
+// configuration for the upgrade. plain reports whether the caller may continue unencrypted, because the peer's
+// address is listed in Private.
+func (t Target) DialStartTLS(ctx context.Context, address string) (c net.Conn, encrypted *tls.Config, plain bool, err error) {
+	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
+	defer cancel()
+	dialer, err := t.dialer()
+	if err != nil {
+		return nil, nil, false, err
+	}
+	if encrypted, err = t.tlsConfig(); err != nil {
+		return nil, nil, false, err
+	}
+	if encrypted.ServerName, _, err = net.SplitHostPort(address); err != nil {
+		return nil, nil, false, err
+	}
+	if c, err = dialer.DialContext(ctx, "tcp", address); err != nil {
+		return nil, nil, false, Explain(err)
+	}
+	private, err := parsePrefixes(t.Private)
+	if at, wrong := netip.ParseAddrPort(c.RemoteAddr().String()); err == nil && wrong == nil {
+		plain = checkAddress(at.Addr(), private, true) == nil
+	}
+	return c, encrypted, plain, err
+}
+
+// parseCertPool parses PEM-encoded CA certificates. If pem is empty it returns nil, which selects the system
+// roots.
+func parseCertPool(pem string) (*x509.CertPool, error) {
+	if pem == "" {
+		return nil, nil
+	}
+	pool := x509.NewCertPool()
+	if !pool.AppendCertsFromPEM([]byte(pem)) {
+		return nil, doc.Errorf(doc.Invalid, "there is no certificate in the file of the authority")
+	}
+	return pool, nil
+}
+
+// Explain converts a network or TLS error to a doc.Cause with advice for the administrator. It removes the URL,
+// which may contain a token.
+func Explain(err error) error {
+	var known *doc.Cause
+	var name *net.DNSError
+	var slow interface{ Timeout() bool }
+	var authority x509.UnknownAuthorityError
+	var host x509.HostnameError
+	var invalid x509.CertificateInvalidError
+	var plain tls.RecordHeaderError
+	var u *url.Error
+	switch {
+	case err == nil:
+		return nil
+	case errors.As(err, &known): // from checkAddress
+		return known
+	case errors.As(err, &name) && name.IsNotFound:
+		return doc.NewCause("unknown_host", "no host is called %[1]s", "correct the address", name.Name)
+	case errors.Is(err, syscall.ECONNREFUSED):
+		return doc.NewCause("connection_refused", "connection refused", "check the port and that the server is running")
+	case errors.Is(err, syscall.EHOSTUNREACH), errors.Is(err, syscall.ENETUNREACH):
+		return doc.NewCause("unreachable", "no route to the server", "check the address and the network")
+	case errors.As(err, &slow) && slow.Timeout():
+		return doc.NewCause("no_answer", "no answer within %[1]s s", "check the server and the network between", strconv.Itoa(int(RequestTimeout.Seconds())))
+	case errors.As(err, &invalid) && invalid.Reason == x509.Expired:
+		return doc.NewCause("certificate_expired", "the server's certificate is not valid at this time", "renew it there, and compare the clocks")
+	case errors.As(err, &authority):
+		return doc.NewCause("certificate_unknown", "the server's certificate is signed by an authority that this machine does not trust", "add the certificate of that authority")
+	case errors.As(err, &host):
+		return doc.NewCause("certificate_name", "the server's certificate is for another name", "correct the address")
+	case errors.As(err, &plain):
+		return doc.NewCause("no_tls", "the server does not speak TLS at this address", "correct the address")
+	case errors.As(err, &u):
+		return u.Err
+	}
+	return err
+}

@@ -1,0 +1,61 @@
+package dial
+
+import (
+	"net/netip"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// reservedPrefixes are the non-public networks that package netip does not classify as private.
+var reservedPrefixes = mustParsePrefixes("0.0.0.0/8", "100.64.0.0/10", "192.0.0.0/24", "192.0.2.0/24", "192.88.99.0/24", "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24", "240.0.0.0/4",
+	"2001::/23", "2001:db8::/32", "2002::/16", "3fff::/20")
+
+// globalIPv6 is the range of public IPv6 addresses. Prefixes that translate to IPv4 lie outside it.
+var globalIPv6 = netip.MustParsePrefix("2000::/3")
+
+func mustParsePrefixes(list ...string) []netip.Prefix {
+	var out []netip.Prefix
+	for _, s := range list {
+		out = append(out, netip.MustParsePrefix(s))
+	}
+	return out
+}
+
+// checkAddress returns an error if connecting to a is not allowed. A non-public address must be listed in private.
+// An unencrypted (plain) connection is allowed only to a listed address.
+func checkAddress(a netip.Addr, private []netip.Prefix, plain bool) error {
+	a = a.WithZone("").Unmap()
+	within := func(p netip.Prefix) bool { return p.Contains(a) }
+	switch {
+	case slices.ContainsFunc(private, within):
+		return nil
+	case !isPublic(a):
+		return doc.NewCause("address_not_allowed", "%[1]s is no public address, and the setting does not name it", "if it is meant, set the connection again, with the address %[1]s", a.String())
+	case plain:
+		return doc.NewCause("not_encrypted", "%[1]s is a public address", "what documents say goes there over https only", a.String())
+	}
+	return nil
+}
+
+// isPublic reports whether a is routable on the public Internet.
+func isPublic(a netip.Addr) bool {
+	return a.IsGlobalUnicast() && !a.IsPrivate() && (a.Is4() || globalIPv6.Contains(a)) &&
+		!slices.ContainsFunc(reservedPrefixes, func(p netip.Prefix) bool { return p.Contains(a) })
+}
+
+// parsePrefixes parses a list of IP addresses and CIDR networks.
+func parsePrefixes(list []string) ([]netip.Prefix, error) {
+	var out []netip.Prefix
+	for _, s := range list {
+		p, err := netip.ParsePrefix(s)
+		if a, single := netip.ParseAddr(s); single == nil {
+			p, err = netip.PrefixFrom(a, a.BitLen()), nil
+		}
+		if err != nil {
+			return nil, doc.Errorf(doc.Invalid, "%q is no address: write 10.0.0.5 or 10.0.0.0/24", s)
+		}
+		out = append(out, p.Masked())
+	}
+	return out, nil
+}

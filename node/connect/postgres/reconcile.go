@@ -1,0 +1,284 @@
+package postgres
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/record"
+)
+
+const (
+	reconcileBatchSize    = 500                    // documents
+	autoReconcileInterval = 24 * time.Hour         // between automatic reconciliations
+	catchUpPollInterval   = 100 * time.Millisecond // while waiting for the copy to catch up with the log
+	stallTimeout          = 2 * time.Minute        // limit for a stalled copy or an unreachable database
+)
+
+// Reconcile starts a background comparison of the copy with Recto's documents, which are first checked against the
+// archive. Unless how.Check is set, it rewrites the rows that differ. Reconciled reports its progress. Errors:
+// Invalid without a database; Conflict if a comparison is already running.
+func (s *Sink) Reconcile(_ context.Context, how doc.ReconcileSetting) (doc.Reconciled, error) {
+	c, err := s.newComparison(how)
+	if err != nil {
+		return doc.Reconciled{}, err
+	}
+	begun := c.out
+	s.tasks.Go(func(ctx context.Context) { _ = s.runComparison(ctx, c) }) // Reconciled reports the error
+	return begun, nil
+}
+
+// Reconciled returns the state of the running or most recent comparison on this node.
+func (s *Sink) Reconciled() (doc.Reconciled, error) {
+	if r := s.compared.Load(); r != nil {
+		return *r, nil
+	}
+	return doc.Reconciled{}, doc.Errorf(doc.NotFound, "nothing was compared since this member started")
+}
+
+// newComparison prepares a comparison and locks s.comparing. The caller must pass it to runComparison, which
+// unlocks.
+func (s *Sink) newComparison(how doc.ReconcileSetting) (*comparison, error) {
+	p, log := s.db.Load(), s.log.Load()
+	if p == nil || log == nil {
+		return nil, doc.Errorf(doc.Invalid, "no database is set: name one with recto postgres set")
+	}
+	if !s.comparing.TryLock() {
+		return nil, doc.Errorf(doc.Conflict, "the copy is being compared already: see recto postgres status")
+	}
+	c := &comparison{p: p, log: *log, publish: func(r doc.Reconciled) { s.compared.Store(&r) }}
+	c.out = doc.Reconciled{ReconcileSetting: how, At: time.Now().UTC(), Running: true}
+	c.publishProgress()
+	return c, nil
+}
+
+// runComparison runs c to completion, publishes its result and unlocks s.comparing.
+func (s *Sink) runComparison(ctx context.Context, c *comparison) error {
+	defer s.comparing.Unlock()
+	ctx, done := c.p.sessionContext(ctx)
+	defer done()
+	err := c.compareAll(ctx)
+	if err == nil && !c.out.Check {
+		err = c.transactWithRetry(ctx, func(tx pgx.Tx) error {
+			_, err := tx.Exec(ctx, "UPDATE recto.position SET compared_at = now()")
+			return err
+		})
+	}
+	if errors.Is(err, context.Canceled) {
+		err = doc.Errorf(doc.Unavailable, "comparing was broken off: begin it again")
+	}
+	if c.out.Running = false; err != nil {
+		err = unavailableError(c.p.classifyError(err))
+		c.out.Error = err.Error()
+	}
+	c.publishProgress()
+	return err
+}
+
+// autoReconcile reconciles once a day, and whenever the copy may have diverged. It runs only if this node is the
+// writer and the copy has caught up.
+func (s *Sink) autoReconcile(ctx context.Context) {
+	p, seen := s.db.Load(), s.lastStatus.Load()
+	if p == nil || seen == nil || seen.Behind != int64(seen.Refused) || seen.State != doc.CopyWorks {
+		return
+	}
+	p.mu.Lock()
+	feeds, doubt := p.isWriter, p.needsReconcile
+	p.mu.Unlock()
+	if !feeds {
+		return
+	}
+	var due bool
+	try, cancel := context.WithTimeout(ctx, statusTimeout)
+	defer cancel()
+	err := p.pool.QueryRow(try, "SELECT compared_at IS NULL OR compared_at < now() - $1::text::interval FROM recto.position", fmt.Sprint(autoReconcileInterval.Seconds(), "s")).Scan(&due)
+	if err != nil || !due && !doubt {
+		return
+	}
+	c, err := s.newComparison(doc.ReconcileSetting{})
+	if err != nil {
+		return // a comparison is already running
+	}
+	if err := s.runComparison(ctx, c); err != nil {
+		s.cfg.Logger.Warn("cannot compare the copy with the documents; trying again later", "error", err)
+		return
+	}
+	p.mu.Lock()
+	p.needsReconcile = false
+	p.mu.Unlock()
+	s.cfg.Logger.Info("the copy was compared with the documents", "documents", c.out.Documents, "different", c.out.Different, "repaired", c.out.Repaired)
+}
+
+// comparison is one reconciliation pass over all documents.
+type comparison struct {
+	p       *targetDB
+	log     Log
+	publish func(doc.Reconciled)
+	out     doc.Reconciled
+}
+
+func (c *comparison) publishProgress() {
+	c.out.TookMS = time.Since(c.out.At).Milliseconds()
+	c.publish(c.out)
+}
+
+// compareAll checks the documents against the archive, waits for the copy to catch up, and then compares all
+// documents in batches.
+func (c *comparison) compareAll(ctx context.Context) error {
+	if err := c.log.Compare(ctx); err != nil {
+		return fmt.Errorf("compare with the archive: %w", err)
+	}
+	if err := c.waitForCatchUp(ctx); err != nil {
+		return err
+	}
+	for after, end := doc.ID(""), false; !end; {
+		docs, err := c.log.After(after, reconcileBatchSize)
+		if err != nil {
+			return err
+		}
+		upto := doc.ID("~") // sorts after every ID
+		if end = len(docs) < reconcileBatchSize; !end {
+			upto = docs[len(docs)-1].ID
+		}
+		if err := c.compareRange(ctx, docs, after, upto); err != nil {
+			return err
+		}
+		c.out.Documents += len(docs)
+		c.publishProgress()
+		after = upto
+	}
+	return nil
+}
+
+// compareRange compares, and if allowed repairs, the documents with IDs in the range (after, upto].
+func (c *comparison) compareRange(ctx context.Context, docs []doc.Record, after, upto doc.ID) error {
+	there, err := c.loadStoredRows(ctx, "document > $1::text AND document <= $2::text", string(after), string(upto))
+	if err != nil {
+		return err
+	}
+	found, err := c.findDifferences(ctx, docs, there)
+	if err != nil || len(found) == 0 {
+		return err
+	}
+	// A recent change also looks like a difference, so compare again once the copy has caught up.
+	if err := c.waitForCatchUp(ctx); err != nil {
+		return err
+	}
+	docs = docs[:0]
+	var ids []string
+	for _, id := range slices.Sorted(maps.Keys(found)) {
+		ids = append(ids, string(id))
+		now, err := c.log.Get(ctx, id)
+		if err == nil {
+			docs = append(docs, now)
+		} else if doc.CodeOf(err) != doc.NotFound {
+			return err
+		}
+	}
+	there, err = c.loadStoredRows(ctx, "document = ANY($1::text[])", ids)
+	if err != nil {
+		return err
+	}
+	if found, err = c.findDifferences(ctx, docs, there); err != nil {
+		return err
+	}
+	return c.resolveDifferences(ctx, docs, there, found)
+}
+
+// storedRow identifies a document's header row in the copy: its revision, and the row version (xmin) that prevents
+// a repair from overwriting a later write.
+type storedRow struct {
+	revision uint64
+	version  string
+}
+
+// loadStoredRows returns the header rows that match the SQL condition where, by document.
+func (c *comparison) loadStoredRows(ctx context.Context, where string, args ...any) (map[doc.ID]storedRow, error) {
+	out := map[doc.ID]storedRow{}
+	err := c.transactWithRetry(ctx, func(tx pgx.Tx) error {
+		clear(out)
+		found, err := tx.Query(ctx, "SELECT document, revision, xmin::text FROM recto.headers WHERE "+where, args...)
+		if err != nil {
+			return err
+		}
+		var id, version string
+		var revision int64
+		_, err = pgx.ForEachRow(found, []any{&id, &revision, &version}, func() error {
+			out[doc.ID(id)] = storedRow{uint64(revision), version}
+			return nil
+		})
+		return err
+	})
+	return out, err
+}
+
+// findDifferences compares docs with the copy, whose header rows are in there, and returns the differences by
+// document.
+func (c *comparison) findDifferences(ctx context.Context, docs []doc.Record, there map[doc.ID]storedRow) (map[doc.ID]*doc.Difference, error) {
+	out := map[doc.ID]*doc.Difference{}
+	known := map[doc.ID]bool{}
+	var same []doc.Record // documents whose revision number matches
+	var ids []string
+	for _, r := range docs {
+		known[r.ID] = true
+		switch has, ok := there[r.ID]; {
+		case !ok:
+			out[r.ID] = &doc.Difference{Document: r.ID, Why: doc.CopyMissing}
+		case has.revision < r.Revision:
+			out[r.ID] = &doc.Difference{Document: r.ID, Why: doc.CopyOlder}
+		case has.revision > r.Revision:
+			out[r.ID] = &doc.Difference{Document: r.ID, Why: doc.CopyNewer}
+		default:
+			same, ids = append(same, r), append(ids, string(r.ID))
+		}
+	}
+	for id := range there {
+		if !known[id] {
+			out[id] = &doc.Difference{Document: id, Why: doc.CopyUnknown}
+		}
+	}
+	if len(same) == 0 {
+		return out, nil
+	}
+	content, err := buildBatchRows(asRevisions(same))
+	if err != nil {
+		return nil, err
+	}
+	for _, t := range []*tableRows{content.headers, content.records, content.fields, content.items, content.revisions} {
+		var differing []string
+		err := c.transactWithRetry(ctx, func(tx pgx.Tx) error {
+			found, err := tx.Query(ctx, t.table.diffSQL(), append(t.args(), ids)...)
+			if err != nil {
+				return err
+			}
+			differing, err = pgx.CollectRows(found, pgx.RowTo[string])
+			return err
+		})
+		if err != nil {
+			return nil, err
+		}
+		for _, id := range differing {
+			d := out[doc.ID(id)]
+			if d == nil {
+				d = &doc.Difference{Document: doc.ID(id), Why: doc.CopyChanged}
+				out[d.Document] = d
+			}
+			d.Tables = append(d.Tables, t.table.name)
+		}
+	}
+	return out, nil
+}
+
+func asRevisions(docs []doc.Record) []record.Revision {
+	out := make([]record.Revision, 0, len(docs))
+	for _, r := range docs {
+		out = append(out, record.Revision{Record: r})
+	}
+	return out
+}

@@ -1,0 +1,166 @@
+package postgres
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// resolveDifferences repairs the differences unless this is a check only, and adds them to the result.
+func (c *comparison) resolveDifferences(ctx context.Context, docs []doc.Record, there map[doc.ID]storedRow, found map[doc.ID]*doc.Difference) error {
+	if !c.out.Check {
+		docs = slices.DeleteFunc(docs, func(r doc.Record) bool { return found[r.ID] == nil })
+		if err := c.repair(ctx, docs, there, found); err != nil {
+			return err
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(found)) {
+		d := found[id]
+		if c.out.Different++; d.Repaired {
+			c.out.Repaired++
+		}
+		if len(c.out.List) < doc.MostDifferences {
+			c.out.List = append(c.out.List, *d)
+		}
+	}
+	return nil
+}
+
+// repair rewrites docs and, when pruning, deletes the rows of unknown documents. If the database rejects a batch,
+// it retries each document separately. It records the outcome in found.
+func (c *comparison) repair(ctx context.Context, docs []doc.Record, there map[doc.ID]storedRow, found map[doc.ID]*doc.Difference) error {
+	if c.out.Prune {
+		var unknown []doc.ID
+		for id, d := range found {
+			if d.Why == doc.CopyUnknown {
+				unknown, d.Repaired = append(unknown, id), true
+			}
+		}
+		if len(unknown) > 0 {
+			if err := c.transactWithRetry(ctx, func(tx pgx.Tx) error { return deleteStoredRows(ctx, tx, there, unknown) }); err != nil {
+				return err
+			}
+		}
+	}
+	if len(docs) == 0 {
+		return nil
+	}
+	err := c.rewrite(ctx, docs, there)
+	if k, known := errorKindOf(err); known && k == kindBadData && len(docs) > 1 { // one of the documents is at fault
+		for _, r := range docs {
+			if err := c.repair(ctx, []doc.Record{r}, there, map[doc.ID]*doc.Difference{r.ID: found[r.ID]}); err != nil {
+				return err
+			}
+		}
+		return nil
+	} else if known && k == kindBadData {
+		found[docs[0].ID].Error = err.Error()
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	for _, r := range docs {
+		found[r.ID].Repaired = true
+	}
+	return nil
+}
+
+// rewrite replaces the rows in there with docs. A row that has changed since it was read is not deleted; as usual,
+// the latest revision wins.
+func (c *comparison) rewrite(ctx context.Context, docs []doc.Record, there map[doc.ID]storedRow) error {
+	content, err := buildBatchRows(asRevisions(docs))
+	if err != nil {
+		return &dbError{kindBadData, err.Error()}
+	}
+	ids := make([]doc.ID, 0, len(docs))
+	for _, r := range docs {
+		ids = append(ids, r.ID)
+	}
+	return c.transactWithRetry(ctx, func(tx pgx.Tx) error {
+		if err := c.p.claimTables(ctx, tx); err != nil {
+			return err
+		}
+		if err := deleteStoredRows(ctx, tx, there, ids); err != nil {
+			return err
+		}
+		return content.write(ctx, tx)
+	})
+}
+
+// deleteStoredRows deletes the header rows of ids, if unchanged since they were read into there, and their latest
+// revisions.
+func deleteStoredRows(ctx context.Context, tx pgx.Tx, there map[doc.ID]storedRow, ids []doc.ID) error {
+	var documents, versions []string
+	for _, id := range ids {
+		if r, ok := there[id]; ok {
+			documents, versions = append(documents, string(id)), append(versions, r.version)
+		}
+	}
+	if len(documents) == 0 {
+		return nil
+	}
+	_, err := tx.Exec(ctx, `WITH gone AS (
+			DELETE FROM recto.headers h USING unnest($1::text[], $2::text[]) AS seen (document, version)
+			WHERE h.document = seen.document AND h.xmin::text = seen.version RETURNING h.document, h.revision)
+		DELETE FROM recto.revisions r USING gone WHERE r.document = gone.document AND r.revision >= gone.revision`, documents, versions)
+	if err != nil {
+		return fmt.Errorf("remove rows: %w", err)
+	}
+	return nil
+}
+
+// transactWithRetry runs fn in a transaction, retrying with backoff for up to stallTimeout while the database is
+// unavailable. Permission errors are not retried.
+func (c *comparison) transactWithRetry(ctx context.Context, fn func(pgx.Tx) error) error {
+	for begun, pause := time.Now(), minBackoff/4; ; pause = min(2*pause, maxBackoff/4) {
+		err := c.p.classifyError(c.p.transact(ctx, fn))
+		if err == nil || !errors.Is(err, record.ErrAway) || time.Since(begun) > stallTimeout {
+			return err
+		}
+		if k, _ := errorKindOf(err); k == kindConfig || !background.Pause(ctx, pause) {
+			return err
+		}
+	}
+}
+
+// waitForCatchUp waits until the index and the copy have reached the current end of the log. It fails if the copy
+// makes no progress for stallTimeout.
+func (c *comparison) waitForCatchUp(ctx context.Context) error {
+	end, err := c.log.End(ctx)
+	if err == nil {
+		err = c.log.Wait(ctx, end.Seq)
+	}
+	if err != nil {
+		return err
+	}
+	var last record.Position
+	for moved := time.Now(); ; {
+		var at record.Position
+		err := c.transactWithRetry(ctx, func(tx pgx.Tx) (err error) { at, _, err = readPosition(ctx, tx); return err })
+		if err != nil || at.Log == end.Log && at.Seq >= end.Seq {
+			return err
+		}
+		if lag, err := c.log.Lag(ctx, at); err == nil && at.Log == end.Log && lag.Revisions == 0 { // the remaining revisions were erased
+			return nil
+		}
+		if at != last {
+			last, moved = at, time.Now()
+		}
+		if time.Since(moved) > stallTimeout {
+			return doc.Errorf(doc.Unavailable, "the copy is behind and does not get on: see recto postgres status")
+		}
+		if !background.Pause(ctx, catchUpPollInterval) {
+			return context.Cause(ctx)
+		}
+	}
+}

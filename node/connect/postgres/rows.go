@@ -1,0 +1,145 @@
+package postgres
+
+import (
+	"fmt"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/record"
+)
+
+// batchRows holds the rows that a batch of revisions produces for each table.
+type batchRows struct {
+	headers, records, fields, items, revisions *tableRows
+}
+
+// buildBatchRows returns the rows for the latest revision of each document, plus a history row for every revision.
+func buildBatchRows(revs []record.Revision) (batchRows, error) {
+	c := batchRows{headers.newRows(), records.newRows(), fields.newRows(), items.newRows(), revisions.newRows()}
+	last := map[doc.ID]int{}
+	for i, r := range revs {
+		now := r.Record
+		c.revisions.add(sqlText(string(now.ID)), sqlInt(now.Revision), sqlText(string(now.State)), sqlText(now.By), sqlTimestamp(now.UpdatedAt))
+		if j, ok := last[now.ID]; !ok || isLaterRevision(now, revs[j].Record) {
+			last[now.ID] = i
+		}
+	}
+	for i, r := range revs {
+		if last[r.Record.ID] != i {
+			continue
+		}
+		if err := c.addDocument(r.Record); err != nil {
+			return c, err
+		}
+	}
+	return c, nil
+}
+
+// isLaterRevision reports whether a has a higher revision number than b, or the same number and a later update
+// time.
+func isLaterRevision(a, b doc.Record) bool {
+	return a.Revision > b.Revision || a.Revision == b.Revision && a.UpdatedAt.After(b.UpdatedAt)
+}
+
+// addDocument adds the rows for the latest revision of a document. An erased document gets only a header row.
+func (c *batchRows) addDocument(r doc.Record) error {
+	id := sqlText(string(r.ID))
+	c.addHeader(id, r)
+	if r.State == doc.StateErased {
+		return nil
+	}
+	whole, err := sqlJSON(r)
+	if err != nil {
+		return err
+	}
+	c.records.add(id, whole)
+	if r.Result == nil {
+		return nil
+	}
+	for no, f := range r.Result.Fields {
+		if len(f.Rows) > 0 {
+			if err := c.addLineItems(id, no, f); err != nil {
+				return err
+			}
+			continue
+		}
+		if f.Value != "" {
+			c.addField(id, no, f)
+		}
+	}
+	return nil
+}
+
+func (c *batchRows) addHeader(id *string, r doc.Record) {
+	result, typeName := r.Result, r.Type
+	if result == nil {
+		result = &doc.Result{}
+	} else {
+		typeName = result.Type
+	}
+	var pages, done, reason, least, took *string
+	if r.Result != nil {
+		pages, took = sqlInt(result.Pages), sqlInt(result.TimingsMS["total"])
+	}
+	if r.State == doc.StateDone {
+		done = sqlTimestamp(r.UpdatedAt)
+	}
+	if r.Reason != nil {
+		reason = sqlTextOrNull(r.Reason.Message)
+	}
+	if f, ok := minConfidence(result.Fields); ok {
+		least = sqlReal(f)
+	}
+	b := businessColumnsOf(result)
+	c.headers.add(id, sqlInt(r.Revision), sqlText(string(r.State)), sqlTextOrNull(typeName), sqlTextOrNull(r.Name), sqlText(r.Channel), sqlTextOrNull(r.Sender), sqlTextOrNull(string(r.Parent)),
+		sqlText(r.SHA256), sqlInt(r.Size), pages, sqlTimestamp(r.ReceivedAt), sqlTimestamp(r.UpdatedAt), done, sqlText(r.By), reason,
+		sqlTextOrNull(string(result.Route)), least, sqlBool(r.Review != nil), b.vendor, b.taxID, b.number, b.issued, b.due, sqlBool(b.credit),
+		b.currency, b.net, b.tax, b.gross, sqlInt(result.Usage.Cents), took)
+}
+
+// minConfidence returns the lowest confidence among the fields that have a value, and whether there is such a
+// field.
+func minConfidence(fields []doc.Field) (least float64, found bool) {
+	least = 1
+	for _, f := range fields {
+		if f.Value != "" || len(f.Rows) > 0 {
+			least, found = min(least, f.Confidence), true
+		}
+	}
+	return least, found
+}
+
+func (c *batchRows) addField(id *string, no int, f doc.Field) {
+	var num, date, page, box *string
+	switch f.Type {
+	case doc.Money, doc.Number, doc.Percent:
+		num = sqlNumeric(f.Value)
+	case doc.Date:
+		date = sqlDate(f.Value)
+	}
+	if f.Page > 0 {
+		page = sqlInt(f.Page)
+	}
+	if f.Box != nil {
+		box = sqlText(fmt.Sprintf("{%d,%d,%d,%d}", f.Box[0], f.Box[1], f.Box[2], f.Box[3]))
+	}
+	c.fields.add(id, sqlInt(no), sqlText(f.Name), sqlText(string(f.Type)), sqlText(f.Value), num, date, sqlTextOrNull(f.Currency),
+		sqlReal(f.Confidence), sqlBool(f.Accepted), sqlText(string(f.Source)), page, box)
+}
+
+// addLineItems adds one items row for each row of a table field.
+func (c *batchRows) addLineItems(id *string, no int, table doc.Field) error {
+	for i, row := range table.Rows {
+		cells := map[string]string{}
+		for _, f := range row {
+			cells[f.Name] = f.Value
+		}
+		all, err := sqlJSON(cells)
+		if err != nil {
+			return err
+		}
+		c.items.add(id, sqlInt(no), sqlInt(i+1), sqlText(table.Name), sqlTextOrNull(firstCellValue(row, "description", "name", "article_no")),
+			sqlNumeric(firstCellValue(row, "quantity")), sqlTextOrNull(firstCellValue(row, "unit")), sqlNumeric(firstCellValue(row, "unit_price", "price")), sqlNumeric(firstCellValue(row, "basis", "net")),
+			sqlNumeric(firstCellValue(row, "amount", "line_total", "total")), sqlNumeric(firstCellValue(row, "tax_rate", "rate")), all)
+	}
+	return nil
+}

@@ -1,0 +1,294 @@
+package postgres
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/record"
+)
+
+// The setting is a single entry in the control state.
+const (
+	settingKind = "postgres"
+	settingKey  = "setting"
+
+	statusPeriod    = 10 * time.Second // between status checks of the copy
+	statusTimeout   = 3 * time.Second
+	reconcilePeriod = time.Minute    // between checks whether reconciliation is due
+	failureTTL      = 2 * maxBackoff // a persisting failure recurs within this time
+)
+
+// setting is the stored database configuration, with who set it and when.
+type setting struct {
+	DSN string    `json:"dsn"` // includes the password; never shown or logged
+	By  string    `json:"by"`
+	At  time.Time `json:"at"`
+}
+
+// Start applies the database setting, now and on every change, and runs the periodic status, reconciliation and
+// view tasks until Stop is called.
+func (s *Sink) Start(log Log) {
+	s.log.Store(&log)
+	changed, cancel := s.cfg.State.Watch(settingKind)
+	s.tasks.Go(func(ctx context.Context) {
+		defer cancel()
+		for {
+			s.applySetting()
+			select {
+			case <-changed:
+			case <-ctx.Done():
+				if p := s.db.Swap(nil); p != nil {
+					p.close()
+				}
+				return
+			}
+		}
+	})
+	s.tasks.Every(statusPeriod, func(ctx context.Context) {
+		now, before := s.Status(ctx), s.lastStatus.Load()
+		stillOff := !now.On && (before == nil || !before.On)
+		early := now.On && now.Behind < 0 && now.State == doc.CopyWorks // the log is not up yet
+		if !stillOff && !early {
+			s.publishStatus(now)
+		}
+	})
+	s.tasks.Every(reconcilePeriod, s.autoReconcile)
+	s.tasks.Every(statusPeriod, s.syncTypeViews)
+}
+
+func (s *Sink) publishStatus(now doc.Postgres) {
+	s.lastStatus.Store(&now)
+	s.cfg.Report(now)
+}
+
+// Gauges returns the copy's lag at the last status check: the number of pending revisions and the age of the
+// oldest in seconds.
+func (s *Sink) Gauges() map[string]float64 {
+	p := s.lastStatus.Load()
+	if p == nil || !p.On {
+		return nil
+	}
+	out := map[string]float64{"revisions": float64(p.Behind), "seconds": 0}
+	if p.Behind < 0 {
+		out["revisions"] = math.NaN() // unknown
+	}
+	if p.Oldest != nil {
+		out["seconds"] = time.Since(*p.Oldest).Seconds()
+	}
+	return out
+}
+
+// Stop stops the tasks that Start began. The sink's feeder must already have stopped.
+func (s *Sink) Stop() { s.tasks.Stop() }
+
+// applySetting switches to the currently configured database, or to none.
+func (s *Sink) applySetting() {
+	var now setting
+	raw, _, on := s.cfg.State.Get(settingKind, settingKey)
+	old := s.db.Load()
+	if on {
+		if err := json.Unmarshal(raw, &now); err != nil {
+			s.cfg.Logger.Error("the setting of the database cannot be read", "error", err)
+			return
+		}
+		if old != nil && old.dsn == now.DSN {
+			return
+		}
+	}
+	var next *targetDB
+	if on {
+		var err error
+		if next, err = newTargetDB(now.DSN, s.cfg.Cluster); err != nil {
+			s.cfg.Logger.Error("the database that is set cannot be used on this member", "error", err)
+		} else {
+			s.cfg.Logger.Info("documents are copied to a database", "to", next.name, "set_by", now.By)
+		}
+	}
+	s.db.Store(next)
+	if old != nil {
+		old.close()
+		if !on {
+			s.cfg.Logger.Info("documents are copied to no database any more", "was", old.name)
+			s.publishStatus(doc.Postgres{})
+		}
+	}
+}
+
+// Set tests the database at dsn and configures it for all nodes. If anyway is true, it does so even if the
+// database is unavailable.
+func (s *Sink) Set(ctx context.Context, dsn string, anyway bool, by string) (doc.Postgres, error) {
+	out, tried := s.Test(ctx, dsn)
+	if doc.CodeOf(tried) == doc.Invalid || tried != nil && !anyway {
+		return out, tried
+	}
+	raw, err := json.Marshal(setting{DSN: dsn, By: by, At: time.Now().UTC()})
+	if err != nil {
+		return out, err
+	}
+	_, version, _ := s.cfg.State.Get(settingKind, settingKey)
+	if err := s.cfg.State.Put(ctx, settingKind, settingKey, raw, version); err != nil {
+		return out, err
+	}
+	out.On = true
+	if tried == nil {
+		s.createTables(ctx, dsn)
+	}
+	return out, nil
+}
+
+// createTables creates the tables at once, so that they exist when a user first looks. Otherwise the feeder would
+// create them shortly afterwards.
+func (s *Sink) createTables(ctx context.Context, dsn string) {
+	p, err := newTargetDB(dsn, s.cfg.Cluster)
+	if err != nil {
+		return
+	}
+	defer p.close()
+	if err := p.transact(ctx, func(tx pgx.Tx) error { return p.ensureSchema(ctx, tx) }); err != nil {
+		s.cfg.Logger.Warn("cannot make the tables now; trying again", "at", p.name, "error", p.classifyError(err))
+	}
+}
+
+// Off stops copying on all nodes. It deletes nothing from the database.
+func (s *Sink) Off(ctx context.Context) error {
+	return s.cfg.State.Delete(ctx, settingKind, settingKey)
+}
+
+var errRollback = errors.New("only a trial")
+
+// Test checks a database by creating the tables and writing a document in a transaction that it rolls back. With
+// an empty dsn it tests the configured database.
+func (s *Sink) Test(ctx context.Context, dsn string) (doc.Postgres, error) {
+	if dsn == "" {
+		p := s.db.Load()
+		if p == nil {
+			return doc.Postgres{}, doc.Errorf(doc.Invalid, "no database is set: name one with recto postgres set")
+		}
+		dsn = p.dsn
+	}
+	p, err := newTargetDB(dsn, s.cfg.Cluster)
+	if err != nil {
+		return doc.Postgres{}, err
+	}
+	defer p.close()
+	probe := doc.First(doc.Arrival{ID: "00000000000000000000000000", Channel: "test", ReceivedAt: time.Now()})
+	probe.Result = &doc.Result{Type: "invoice", Fields: []doc.Field{{Name: "seller_name", Value: "Test", Type: doc.Name}}}
+	c, err := buildBatchRows([]record.Revision{{Record: probe}})
+	if err != nil {
+		return doc.Postgres{}, err
+	}
+	err = p.transact(ctx, func(tx pgx.Tx) error {
+		if err := p.ensureSchema(ctx, tx); err != nil {
+			return err
+		}
+		if err := c.write(ctx, tx); err != nil {
+			return err
+		}
+		return errRollback
+	})
+	out := doc.Postgres{Place: p.name, State: doc.CopyWorks}
+	if !errors.Is(err, errRollback) {
+		return out, unavailableError(p.classifyError(err))
+	}
+	return out, nil
+}
+
+// Status returns the health and lag of the copy. If the tables were dropped or their position went backwards, it
+// also restarts copying.
+func (s *Sink) Status(ctx context.Context) doc.Postgres {
+	p := s.db.Load()
+	if p == nil {
+		if _, _, on := s.cfg.State.Get(settingKind, settingKey); on && s.log.Load() != nil {
+			return doc.Postgres{On: true, State: doc.CopyAway, Behind: -1, Detail: "this member cannot use the address that is set: see that the files which it names are here, too; after a backup was restored, set it again"}
+		}
+		return doc.Postgres{}
+	}
+	out := doc.Postgres{On: true, Place: p.name, State: doc.CopyWorks, Behind: -1}
+	if r, err := s.Reconciled(); err == nil {
+		r.List = nil
+		out.Reconciled = &r
+	}
+	log := s.log.Load()
+	if log == nil {
+		return out
+	}
+	var refused record.Refused
+	for _, r := range (*log).Refused() {
+		if r.Sink != Name {
+			continue
+		}
+		if out.Refused++; out.Refused == 1 || r.Since.Before(refused.Since) {
+			refused = r
+		}
+	}
+	if out.Refused > 0 {
+		out.Detail = fmt.Sprintf("document %s: %s", refused.ID, refused.Reason)
+	}
+	p.mu.Lock()
+	at, written, last := p.seen, p.written, p.last
+	if p.views.err != nil {
+		out.Detail = "the views of document types are not up to date: a DBA runs recto postgres sql | psql"
+	}
+	p.mu.Unlock()
+	try, cancel := context.WithTimeout(ctx, statusTimeout)
+	defer cancel()
+	now, copied, err := readPosition(try, p.pool)
+	if err != nil && p.lacksTables(try) {
+		if written != (record.Position{}) {
+			p.restartSession() // the tables were dropped: recreate them and copy everything
+		}
+		return out
+	}
+	if err == nil {
+		at, out.CopiedAt = now, &copied
+		p.mu.Lock()
+		p.seen = now
+		p.mu.Unlock()
+		if written != (record.Position{}) && (now.Log != written.Log || now.Seq < written.Seq) {
+			p.restartSession() // restored from a backup, or restarted without its last commits
+			p.mu.Lock()
+			p.needsReconcile = true
+			p.mu.Unlock()
+		}
+	}
+	if k, known := errorKindOf(last.err); known && k != kindBadData && time.Since(last.at) < failureTTL {
+		err = last.err // more informative than the status query
+	}
+	if err = p.diagnoseLock(ctx, err); err != nil {
+		out.State, out.Detail = doc.CopyAway, p.classifyError(err).Error()
+	}
+	if at == (record.Position{}) && err != nil {
+		return out // the position has not been read since this node started
+	}
+	lag, err := (*log).Lag(ctx, at)
+	if err != nil {
+		return out
+	}
+	out.Behind = int64(lag.Revisions) + int64(out.Refused)
+	if lag.Revisions > 0 {
+		out.Oldest = &lag.Oldest
+	}
+	if out.Refused > 0 && (out.Oldest == nil || refused.Since.Before(*out.Oldest)) {
+		out.Oldest = &refused.Since
+	}
+	return out
+}
+
+// lacksTables reports whether the database is reachable but has no Recto tables. The feeder then creates them
+// shortly, or reports why it cannot.
+func (p *targetDB) lacksTables(ctx context.Context) bool {
+	p.mu.Lock()
+	k, failed := errorKindOf(p.last.err)
+	failed = failed && k != kindBadData
+	p.mu.Unlock()
+	var none bool
+	err := p.pool.QueryRow(ctx, "SELECT to_regclass('recto.versions') IS NULL").Scan(&none)
+	return err == nil && none && !failed
+}

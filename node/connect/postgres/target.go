@@ -1,0 +1,173 @@
+package postgres
+
+import (
+	"context"
+	"net"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/record"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+const (
+	maxConns        = 6                     // pool size; most connections write during catch-up
+	maxConnIdle     = 5 * time.Minute       // idle connections are closed, because firewalls drop them
+	connectTimeout  = 10 * time.Second      // per server
+	firstRetryDelay = 50 * time.Millisecond // delay after a single broken connection
+	minBackoff      = 500 * time.Millisecond
+	maxBackoff      = 30 * time.Second // between two attempts
+)
+
+// targetDB is the connection pool and write state of the configured database. It is replaced when the setting
+// changes.
+type targetDB struct {
+	name    string // user and address for display; never a password
+	dsn     string
+	pool    *pgxpool.Pool
+	cluster string
+
+	mu         sync.Mutex
+	session    context.Context // cancelled when the feeder must re-read the position
+	endSession context.CancelFunc
+	closed     bool            // closed permanently
+	written    record.Position // last position written by this node
+	seen       record.Position // last position seen in the database
+	failed     int             // consecutive failures
+	next       time.Time       // time of the next attempt
+	last       attemptResult
+	isWriter   bool     // this node requested the position, so it is the writer
+	views      struct { // last attempt to create the document type views
+		digest string
+		at     time.Time
+		err    error
+	}
+	needsReconcile bool // the copy may hold rows from another log history or an old backup
+}
+
+// attemptResult is the result of the last attempt to write or to read the position.
+type attemptResult struct {
+	err           error
+	at            time.Time
+	positionQuery bool
+}
+
+// newTargetDB parses a connection string and creates a pool. It does not connect.
+func newTargetDB(dsn, cluster string) (*targetDB, error) {
+	cfg, err := pgxpool.ParseConfig(strings.TrimSpace(dsn))
+	if err != nil { // the error text may contain the password
+		return nil, doc.Errorf(doc.Invalid, "this is no address of a database: write postgres://USER:PASSWORD@HOST:5432/DATABASE, with %%40 for an @ in the password, and files that it names on each member")
+	}
+	c := cfg.ConnConfig
+	cfg.MaxConns, cfg.MinConns, cfg.MinIdleConns, cfg.MaxConnIdleTime = maxConns, 0, 0, maxConnIdle
+	if c.ConnectTimeout == 0 || c.ConnectTimeout > connectTimeout {
+		c.ConnectTimeout = connectTimeout
+	}
+	if c.DefaultQueryExecMode == pgx.QueryExecModeCacheStatement {
+		c.DefaultQueryExecMode = pgx.QueryExecModeCacheDescribe // avoids named prepared statements, which poolers may not support
+	}
+	if err := normaliseOptions(&c.Config); err != nil {
+		return nil, err
+	}
+	pool, err := pgxpool.NewWithConfig(context.Background(), cfg)
+	if err != nil {
+		return nil, doc.Errorf(doc.Invalid, "this address of a database cannot be used")
+	}
+	p := &targetDB{name: displayAddress(c), dsn: dsn, pool: pool, cluster: cluster}
+	p.session, p.endSession = context.WithCancel(context.Background())
+	return p, nil
+}
+
+// displayAddress formats a connection as user@host:port/database, listing all hosts.
+func displayAddress(c *pgx.ConnConfig) string {
+	hosts := []string{}
+	add := func(host string, port uint16) {
+		at := host
+		if !strings.HasPrefix(host, "/") {
+			at = net.JoinHostPort(host, strconv.Itoa(int(port)))
+		}
+		if len(hosts) == 0 || hosts[len(hosts)-1] != at { // a host appears twice, with and without TLS
+			hosts = append(hosts, at)
+		}
+	}
+	add(c.Host, c.Port)
+	for _, f := range c.Fallbacks {
+		add(f.Host, f.Port)
+	}
+	return c.User + "@" + strings.Join(hosts, ",") + "/" + c.Database
+}
+
+// close cancels all work on the database and waits for the connections to close.
+func (p *targetDB) close() {
+	p.mu.Lock()
+	p.closed = true
+	p.endSession()
+	p.mu.Unlock()
+	p.pool.Close()
+}
+
+// restartSession cancels the current session, so that the feeder re-reads the position.
+func (p *targetDB) restartSession() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.endSession(); !p.closed {
+		p.session, p.endSession = context.WithCancel(context.Background())
+	}
+	p.written = record.Position{}
+}
+
+// sessionContext returns a child of ctx that is also cancelled when the current session ends.
+func (p *targetDB) sessionContext(ctx context.Context) (context.Context, func()) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	ctx, cancel := context.WithCancel(ctx)
+	stop := context.AfterFunc(p.session, cancel)
+	return ctx, func() { stop(); cancel() }
+}
+
+// waitBackoff waits until the backoff from earlier failures has elapsed.
+func (p *targetDB) waitBackoff(ctx context.Context) error {
+	p.mu.Lock()
+	wait := time.Until(p.next)
+	p.mu.Unlock()
+	if wait > 0 && !background.Pause(ctx, wait) {
+		return context.Cause(ctx)
+	}
+	return nil
+}
+
+// recordAttempt records the result of a write or, if asking is true, of a position query, and updates the backoff.
+// It returns err with a user-facing message.
+func (p *targetDB) recordAttempt(err error, asking bool) error {
+	err = p.classifyError(err)
+	k, known := errorKindOf(err)
+	if k == kindReadOnly && known {
+		p.pool.Reset() // its connections point at a server that is no longer the primary
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.isWriter = p.isWriter || asking
+	if err == nil && asking && !p.last.positionQuery {
+		if k, known := errorKindOf(p.last.err); known && k == kindUnavailable {
+			p.failed = 0 // reachable again: a growing backoff would stall the copy
+		}
+		return nil // a successful read says nothing about writes
+	}
+	p.last = attemptResult{err, time.Now(), asking}
+	if !known || k == kindBadData {
+		p.failed, p.next = 0, time.Time{}
+		return err
+	}
+	wait := firstRetryDelay // after one broken connection, the next may work
+	if p.failed++; p.failed > 1 {
+		wait = min(minBackoff<<min(p.failed-2, 10), maxBackoff)
+	}
+	p.next = time.Now().Add(wait)
+	return err
+}

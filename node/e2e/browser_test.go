@@ -1,0 +1,112 @@
+package e2e_test
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	cdppage "github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+)
+
+// tab is a page of a real browser.
+type tab struct {
+	t   *testing.T
+	ctx context.Context
+}
+
+// openTab starts a Chromium that ends with the test.
+func openTab(t *testing.T, limit time.Duration) *tab {
+	t.Helper()
+	path, err := exec.LookPath("chromium")
+	if err != nil {
+		if os.Getenv("CI") == "true" {
+			t.Fatal("no Chromium: make test-deps")
+		}
+		t.Skip("no Chromium in PATH")
+	}
+	opts := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.Flag("headless", "new"), chromedp.Flag("force-prefers-reduced-motion", true))
+	alloc, stop := chromedp.NewExecAllocator(context.Background(), opts...)
+	ctx, closeTab := chromedp.NewContext(alloc)
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	t.Cleanup(func() { cancel(); closeTab(); stop() })
+	b := &tab{t, ctx}
+	b.leave()
+	return b
+}
+
+// leave says yes to a page that asks whether to leave it: until then it answers nothing else.
+func (b *tab) leave() {
+	dialogs := chromedp.Events(b.ctx, cdppage.JavascriptDialogOpening)
+	go func() {
+		for _, err := range dialogs {
+			if err == nil {
+				_, err = chromedp.Call(b.ctx, cdppage.HandleJavaScriptDialog, cdppage.HandleJavaScriptDialogParams{Accept: true})
+			}
+			if err != nil { // the tab is closed
+				return
+			}
+		}
+	}()
+}
+
+func (b *tab) do(what string, steps ...chromedp.Action[chromedp.Void]) {
+	b.t.Helper()
+	if err := chromedp.Do(b.ctx, steps...); err != nil {
+		b.shot("failed")
+		b.t.Fatalf("%s: %v", what, err)
+	}
+}
+
+// signUp makes the first account with the link that the node's console shows, at origin.
+func (b *tab) signUp(p *process, origin string) {
+	b.t.Helper()
+	var link string
+	p.until("the console shows the link", func() bool { // what a ready node has printed may still be on its way
+		link = strings.TrimSpace(regexp.MustCompile(`/setup\?token=\S+\s`).FindString(p.log.String()))
+		return link != ""
+	})
+	b.do("make an account", chromedp.EmulateViewport(1440, 900), chromedp.Navigate(origin+link),
+		chromedp.SendKeys(chromedp.CSS(`[name=name]`), "anna"), chromedp.SendKeys(chromedp.CSS(`[name=password]`), "correct horse battery"),
+		chromedp.SendKeys(chromedp.CSS(`[name=again]`), "correct horse battery\r"), chromedp.WaitReady(chromedp.CSS(`body[data-events]`)))
+}
+
+// reads chooses the language of the pages.
+func (b *tab) reads(language, origin string) {
+	b.t.Helper()
+	b.do("choose a language", chromedp.Navigate(origin+"/account"), chromedp.SetValue(chromedp.CSS(`[name=language]`), language),
+		chromedp.Click(chromedp.CSS(`[action="/account/language"] button`)), chromedp.WaitReady(chromedp.CSS(fmt.Sprintf(`html[lang=%q] body[data-events]`, language))))
+}
+
+// shot keeps a picture in RECTO_SCREENSHOTS, if somebody wants to look at it.
+func (b *tab) shot(name string) {
+	b.t.Helper()
+	dir := os.Getenv("RECTO_SCREENSHOTS")
+	if dir == "" {
+		return
+	}
+	png, err := chromedp.Run(b.ctx, chromedp.CaptureScreenshot())
+	if err != nil {
+		b.t.Logf("screenshot %s: %v", name, err)
+		return
+	}
+	if err := os.WriteFile(filepath.Join(dir, name+".png"), png, 0o600); err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+// eval gives the value of an expression.
+func eval[T any](b *tab, expression string) T {
+	b.t.Helper()
+	v, err := chromedp.Run(b.ctx, chromedp.Evaluate[T](expression))
+	if err != nil {
+		b.t.Fatalf("evaluate %s: %v", expression, err)
+	}
+	return v
+}

@@ -1,0 +1,96 @@
+package e2e_test
+
+import (
+	"go/ast"
+	"path"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// dialers are the packages that may open connections, and to whom. What documents hold
+// leaves the site through node/llm/egress alone; every other one has a destination of its own
+// that an admin named, or stays on this machine.
+var dialers = map[string]string{
+	"node/llm/egress":        "models that are asked, under policy, caps and ledger",
+	"cluster":                "other members",
+	"node/store/blob":        "the site's bucket",
+	"node/connect/dial":      "other systems, by addresses that an admin named",
+	"node/connect/bucket":    "buckets that an admin named",
+	"node/client":            "a node, for the command line",
+	"node/worker/remote":     "members that lend documents to a worker",
+	"cmd/recto/doctor":       "this node",
+	"node/e2e/nodetest/line": "the node that a test started, on this machine",
+	"lab":                    "members that are tried",
+
+	"node/connect/postgres/postgrestest": "the database server that a test started, on this machine",
+}
+
+// dialling is what opens connections or asks for names, by import path. A pointer to one
+// of the types is somebody else's.
+var dialling = map[string][]string{
+	"net": {
+		"Dialer", "Resolver", "DefaultResolver", "Dial", "DialTimeout", "DialTCP", "DialUDP", "DialIP",
+		"LookupHost", "LookupIP", "LookupAddr", "LookupCNAME", "LookupMX", "LookupNS", "LookupSRV", "LookupTXT", "ResolveTCPAddr", "ResolveUDPAddr", "ResolveIPAddr",
+	},
+	"net/http":                          {"Client", "Transport", "DefaultClient", "DefaultTransport", "Get", "Head", "Post", "PostForm"},
+	"crypto/tls":                        {"Dial", "DialWithDialer", "Dialer"},
+	"net/smtp":                          {"Dial", "SendMail"},
+	"github.com/sashabaranov/go-openai": {"NewClient", "DefaultConfig", "DefaultAzureConfig"}, // with a client of its own, unless another one is set
+}
+
+// diallingHomes are packages that may use a library's own client because they replace it.
+var diallingHomes = map[string]string{"node/llm/provider": "github.com/sashabaranov/go-openai"}
+
+func TestOnlyNamedPackagesDial(t *testing.T) {
+	t.Parallel()
+	for _, s := range sources(t) {
+		if s.test {
+			continue
+		}
+		if _, ok := longest(dialers, s.pkg); ok {
+			continue
+		}
+		imported := map[string]string{}
+		for _, imp := range s.file.Imports {
+			from, err := strconv.Unquote(imp.Path.Value)
+			if err != nil {
+				t.Fatal(err)
+			}
+			name := strings.TrimPrefix(path.Base(from), "go-")
+			if imp.Name != nil {
+				name = imp.Name.Name
+			}
+			imported[name] = from
+		}
+		ast.Inspect(s.file, func(n ast.Node) bool {
+			if _, pointer := n.(*ast.StarExpr); pointer {
+				return false
+			}
+			sel, ok := n.(*ast.SelectorExpr)
+			if !ok {
+				return true
+			}
+			x, ok := sel.X.(*ast.Ident)
+			if !ok {
+				return true
+			}
+			from := imported[x.Name]
+			for _, name := range dialling[from] {
+				if sel.Sel.Name == name && diallingHomes[s.pkg] != from {
+					t.Errorf("%s:%d: %s.%s: this package may open no connection; ask node/llm/egress, or name it and its destination in dialers", s.path, s.fset.Position(n.Pos()).Line, x.Name, name)
+				}
+			}
+			return true
+		})
+	}
+}
+
+func longest(of map[string]string, pkg string) (string, bool) {
+	for folder, why := range of {
+		if within(pkg, folder) {
+			return why, true
+		}
+	}
+	return "", false
+}

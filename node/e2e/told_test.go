@@ -1,0 +1,68 @@
+package e2e_test
+
+import (
+	"io"
+	"net"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+	"github.com/emersion/go-smtp"
+)
+
+// letters is a mail server that keeps what it is given.
+type letters chan string
+
+func (l letters) NewSession(*smtp.Conn) (smtp.Session, error) { return l, nil }
+func (letters) Mail(string, *smtp.MailOptions) error          { return nil }
+func (letters) Rcpt(string, *smtp.RcptOptions) error          { return nil }
+func (letters) Reset()                                        {}
+func (letters) Logout() error                                 { return nil }
+func (l letters) Data(r io.Reader) error {
+	text, err := io.ReadAll(r)
+	l <- string(text)
+	return err
+}
+
+// TestTold_WhatWaits: somebody who reads German sets up the morning's mail in the browser. What is wrong with the setting is
+// said, and nothing has to be typed again.
+func TestTold_WhatWaits(t *testing.T) {
+	got := make(letters, 9)
+	server := smtp.NewServer(got)
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	go func() { _ = server.Serve(l) }() // until it is closed
+	t.Cleanup(func() { _ = server.Close() })
+
+	b := openTab(t, 3*patience)
+	p := newProcess(t)
+	p.start()
+	p.ready()
+	if _, ok := p.upload("letter.pdf", page([3]any{60, 700, "Dear colleagues"})); !ok {
+		t.Fatal("the letter is not acknowledged")
+	}
+	p.settled(1)
+	site := "http://" + p.addr
+	b.signUp(p, site)
+	b.reads("de", site)
+	b.do("alarms", chromedp.Navigate(site+"/destinations/alarm"), chromedp.WaitReady(chromedp.CSS(`html[data-started]`)))
+	for _, typed := range [][2]string{{"name", "office"}, {"address", "smtp://" + l.Addr().String()}, {"to", "anna@site.example"}, {"from", "recto@site.example"}, {"daily", "00:00"}} {
+		b.do("type "+typed[0], chromedp.SendKeys(chromedp.CSS(`#add [name=`+typed[0]+`]`), typed[1]))
+	}
+	b.do("save what cannot work", chromedp.Click(chromedp.CSS(`#add form button`)), chromedp.WaitReady(chromedp.CSS(`.notice.bad`)))
+	b.shot("told-wrong")
+	b.do("mend it", chromedp.SendKeys(chromedp.CSS(`#add [name=private]`), "127.0.0.1"), chromedp.Click(chromedp.CSS(`#add form button`)), chromedp.WaitReady(chromedp.CSS(`.notice.good`)))
+	for _, want := range []string{"Dies ist ein Test.", "1 Dokument zu pr=C3=BCfen. Das =C3=A4lteste wartet seit"} {
+		select {
+		case mail := <-got:
+			if !strings.Contains(mail, want) {
+				t.Errorf("the mail lacks %q:\n%s", want, mail)
+			}
+		case <-time.After(patience):
+			t.Fatalf("no mail says %q", want)
+		}
+	}
+}

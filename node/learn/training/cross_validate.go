@@ -1,0 +1,134 @@
+package training
+
+import (
+	"context"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/learn/eval"
+	"github.com/recto-edge/recto/node/reader"
+)
+
+// runCases extracts the cases with the configured models, or cross-validates if o.Folds is positive.
+func (o EvalOptions) runCases(ctx context.Context, all []eval.Case, r *reader.Reader, in extract.Input) ([]eval.Outcome, error) {
+	run := eval.RunOptions{Workers: reader.Workers(o.Workers), Progress: o.Progress}
+	if o.Folds > 0 {
+		return o.crossValidate(ctx, all, r, in, run)
+	}
+	if o.Confirm > 0 {
+		return nil, doc.Errorf(doc.Invalid, "what one confirmed document brings is measured on vendors held back: say --folds too")
+	}
+	out := eval.Run(ctx, all, labelledReader(r, in), run)
+	return out, context.Cause(ctx)
+}
+
+// crossValidate extracts the documents of each fold with a model trained on the other folds.
+func (o EvalOptions) crossValidate(ctx context.Context, all []eval.Case, r *reader.Reader, in extract.Input, run eval.RunOptions) ([]eval.Outcome, error) {
+	types, err := in.Asked()
+	if err != nil || len(types) != 1 {
+		return nil, doc.Errorf(doc.Invalid, "what is trained is one document type: name it with --type")
+	}
+	cases, transcripts := separateTranscripts(all)
+	vendor := vendorFunc(o.Group)
+	if o.Group == "" && !slices.ContainsFunc(cases, func(c eval.Case) bool { return eval.Vendor(c) != "" }) {
+		vendor = vendorFromPages(eval.Run(ctx, cases, labelledReader(r, in), run))
+	}
+	folds, err := o.assignFolds(cases, vendor)
+	if err != nil {
+		return nil, err
+	}
+	others := sameVendorCases(cases, o.Confirm, vendor)
+	if o.Confirm > 0 && len(others) == 0 {
+		return nil, doc.Errorf(doc.Invalid, "no vendor has %d documents or more: confirm fewer, or name with --group what stands for a vendor", o.Confirm+1)
+	}
+	if ctx.Err() != nil {
+		return nil, context.Cause(ctx)
+	}
+	maker := &exampleBuilder{read: labelledReader(r, in), vendor: vendor, docType: types[0], labelled: labelledFields(types[0], all), answers: map[string]eval.Answer{}}
+	fit := func(ctx context.Context, train []eval.Case) (eval.Read, error) {
+		more := transcripts
+		if !o.Random {
+			more = excludeHeldOut(transcripts, cases, train, vendor)
+		}
+		lessons, err := maker.buildExamples(ctx, train, more)
+		if err != nil {
+			return nil, err
+		}
+		m, err := fields.Learn(maker.docType, lessons, lesson.LearnOptions{})
+		if err != nil {
+			return nil, err
+		}
+		k := lesson.Know(m, nil, reader.DefaultTarget)
+		if o.Random {
+			k.Memory = lesson.NewMemory(maker.docType, lessons)
+		}
+		with := in
+		with.Knowledge = extract.Known{maker.docType.Name: k}
+		if o.Confirm > 0 {
+			return maker.readerWithMemory(r, with, others), nil
+		}
+		return labelledReader(r, with), nil
+	}
+	out, err := eval.CrossValidate(ctx, cases, folds, vendor, fit, run)
+	if o.Confirm > 0 {
+		out = slices.DeleteFunc(out, func(x eval.Outcome) bool { return others[x.ID] == nil })
+	}
+	return out, err
+}
+
+// assignFolds divides the cases into folds, returned as indexes.
+func (o EvalOptions) assignFolds(cases []eval.Case, vendor func(eval.Case) string) ([][]int, error) {
+	if o.Random {
+		return eval.RandomFolds(len(cases), o.Folds, max(1, o.Deal))
+	}
+	return eval.Folds(cases, o.Folds, max(1, o.Deal), vendor)
+}
+
+// separateTranscripts separates the cases that have a document file from those that have only a transcript. The
+// latter can be used for training but not for testing.
+func separateTranscripts(all []eval.Case) (cases, transcripts []eval.Case) {
+	for _, c := range all {
+		if c.Path != "" {
+			cases = append(cases, c)
+		} else {
+			transcripts = append(transcripts, c)
+		}
+	}
+	return cases, transcripts
+}
+
+// vendorFunc returns a function that identifies a case's supplier: by the record field or label named member, or
+// by eval.Vendor if member is empty.
+func vendorFunc(member string) func(eval.Case) string {
+	if member == "" {
+		return eval.Vendor
+	}
+	return eval.GroupBy(member)
+}
+
+// vendorFromPages returns a function that identifies a case's supplier from its page text in read.
+func vendorFromPages(read []eval.Outcome) func(eval.Case) string {
+	vendors := map[string]string{}
+	for _, x := range read {
+		if x.Err == nil {
+			vendors[x.ID] = fields.Vendor(x.Reading)
+		}
+	}
+	return func(c eval.Case) string { return vendors[c.ID] }
+}
+
+// excludeHeldOut returns the transcripts that may be used for training together with train: those whose supplier
+// is not held out.
+func excludeHeldOut(transcripts, cases, train []eval.Case, vendor func(eval.Case) string) []eval.Case {
+	held := map[string]bool{}
+	for _, c := range cases {
+		held[vendor(c)] = true
+	}
+	for _, c := range train {
+		delete(held, vendor(c))
+	}
+	return slices.DeleteFunc(slices.Clone(transcripts), func(c eval.Case) bool { return held[vendor(c)] })
+}

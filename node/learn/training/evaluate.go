@@ -1,0 +1,175 @@
+package training
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/learn/eval"
+	"github.com/recto-edge/recto/node/reader"
+)
+
+// EvalOptions configures an evaluation.
+type EvalOptions struct {
+	Type      string
+	TypesDir  string
+	Rasterise bool // use page images only: no text layer, no attachments
+	Limit     int  // maximum number of files; 0: all
+	// Only restricts scoring to the documents whose record matches member=value; empty means all. With Folds, the
+	// other documents are still used for training.
+	Only    string
+	Workers int // 0: one per core
+	Misses  int
+	Compare string // earlier JSON report to compare with; empty: none
+	HTML    string // output file for the HTML report; empty: none
+	// Folds > 0 enables cross-validation: each fold is extracted with a model trained on the other folds. Folds
+	// share no supplier, or no value of Group (a record field or label) if that is set. With Random, folds are
+	// drawn regardless of supplier, and supplier memory is built from the training folds.
+	Folds  int
+	Random bool
+	Group  string
+	// Deal is the seed for assigning suppliers or documents to folds; 0 means 1. The same seed gives the same
+	// folds, so that two runs can be compared.
+	Deal uint64
+	// Confirm is the number of other documents from the same supplier that are confirmed before a document is
+	// extracted, to measure the benefit of a correction. Suppliers with no more documents than that are not
+	// scored.
+	Confirm int
+	Model   string // model file; empty: built-in models; "none": rules only
+	// Readings is a directory that caches page text between runs, so that only field extraction is repeated while
+	// the OCR model is unchanged. If empty, nothing is cached.
+	Readings string
+	// Answers is an output file for each document's result, one JSON object per line in label order, for comparing
+	// two builds. If empty, none is written.
+	Answers string
+	// SiteFiles describes the organisation that received the documents.
+	reader.SiteFiles
+	Progress func(file string, n, of int)
+}
+
+// rowRules are lenient ways to score table rows by what a page can show: equating unit codes for pieces that look
+// the same on a page, comparing prices as printed, and scoring only the columns that every item list has.
+var rowRules = []eval.RowRule{
+	{Name: "pieces alike", Alike: cellMatchers{value.SamePiece}},
+	{Name: "as printed", Alike: cellMatchers{value.SamePiece, value.SamePrinted}},
+	{Name: "main columns", Columns: value.MainColumns},
+	{Name: "main columns, as printed", Columns: value.MainColumns, Alike: cellMatchers{value.SamePrinted}},
+}
+
+// cellMatchers is a list of functions that report whether an extracted cell matches its label.
+type cellMatchers = []func(cell doc.Field, label string) bool
+
+// Evaluate extracts every labelled document in dir and scores the results against the labels.
+func Evaluate(ctx context.Context, dir string, o EvalOptions) (report eval.Report, err error) {
+	all, err := types.WithFolder(o.TypesDir)
+	if err != nil {
+		return report, err
+	}
+	counted, err := eval.Saying(o.Only)
+	if err != nil {
+		return report, err
+	}
+	cases, err := o.loadCases(dir, counted)
+	if err != nil {
+		return report, err
+	}
+	earlier, err := loadBaselineReport(o.Compare)
+	if err != nil {
+		return report, err
+	}
+	if err := o.checkOutputs(); err != nil {
+		return report, err
+	}
+	at, err := o.SiteFiles.Open(nil)
+	if err != nil {
+		return report, err
+	}
+	known, err := reader.Knowledge(o.Model)
+	if err != nil {
+		return report, err
+	}
+	r, err := reader.Open(reader.Config{Parallel: reader.Workers(o.Workers), SavedWords: o.Readings})
+	if err != nil {
+		return report, err
+	}
+	defer func() { err = errors.Join(err, r.Close()) }()
+	in := extract.Input{Question: extract.Question{Type: o.Type, Types: all, Knowledge: known, Site: at}, PictureOnly: o.Rasterise, Whole: true} // a labelled file is one document
+	outcomes, err := o.runCases(ctx, cases, r, in)
+	if err != nil {
+		return report, fmt.Errorf("evaluate: %w", err)
+	}
+	if o.Answers != "" {
+		if err := writeResults(o.Answers, outcomes); err != nil {
+			return report, err
+		}
+	}
+	cases = slices.DeleteFunc(cases, func(c eval.Case) bool { return !counted(c) }) // outcomes without a case are not scored
+	report = eval.Score(cases, outcomes, eval.Options{Types: all, Form: value.CompareForm, Rows: rowRules})
+	if earlier != nil {
+		c, err := eval.Compare(*earlier, report)
+		if err != nil {
+			return report, err
+		}
+		report.Comparison = &c
+	}
+	if o.HTML != "" {
+		return report, o.writePage(ctx, report, dir, newPageCrops(r, in, cases, outcomes))
+	}
+	return report, nil
+}
+
+// loadCases returns the labelled documents in dir to process. For cross-validation this includes those that are
+// used for training but not scored.
+func (o EvalOptions) loadCases(dir string, counted func(eval.Case) bool) ([]eval.Case, error) {
+	cases, err := eval.Load(dir)
+	if err != nil {
+		return nil, err
+	}
+	if o.Folds == 0 {
+		cases = slices.DeleteFunc(cases, func(c eval.Case) bool { return !counted(c) })
+	}
+	if o.Only != "" && !slices.ContainsFunc(cases, counted) {
+		return nil, doc.Errorf(doc.NotFound, "no document of %s says %s", dir, o.Only)
+	}
+	if o.Limit > 0 {
+		cases = cases[:min(o.Limit, len(cases))]
+	}
+	return cases, nil
+}
+
+// checkOutputs verifies that the directories of the output files exist, before the lengthy processing starts.
+func (o EvalOptions) checkOutputs() error {
+	for _, file := range []string{o.HTML, o.Answers} {
+		if file == "" {
+			continue
+		}
+		if info, err := os.Stat(filepath.Dir(file)); err != nil || !info.IsDir() {
+			return doc.Errorf(doc.Invalid, "%s cannot be written: there is no such folder", file)
+		}
+	}
+	return nil
+}
+
+// loadBaselineReport reads the report to compare with. It returns nil if path is empty.
+func loadBaselineReport(path string) (*eval.Report, error) {
+	if path == "" {
+		return nil, nil
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, doc.Errorf(doc.NotFound, "open the earlier report: %w", err)
+	}
+	defer f.Close()
+	r, err := eval.LoadReport(f)
+	if err != nil {
+		return nil, err
+	}
+	return &r, nil
+}

@@ -1,0 +1,102 @@
+package training
+
+import (
+	"context"
+	"encoding/json"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/learn/eval"
+)
+
+// exampleBuilder builds training examples from labelled documents, reading each document only once.
+type exampleBuilder struct {
+	docType  doc.Type
+	labelled map[string]bool // fields of docType that the data set labels
+	vendor   func(eval.Case) string
+	read     eval.Read
+	answers  map[string]eval.Answer // results so far, by case ID
+}
+
+// buildExamples returns a training example for each case, and for each transcript that has text.
+func (m *exampleBuilder) buildExamples(ctx context.Context, cases, transcripts []eval.Case) ([]lesson.Lesson, error) {
+	var lessons []lesson.Lesson
+	for _, c := range cases {
+		a, ok := m.answers[c.ID]
+		if !ok {
+			var err error
+			if a, err = m.read(ctx, c); err != nil {
+				return nil, doc.Errorf(doc.CodeOf(err), "document %s cannot be learned from: %w", c.ID, err)
+			}
+			m.answers[c.ID] = a
+		}
+		lessons = append(lessons, m.newExample(c, a.Reading))
+	}
+	for _, c := range transcripts {
+		words, err := eval.Transcript(c)
+		if err != nil {
+			return nil, err
+		}
+		if words != nil {
+			l := m.newExample(c, *words)
+			l.Transcript = true
+			lessons = append(lessons, l)
+		}
+	}
+	return lessons, nil
+}
+
+// newExample returns the training example for a case with the given page text. If the case names no supplier, the
+// supplier is inferred from the text.
+func (m *exampleBuilder) newExample(c eval.Case, words doc.Reading) lesson.Lesson {
+	vendor := m.vendor(c)
+	if vendor == "" {
+		vendor = fields.Vendor(words)
+	}
+	return lesson.Lesson{ID: c.ID, Vendor: vendor, Reading: words, Labels: labelsFor(m.docType, c, m.labelled)}
+}
+
+// labelledFields returns the non-table fields of t that any case has a label for.
+func labelledFields(t doc.Type, cases []eval.Case) map[string]bool {
+	out := map[string]bool{}
+	for _, c := range cases {
+		for name := range c.Labels {
+			if f, ok := t.Meant(name); ok && f.Type != doc.Table {
+				out[f.Name] = true
+			}
+		}
+	}
+	return out
+}
+
+// labelsFor returns the labels of a case, keyed by t's field names. A field that the data set labels elsewhere but
+// this case does not is taken to be absent from the document.
+func labelsFor(t doc.Type, c eval.Case, labelled map[string]bool) map[string]string {
+	out := map[string]string{}
+	for name := range labelled {
+		out[name] = ""
+	}
+	for name, raw := range c.Labels {
+		f, ok := t.Meant(name)
+		if !ok || !labelled[f.Name] {
+			continue
+		}
+		var text string
+		var number json.Number
+		values, list := eval.Values(raw)
+		switch {
+		case f.Repeated && list && len(values) > 0:
+			out[f.Name] = doc.JoinValues(values)
+		case json.Unmarshal(raw, &text) == nil && text == "":
+			delete(out, f.Name) // an empty label means unlabelled
+		case json.Unmarshal(raw, &text) == nil:
+			out[f.Name] = text
+		case json.Unmarshal(raw, &number) == nil:
+			out[f.Name] = number.String()
+		default:
+			delete(out, f.Name) // a list of unrelated values: unusable for training
+		}
+	}
+	return out
+}

@@ -1,0 +1,101 @@
+package budget
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// The allocation table is one entry in the replicated state. It records how much of each spending limit each node
+// has been allocated, and so may spend without further coordination.
+const (
+	allocationsKind = "budget"
+	allocationsKey  = "drawn"
+)
+
+// allocations is the cluster-wide table of the amounts allocated to each node under each spending limit.
+type allocations struct {
+	Day   string                      `json:"day"`   // 2026-12-20, in UTC
+	Drawn map[string]map[string]int64 `json:"drawn"` // by limit key and node ID
+}
+
+func (b allocations) month() string { return b.Day[:min(len(b.Day), len("2026-12"))] }
+
+// period returns the current day or month to which the limit c applies.
+func (b allocations) period(c doc.CloudCap) string {
+	if c.Per == doc.CapMonth {
+		return b.month()
+	}
+	return b.Day
+}
+
+// limitKey returns the table's key for the limit c in the current period. The key excludes the amount, so that
+// spending still counts after the limit is changed.
+func (b allocations) limitKey(c doc.CloudCap) string {
+	return b.period(c) + "|" + c.Type + "|" + c.Source
+}
+
+// totalAllocated returns the sum of all nodes' allocations under a limit.
+func (b allocations) totalAllocated(name string) (sum int64) {
+	for _, n := range b.Drawn[name] {
+		sum += n
+	}
+	return sum
+}
+
+// setAllocation sets a node's allocation under the limit with the key name.
+func (b allocations) setAllocation(name, member string, n int64) {
+	if b.Drawn[name] == nil {
+		b.Drawn[name] = map[string]int64{}
+	}
+	b.Drawn[name][member] = n
+}
+
+func utcDate(t time.Time) string { return t.UTC().Format(time.DateOnly) }
+
+// advanceDay moves the table to today and drops the allocations of past periods. It returns false if today is not
+// later than the table's day.
+func (b *allocations) advanceDay(today string) bool {
+	if today <= b.Day {
+		return false
+	}
+	b.Day = today
+	maps.DeleteFunc(b.Drawn, func(name string, _ map[string]int64) bool { return b.isExpired(name) })
+	return true
+}
+
+// isExpired reports whether the period of the limit with the key name ended before the table's day.
+func (b allocations) isExpired(name string) bool {
+	period, _, _ := strings.Cut(name, "|")
+	return period < b.Day[:min(len(b.Day), len(period))]
+}
+
+// resetTime returns when the current period of the limit c ends.
+func (b allocations) resetTime(c doc.CloudCap) time.Time {
+	if c.Per == doc.CapMonth {
+		t, _ := time.Parse("2006-01", b.month()) // both values were formatted by utcDate
+		return t.AddDate(0, 1, 0)
+	}
+	t, _ := time.Parse(time.DateOnly, b.Day)
+	return t.AddDate(0, 0, 1)
+}
+
+// loadAllocations returns the allocation table and its version.
+func (p *Budget) loadAllocations() (allocations, uint64, error) {
+	b := allocations{Drawn: map[string]map[string]int64{}}
+	raw, version, ok := p.cfg.State.Get(allocationsKind, allocationsKey)
+	if !ok {
+		return b, version, nil
+	}
+	if err := json.Unmarshal(raw, &b); err != nil {
+		return b, version, fmt.Errorf("read what was drawn: %w", err)
+	}
+	if b.Drawn == nil {
+		b.Drawn = map[string]map[string]int64{}
+	}
+	return b, version, nil
+}

@@ -1,0 +1,257 @@
+package budget
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// State is the cluster's replicated key-value store.
+type State interface {
+	Get(kind, key string) (value []byte, version uint64, ok bool)
+	// Put writes a value if its current version equals expect (0: the key must not exist). After any error but
+	// Conflict, the write may still have taken effect.
+	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
+}
+
+// Config holds the node ID and dependencies of a Budget.
+type Config struct {
+	Member string // ID of this node
+	State  State
+	Now    func() time.Time // nil: time.Now
+}
+
+// A node allocates 1/blocksPerLimit of a limit at a time, but no more than the cost of requestsPerBlock requests
+// like the current one. Smaller blocks cost more writes; larger blocks strand more money on nodes that do not need
+// it.
+const (
+	blocksPerLimit   = 50
+	requestsPerBlock = 20
+)
+
+// Budget tracks one node's allocation and spending under the cluster's limits. It is safe for concurrent use.
+type Budget struct {
+	cfg Config
+
+	allocating chan struct{} // serialises allocation; a channel, so that waiting can be cancelled
+	mu         sync.Mutex    // guards the fields below
+	spent      Account
+	// synced is true once this node has written the table, which proves that its view was current. No other node
+	// changes this node's entries, so from then on it may spend the allocation that it sees.
+	synced  bool
+	resumed bool // spent was restored; otherwise all earlier allocations count as spent
+	ended   bool
+}
+
+// Account holds what a node has spent or reserved under each limit, by limit key.
+type Account map[string]int64
+
+// New returns the Budget of a starting node. Unless Resume is called, all of the node's earlier allocations count
+// as spent.
+func New(cfg Config) *Budget {
+	if cfg.Now == nil {
+		cfg.Now = time.Now
+	}
+	return &Budget{cfg: cfg, allocating: make(chan struct{}, 1), spent: Account{}}
+}
+
+// Resume restores the node's spending from account, which must be what Account returned after the node's last
+// reservation. An older account would let the node spend the same money twice.
+func (p *Budget) Resume(account []byte) error {
+	a := Account{}
+	if err := json.Unmarshal(account, &a); err != nil {
+		return fmt.Errorf("read what was spent: %w", err)
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.spent, p.resumed = a, true
+	return nil
+}
+
+// Account returns this node's spending and reservations as JSON, to be stored beside the ledger.
+func (p *Budget) Account() []byte {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	raw, err := json.Marshal(p.spent)
+	if err != nil {
+		panic("spend: an account does not marshal: " + err.Error()) // strings and numbers always marshal
+	}
+	return raw
+}
+
+// reservation is the money reserved for one LLM request.
+type reservation struct {
+	p        *Budget
+	names    []string
+	reserved int64
+	once     sync.Once
+}
+
+// commitCost replaces the reserved amount with the actual cost micros. Only the first call has an effect.
+func (h *reservation) commitCost(micros int64) {
+	h.once.Do(func() {
+		h.p.mu.Lock()
+		defer h.p.mu.Unlock()
+		for _, name := range h.names {
+			if _, ok := h.p.spent[name]; ok { // otherwise the limit's period has ended
+				h.p.spent[name] += micros - h.reserved
+			}
+		}
+	})
+}
+
+// Reserve reserves micros under every limit that applies to a request, or returns an error that names the
+// exhausted limit and when it resets. Call settle once with the actual cost; until then the whole reservation
+// counts as spent.
+func (p *Budget) Reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (settle func(micros int64), err error) {
+	h, err := p.reserve(ctx, caps, docType, source, micros)
+	if err != nil {
+		return nil, err
+	}
+	return h.commitCost, nil
+}
+
+// reserve implements Reserve, retrying when another node updates the table concurrently. It fails unless an
+// overall limit is set.
+func (p *Budget) reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (*reservation, error) {
+	if micros == 0 {
+		return &reservation{p: p}, nil
+	}
+	var mine doc.CloudCaps
+	total := false
+	for _, c := range caps {
+		if (c.Type == "" || c.Type == docType) && (c.Source == "" || c.Source == source) {
+			mine = append(mine, c)
+			total = total || (c.Type == "" && c.Source == "")
+		}
+	}
+	if !total {
+		return nil, &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudCap,
+			Message: "no cap is set for all questions together: set one with recto cloud caps, as in recto cloud caps month=10"}
+	}
+	mine = withTrackingLimits(mine)
+	done, err := p.lockAllocation(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer done()
+	for {
+		h, err := p.tryReserve(ctx, mine, micros)
+		if doc.CodeOf(err) != doc.Conflict {
+			return h, err
+		}
+		if ctx.Err() != nil { // other nodes allocated at the same time
+			return nil, context.Cause(ctx)
+		}
+	}
+}
+
+// lockAllocation waits for the exclusive right to change this node's allocation. Calling done releases it.
+func (p *Budget) lockAllocation(ctx context.Context) (done func(), err error) {
+	select {
+	case p.allocating <- struct{}{}:
+		return func() { <-p.allocating }, nil
+	case <-ctx.Done():
+		return nil, context.Cause(ctx)
+	}
+}
+
+// tryReserve reserves micros from this node's allocation, first allocating more if necessary. It returns Conflict
+// if the table changed concurrently.
+func (p *Budget) tryReserve(ctx context.Context, caps doc.CloudCaps, micros int64) (*reservation, error) {
+	b, version, err := p.loadAllocations()
+	if err != nil {
+		return nil, err
+	}
+	if b.Day == "" {
+		b.advanceDay(utcDate(p.cfg.Now())) // the very first day; see Turn for later days
+	}
+	h := &reservation{p: p, reserved: micros}
+	for _, c := range caps {
+		h.names = append(h.names, b.limitKey(c))
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	enough, err := p.extendAllocation(b, caps, micros)
+	if err != nil {
+		return nil, err
+	}
+	if !enough {
+		raw, err := json.Marshal(b)
+		if err != nil {
+			return nil, fmt.Errorf("draw money: %w", err)
+		}
+		p.mu.Unlock() // requests in flight may finish in the meantime
+		err = p.cfg.State.Put(ctx, allocationsKind, allocationsKey, raw, version)
+		p.mu.Lock()
+		if err != nil {
+			return nil, err // if the write took effect anyway, the next attempt sees it
+		}
+		p.synced = true
+	}
+	for _, name := range h.names {
+		p.spent[name] += micros
+	}
+	return h, nil
+}
+
+// extendAllocation reports whether this node's allocation already covers micros more. If not, it increases the
+// allocation in b, which the caller must then store. It returns an error if a limit is exhausted.
+func (p *Budget) extendAllocation(b allocations, caps doc.CloudCaps, micros int64) (enough bool, err error) {
+	if p.ended {
+		return false, doc.Errorf(doc.Unavailable, "this member stops")
+	}
+	if !p.synced && !p.resumed {
+		for name, by := range b.Drawn {
+			p.spent[name] = by[p.cfg.Member]
+		}
+	}
+	maps.DeleteFunc(p.spent, func(name string, _ int64) bool { return b.isExpired(name) })
+	enough = p.synced
+	for _, c := range caps {
+		name := b.limitKey(c)
+		spent := p.spent[name]
+		had := max(b.Drawn[name][p.cfg.Member], spent) // after a restore from backup, the table may show less than was spent
+		b.setAllocation(name, p.cfg.Member, had)
+		lack := spent + micros - had
+		left := c.Micros - b.totalAllocated(name)
+		if left < lack { // also if a lowered limit is below what is already allocated
+			return false, b.limitReachedError(c)
+		}
+		if lack <= 0 {
+			continue
+		}
+		b.setAllocation(name, p.cfg.Member, had+min(left, max(lack, min(c.Micros/blocksPerLimit, requestsPerBlock*micros))))
+		enough = false
+	}
+	return enough, nil
+}
+
+// limitReachedError returns the Forbidden error for the exhausted limit c, including when it resets.
+func (b allocations) limitReachedError(c doc.CloudCap) error {
+	of := ""
+	if c.Type != "" {
+		of += " for " + c.Type
+	}
+	if c.Source != "" {
+		of += " from " + c.Source
+	}
+	until := b.resetTime(c)
+	return &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudCap, Until: &until, Message: fmt.Sprintf(
+		"the cap of %s a %s%s is reached: wait until %s, or raise it with recto cloud caps",
+		FormatMicros(c.Micros), c.Per, of, until.Format("2006-01-02 15:04 MST"))}
+}
+
+// FormatMicros formats millionths of a currency unit as a decimal amount with at least two decimal places.
+func FormatMicros(micros int64) string {
+	s := fmt.Sprintf("%d.%06d", micros/perMillion, micros%perMillion)
+	for s[len(s)-1] == '0' && s[len(s)-3] != '.' {
+		s = s[:len(s)-1]
+	}
+	return s
+}

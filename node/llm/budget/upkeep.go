@@ -1,0 +1,106 @@
+package budget
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// StartNextDay starts a new budget day once the date has changed. One node calls it for the whole cluster, so that a
+// single clock decides. Other nodes stop spending yesterday's allocations once they see the change.
+func (p *Budget) StartNextDay(ctx context.Context) error {
+	b, version, err := p.loadAllocations()
+	if err != nil || b.Day == "" || !b.advanceDay(utcDate(p.cfg.Now())) {
+		return err
+	}
+	return p.storeAllocations(ctx, b, version)
+}
+
+// ReleaseUnspent releases this node's unspent allocations at shutdown. Later reservations fail, because the released money
+// may already belong to another node.
+func (p *Budget) ReleaseUnspent(ctx context.Context) error {
+	done, err := p.lockAllocation(ctx)
+	if err != nil {
+		return err
+	}
+	defer done()
+	p.mu.Lock()
+	p.ended = true
+	p.mu.Unlock()
+	return p.releaseAllocations(ctx, func(allocations, string) bool { return true })
+}
+
+// ReleaseExcess releases this node's unspent allocations under the limits that have been lowered below the total
+// allocated. Until all nodes have done so, the remainder is unknown and nothing is spent under those limits.
+func (p *Budget) ReleaseExcess(ctx context.Context, caps doc.CloudCaps) error {
+	b, _, err := p.loadAllocations()
+	if err != nil || !slices.ContainsFunc(caps, func(c doc.CloudCap) bool { return b.totalAllocated(b.limitKey(c)) > c.Micros }) {
+		return err
+	}
+	done, err := p.lockAllocation(ctx)
+	if err != nil {
+		return err
+	}
+	defer done()
+	return p.releaseAllocations(ctx, func(b allocations, name string) bool {
+		return slices.ContainsFunc(caps, func(c doc.CloudCap) bool { return b.limitKey(c) == name && b.totalAllocated(name) > c.Micros })
+	})
+}
+
+// releaseAllocations releases this node's unspent allocations under the limits that which selects.
+func (p *Budget) releaseAllocations(ctx context.Context, which func(b allocations, name string) bool) error {
+	p.mu.Lock()
+	current := p.synced
+	p.mu.Unlock()
+	if !current {
+		return nil // nothing was allocated since start-up
+	}
+	for {
+		b, version, err := p.loadAllocations()
+		if err != nil {
+			return err
+		}
+		changed := false
+		p.mu.Lock()
+		for name, by := range b.Drawn {
+			if n, spent := by[p.cfg.Member], p.spent[name]; n > spent && which(b, name) {
+				b.setAllocation(name, p.cfg.Member, spent)
+				changed = true
+			}
+		}
+		p.mu.Unlock()
+		if !changed {
+			return nil
+		}
+		if err := p.storeAllocations(ctx, b, version); doc.CodeOf(err) != doc.Conflict || ctx.Err() != nil {
+			return err
+		}
+	}
+}
+
+func (p *Budget) storeAllocations(ctx context.Context, b allocations, version uint64) error {
+	raw, err := json.Marshal(b)
+	if err != nil {
+		return fmt.Errorf("write what was drawn: %w", err)
+	}
+	return p.cfg.State.Put(ctx, allocationsKind, allocationsKey, raw, version)
+}
+
+// Drawn returns, for each limit, the total allocated by all nodes and an upper bound on the amount spent. Other
+// nodes' allocations count as fully spent.
+func (p *Budget) Drawn(caps doc.CloudCaps) ([]doc.CapUse, error) {
+	b, _, err := p.loadAllocations()
+	if err != nil {
+		return nil, err
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	var out []doc.CapUse
+	for _, c := range caps {
+		out = append(out, doc.CapUse{CloudCap: c, Drawn: b.totalAllocated(b.limitKey(c)), Spent: p.spentUnderLimit(b, b.limitKey(c))})
+	}
+	return out, nil
+}

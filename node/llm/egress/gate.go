@@ -1,0 +1,197 @@
+// Package egress implements the gate through which all document data is sent to LLM providers. Nothing is sent
+// unless an administrator has allowed it, every request is written to the egress log (the ledger) before its first
+// byte is sent, requests go only to the configured addresses, and an emergency stop takes effect on all nodes
+// within a second. The package neither builds prompts nor evaluates responses.
+package egress
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"net/http"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// Budget prices LLM requests and enforces the spending limits.
+type Budget interface {
+	// Most returns an upper bound on a request's cost, or an error if no bound is known.
+	Most(p doc.Provider, body []byte) (doc.Cost, error)
+	ActualCost(p doc.Provider, used doc.Cost) doc.Cost
+	Reserve(ctx context.Context, caps doc.CloudCaps, docType, source string, micros int64) (settle func(micros int64), err error)
+	// Account returns a snapshot of this node's spending, and Resume restores it after a restart.
+	Account() []byte
+	Resume(account []byte) error
+	StartNextDay(ctx context.Context) error   // run by one node for the cluster
+	ReleaseUnspent(ctx context.Context) error // returns this node's unspent allowance
+	// ReleaseExcess returns the allowance drawn from limits that have since been lowered below that amount.
+	ReleaseExcess(ctx context.Context, caps doc.CloudCaps) error
+	Drawn(caps doc.CloudCaps) ([]doc.CapUse, error)
+	// Spent returns an upper bound on the spending today and this month.
+	Spent() (doc.CloudSpent, error)
+}
+
+// Metrics counts LLM requests by provider and outcome.
+type Metrics interface {
+	Asked(provider, outcome string, tokensIn, tokensOut int, micros int64)
+}
+
+// Config holds the dependencies of a Gate.
+type Config struct {
+	Member  string // ID of this node
+	Dir     string // directory for this node's local state
+	State   State
+	Store   blob.Store
+	Purse   Budget
+	Silence func() time.Duration         // time since the last contact with the leader
+	Key     func(provider string) string // API key from this node's configuration
+	Secrets State                        // the cluster's encrypted settings; may be nil
+	// Duty reports whether this node currently holds the leader task. If it is nil, the node never does.
+	Duty func(context.Context) (duty context.Context, done func(), yes bool)
+	// Ask builds the LLM requests for a document, for a preview.
+	Ask func(context.Context, doc.ID) error
+	// Gone reports whether a document has been erased. It may be nil.
+	Gone func(doc.ID) bool
+	// Trouble describes which enabled models are not responding, and why. It may be nil.
+	Trouble func() string
+	// Report is called with the status text and health whenever they change. The text is empty while no model is
+	// in use. It may be nil.
+	Report func(text string, well bool)
+	// Metrics counts LLM requests. It may be nil.
+	Metrics Metrics
+	Logger  *slog.Logger
+}
+
+// Gate authorises, logs and sends this node's outbound LLM requests. It is safe for concurrent use.
+type Gate struct {
+	cfg      Config
+	settings Settings
+	ledger   *ledger
+	work     *background.Group
+
+	mu      sync.Mutex
+	active  map[*activeRequest]context.CancelCauseFunc
+	batched map[uint64]func(micros int64) // settles this node's batch reservations, by entry number
+
+	reported string
+	swept    time.Time // accessed only by upkeep
+}
+
+// Open returns a gate and starts its background work. The gate refuses document data until the settings allow it.
+func Open(cfg Config) *Gate {
+	g := &Gate{
+		cfg: cfg, settings: Settings{cfg.State}, ledger: newLedger(cfg), work: background.New(),
+		active: map[*activeRequest]context.CancelCauseFunc{}, batched: map[uint64]func(int64){},
+	}
+	changed, cancel := cfg.State.Watch(stateKind)
+	g.work.Go(func(ctx context.Context) {
+		defer cancel()
+		for {
+			if g.settings.Stopped() != nil {
+				g.cancelAll()
+			}
+			g.applyLoweredCaps(ctx)
+			g.reportStatus()
+			select {
+			case <-changed:
+			case <-ctx.Done():
+				return
+			}
+		}
+	})
+	g.work.Every(headPublishInterval, g.ledger.PublishEnd)
+	g.work.Every(upkeepPeriod, g.upkeep)
+	return g
+}
+
+// Settings returns the store of the gate's settings.
+func (g *Gate) Settings() Settings { return g.settings }
+
+// cancelAll cancels all requests in flight.
+func (g *Gate) cancelAll() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	for _, cancel := range g.active {
+		cancel(stoppedError(nil))
+	}
+}
+
+// stoppedError returns the error for a request refused by an emergency stop. s may be nil.
+func stoppedError(s *doc.CloudStop) error {
+	who := ""
+	if s != nil {
+		who = " by " + s.By + " on " + s.At.Format("2006-01-02 15:04 MST")
+	}
+	return refusalError(doc.DetailCloudStopped, "everything that leaves was stopped%s: recto cloud resume ends that", who)
+}
+
+const (
+	maxLeaderSilence = time.Second     // beyond this, a stop may have been missed
+	leaderWait       = 3 * time.Second // for contact with the leader to resume
+)
+
+// checkNotStopped returns an error if an emergency stop is active or cannot be ruled out. Without recent contact
+// with the leader it waits up to leaderWait.
+func (g *Gate) checkNotStopped(ctx context.Context) error {
+	for limit := time.Now().Add(leaderWait); ; {
+		if s := g.settings.Stopped(); s != nil {
+			return stoppedError(s)
+		}
+		if g.cfg.Silence() <= maxLeaderSilence {
+			return nil
+		}
+		if time.Now().After(limit) || !background.Pause(ctx, 50*time.Millisecond) {
+			return refusalError(doc.DetailCloudStopped, "this member hears nothing from the one that leads, so it cannot know whether something may leave: see recto nodes")
+		}
+	}
+}
+
+// Send authorises, logs and sends one request, or returns the reason for refusing it; see doc.Sending. Redirects
+// are not followed and are returned as errors.
+func (g *Gate) Send(ctx context.Context, s doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
+	p, err := g.authorise(s, r)
+	if seen := previewOf(ctx); seen != nil {
+		seen.add(p, err)
+		return nil, nil, ErrPreview
+	}
+	if err != nil {
+		g.countRefused(s.Provider, err)
+		return nil, nil, err
+	}
+	return g.sendAuthorised(ctx, p, r)
+}
+
+// sendAuthorised reserves budget for an authorised request, logs its intent and sends it.
+func (g *Gate) sendAuthorised(ctx context.Context, p permit, r *http.Request) (_ *http.Response, _ func(doc.SendingOutcome) (doc.Cost, error), err error) {
+	defer func() { g.countRefused(p.sent.Provider, err) }()
+	if err := g.checkNotStopped(ctx); err != nil {
+		return nil, nil, err
+	}
+	if err := g.ledger.Begin(ctx); err != nil {
+		return nil, nil, err
+	}
+	s := p.sent.Sending
+	settle, err := g.cfg.Purse.Reserve(ctx, p.settings.Caps, s.Type, s.Source, s.Most.Micros)
+	if err != nil {
+		return nil, nil, err
+	}
+	f := &activeRequest{g: g, p: p, settleBudget: settle, began: time.Now()}
+	if f.number, err = g.ledger.logIntent(ctx, p); err != nil {
+		settle(0)
+		return nil, nil, err
+	}
+	ctx = f.register(ctx)
+	resp, err := f.roundTrip(ctx, r)
+	if err != nil {
+		if why := context.Cause(ctx); why != nil && doc.DetailOf(why) != "" {
+			err = why
+		}
+		_, unwritten := f.finish(doc.SendingOutcome{Error: sanitisedError(err)})
+		return nil, nil, errors.Join(err, unwritten)
+	}
+	return resp, f.finish, nil
+}

@@ -1,0 +1,129 @@
+package egress
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/hashchain"
+)
+
+// Key prefixes of egress log entries and request bodies in the blob store.
+const (
+	entryPrefix = "egress/"
+	bodyPrefix  = "egress-bodies/"
+	noDocument  = "none" // for requests without a document
+)
+
+// headPublishInterval is how often a node publishes the head of its log to the other nodes, so that truncation can
+// be detected.
+const headPublishInterval = time.Minute
+
+var ledgerHeads = hashchain.Ends{Kind: stateKind, Prefix: keyHead}
+
+// ledger appends this node's entries to the hash-chained egress log.
+type ledger struct {
+	cfg Config
+	*hashchain.Writer
+}
+
+func newLedger(cfg Config) *ledger {
+	l := &ledger{cfg: cfg}
+	l.Writer = hashchain.New(hashchain.Config{
+		Member: cfg.Member, File: filepath.Join(cfg.Dir, "last.json"), Store: cfg.Store, State: cfg.State, Ends: ledgerHeads, Name: "the ledger of what leaves",
+		Later: l.lastEntryAfter, Account: func() []byte { return cfg.Purse.Account() }, Resume: func(account []byte) error { return cfg.Purse.Resume(account) }, Logger: cfg.Logger,
+	})
+	return l
+}
+
+func memberPrefix(member string) string { return entryPrefix + member + "/" }
+
+// lastEntryAfter returns this node's last stored entry if it is later than behind, and nil otherwise. The node's
+// spending up to that entry is unknown.
+func (l *ledger) lastEntryAfter(ctx context.Context, behind hashchain.Last) (*hashchain.Last, error) {
+	last := ""
+	if err := l.cfg.Store.List(ctx, memberPrefix(l.cfg.Member), behind.Key, func(i blob.Info) error { last = i.Key; return nil }); err != nil {
+		return nil, doc.Errorf(doc.Unavailable, "the ledger of what leaves cannot be read, so nothing does: %w", err)
+	}
+	if last == "" {
+		return nil, nil
+	}
+	e, raw, err := readEntry(ctx, l.cfg.Store, last)
+	if err != nil {
+		return nil, err
+	}
+	return &hashchain.Last{Number: e.Number, Key: last, Entry: raw}, nil
+}
+
+// logIntent durably records a request before it is sent, with its body if bodies are retained, and returns the
+// entry's number.
+func (l *ledger) logIntent(ctx context.Context, p permit) (uint64, error) {
+	if len(p.body) > 0 && p.settings.KeepBodiesDays > 0 {
+		if err := l.cfg.Store.Put(ctx, bodyKey(p.sent), bytes.NewReader(p.body), int64(len(p.body))); err != nil {
+			return 0, intentError(err)
+		}
+	}
+	n, err := l.appendEntry(ctx, p.sent.Document, doc.LedgerEntry{Sent: &p.sent})
+	if err != nil {
+		return 0, intentError(err)
+	}
+	return n, nil
+}
+
+// intentError wraps a failure to log a request, which prevents the request from being sent.
+func intentError(err error) error {
+	return doc.Errorf(doc.Unavailable, "what leaves cannot be written down first, so it does not leave: %w", err)
+}
+
+// logOutcome records the outcome of the request in the entry with the given number.
+func (l *ledger) logOutcome(ctx context.Context, p permit, number uint64, o doc.SendingOutcome) error {
+	_, err := l.appendEntry(ctx, p.sent.Document, doc.LedgerEntry{Of: number, Outcome: &o})
+	if err != nil {
+		return fmt.Errorf("write down what came of a question: %w", err)
+	}
+	return nil
+}
+
+func bodyKey(s doc.Sent) string { return bodyPrefix + documentSegment(s.Document) + "/" + s.BodySHA256 }
+
+// documentSegment returns the part of a blob key that names a document: its ID, or noDocument.
+func documentSegment(id doc.ID) string {
+	if id == "" {
+		return noDocument
+	}
+	return string(id)
+}
+
+func entryKey(member string, number uint64, id doc.ID, sum string) string {
+	return fmt.Sprintf("%s%012d-%s-%s.json", memberPrefix(member), number, documentSegment(id), sum[:24])
+}
+
+// appendEntry writes the next entry and returns its number. The entry may have been stored even if an error is
+// returned.
+func (l *ledger) appendEntry(ctx context.Context, id doc.ID, e doc.LedgerEntry) (uint64, error) {
+	return l.Append(ctx, func(link hashchain.Link) (string, []byte, error) {
+		e.Member, e.Number, e.Prev, e.At = link.Member, link.Number, link.Prev, link.At
+		raw, err := json.Marshal(e)
+		return entryKey(e.Member, e.Number, id, hashchain.Digest(raw)), raw, err
+	})
+}
+
+// readEntry returns the egress log entry stored under key, both decoded and as raw bytes.
+func readEntry(ctx context.Context, s blob.Store, key string) (doc.LedgerEntry, []byte, error) {
+	const most = 64 << 10
+	var e doc.LedgerEntry
+	raw, err := blob.ReadAll(ctx, s, key, most)
+	if err != nil {
+		return e, nil, err
+	}
+	if err := json.Unmarshal(raw, &e); err != nil {
+		return e, raw, fmt.Errorf("read the entry %s: %w", strings.TrimPrefix(key, entryPrefix), err)
+	}
+	return e, raw, nil
+}

@@ -1,0 +1,26 @@
+package fill
+
+import (
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/trust"
+)
+
+// AccuracyStatus reports whether the reviewed samples show that the model of p meets the accuracy target for
+// document type t, and how many more reviews are needed if not.
+func AccuracyStatus(p doc.Provider, t doc.Type, samples []trust.Sample, targets doc.Targets) doc.ModelProof {
+	out := doc.ModelProof{Provider: p.Name, Type: t.Name, Answers: len(samples)}
+	vendors := map[string]bool{}
+	for _, s := range samples {
+		vendors[s.Group] = true
+		if s.Right {
+			out.Right++
+		}
+	}
+	out.Vendors = len(vendors)
+	promise := newCalibrator(samples, targets).threshold("")
+	out.Holds, out.Missing, out.Why = promise.Holds, promise.Missing, promise.Why
+	if out.Holds {
+		out.Accepted = promise.Coverage
+	}
+	return out
+}

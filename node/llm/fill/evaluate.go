@@ -1,0 +1,87 @@
+package fill
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/trust"
+)
+
+// FieldEvaluation compares a model's value for one field with the value that a reviewer confirmed.
+type FieldEvaluation struct {
+	trust.Sample      // the supplier (Group) is not set
+	Said         bool // the model gave a value that is on the page; if not, the sample is empty
+	Usable       bool // local extraction found the same value and no check fails
+}
+
+// Evaluate requests the fields of a reviewed document from the model of m, which need not be enabled, and compares
+// the response with the correct values in labels. It sends only what the policy allows. An error explains why
+// there is no response.
+func (a *Filler) Evaluate(ctx context.Context, p Document, m doc.Provider, labels map[string]string) ([]FieldEvaluation, doc.Cost, error) {
+	s, err := a.cfg.Settings()
+	if err != nil {
+		return nil, doc.Cost{}, err
+	}
+	words, err := p.Words(ctx)
+	if err != nil {
+		return nil, doc.Cost{}, err
+	}
+	c := &fillSession{Filler: a, document: p, settings: s, words: words, finder: fields.NewFinder(words, p.Type), out: p.Result}
+	asked := c.evaluableFields(m, labels)
+	e, q := c.buildRequest(ctx, m, asked, asked)
+	if len(asked) == 0 || len(e.lines) == 0 || hasPromptInjection(c.finder.Text()) {
+		return nil, doc.Cost{}, nil
+	}
+	q.Sending.Trial, q.Sending.Why = true, "a trial of the model: a person has said what is right"
+	answer, err := c.fetchResponse(ctx, m, q)
+	if err != nil {
+		return nil, answer.Cost, err
+	}
+	var out []FieldEvaluation
+	said := parseCitations(answer.Text)
+	for _, spec := range asked {
+		before := c.out.Field(spec.Name)
+		t := FieldEvaluation{Sample: trust.Sample{Field: spec.Name}}
+		if v, ok := c.resolveCitation(spec, said, e, before); ok {
+			t.Said = true
+			t.Score, t.Usable = scoreExcerptValue(spec, v.value, before)
+			t.Right = sameValue(spec, v.value, labels[spec.Name])
+			t.Usable = t.Usable && len(before.FailedChecks) == 0
+		}
+		out = append(out, t)
+	}
+	return out, answer.Cost, nil
+}
+
+// evaluableFields returns the required fields that have a reviewed value in labels and may be requested from
+// provider m.
+func (c *fillSession) evaluableFields(m doc.Provider, labels map[string]string) []doc.FieldSpec {
+	return slices.DeleteFunc(slices.Clone(c.document.Type.Fields), func(s doc.FieldSpec) bool {
+		f := c.out.Field(s.Name)
+		return labels[s.Name] == "" || !c.document.Type.Needs(s.Name) || s.Type == doc.Table || s.Repeated || f != nil && hasExactSource(*f) ||
+			!m.LAN && !doc.CloudText.Within(c.settings.Policy.Allows(c.document.Type.Name, s.Name, c.document.Record.Channel))
+	})
+}
+
+// WouldAccept reports for each sample whether its value would have been accepted without review. Each sample is
+// scored by a calibration that excludes the samples of its own supplier.
+func WouldAccept(samples []trust.Sample, targets doc.Targets) []bool {
+	out := make([]bool, len(samples))
+	j := newCalibrator(samples, targets)
+	for i, s := range j.crossValidated {
+		p := j.threshold(s.Field)
+		out[i] = p.Holds && s.Score >= p.Threshold
+	}
+	return out
+}
+
+// RequestTimeout returns the time limit for one LLM request to provider p.
+func RequestTimeout(p doc.Provider) time.Duration {
+	if p.LAN {
+		return timeoutLAN
+	}
+	return timeoutExternal
+}

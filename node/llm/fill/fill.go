@@ -1,0 +1,382 @@
+// Package fill fills unverified fields with language models: local models first, then external models, with human
+// review as the fallback. It decides which fields are requested and when a request is worthwhile, what a model may
+// see, and how far a response is trusted.
+//
+// The package guarantees that:
+//   - all unverified fields of a document are requested together, once;
+//   - a value is built from the words on the page at the location that the model named, never from the model's
+//     own text;
+//   - no value is accepted until the organisation's reviews show that the model is accurate enough, and then only
+//     if local extraction also ranked the value first or check digits validate it;
+//   - without a configured model the package has no effect.
+//
+// An error leaves the extraction result unchanged.
+package fill
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/trust"
+)
+
+// Model sends requests to the language models of providers.
+type Model interface {
+	// Ask sends q to the model of p and returns the response, which is JSON that matches the schema of q. Error
+	// messages are suitable for showing to users.
+	Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error)
+}
+
+// ResponseCache stores LLM responses so that no request is sent twice.
+type ResponseCache interface {
+	Get(ctx context.Context, key string) ([]byte, error) // returns NotFound on a cache miss
+	Put(ctx context.Context, key string, body []byte) error
+}
+
+// Reviews provides statistics from the human reviews of documents.
+type Reviews interface {
+	// ReviewSamples returns the values that a model produced for documents of a type before they were reviewed, each
+	// marked right or wrong, and the accuracy targets for accepted values.
+	ReviewSamples(typeName, model string) ([]trust.Sample, doc.Targets)
+	// Said returns the values that reviewers entered for a field on documents of a type, together with the values
+	// that had been extracted.
+	Said(typeName, field string) []doc.Said
+	// Confirmed returns the number of reviewed documents from the supplier that issued the document with the given
+	// words.
+	Confirmed(t doc.Type, words doc.Reading) int
+}
+
+// Config holds the dependencies and options of a Filler.
+type Config struct {
+	Settings func() (doc.CloudSettings, error)
+	Model    Model
+	Answers  ResponseCache
+	Reviews  Reviews
+	Audit    float64 // share of completed documents sampled for review; negative: none, 0: 0.02
+	Logger   *slog.Logger
+}
+
+// Filler fills the unverified fields of documents with language models. It is safe for concurrent use.
+type Filler struct {
+	cfg          Config
+	sessionSlots chan struct{} // semaphore: limits the documents whose words are held in memory
+	turns        providerLimiter
+}
+
+// New returns a Filler that uses cfg.
+func New(cfg Config) *Filler {
+	if cfg.Audit == 0 {
+		cfg.Audit = 0.02
+	}
+	return &Filler{cfg: cfg, sessionSlots: make(chan struct{}, maxConcurrentSessions), turns: providerLimiter{slots: map[string]chan struct{}{}}}
+}
+
+// Timeouts for one LLM request, including all retries.
+const (
+	timeoutExternal = 30 * time.Second
+	timeoutLAN      = 2 * time.Minute // small machines are slow
+)
+
+// Document is an extracted document, with the callbacks that a Filler needs to process it.
+type Document struct {
+	Record doc.Record
+	Type   doc.Type // the type that it was extracted as
+	Result doc.Result
+	Words  func(context.Context) (doc.Reading, error) // called only if a request is needed
+	Fresh  bool                                       // bypass the response cache, for previews
+
+	// Picture returns an upright page as JPEG. If it is nil, requests contain only text.
+	Picture func(ctx context.Context, page int) ([]byte, error)
+	// Rest, if not nil, is called before any blocking wait.
+	Rest func()
+	// Waits is called when the document's requests are deferred, with the reason and the retry time. If it is nil,
+	// requests are never deferred.
+	Waits func(*doc.Error)
+	// Take, if not nil, receives the requests instead of the model.
+	Take func(Question)
+}
+
+// Question is an LLM request that is ready to be sent to a provider.
+type Question struct {
+	Provider doc.Provider
+	doc.ModelQuestion
+	Key string // key of the response in the ResponseCache
+}
+
+// Complete requests the unverified fields of p from the enabled models and returns the updated extraction result.
+// Failed requests become warnings in the result.
+func (a *Filler) Complete(ctx context.Context, p Document) doc.Result {
+	s, err := a.cfg.Settings()
+	if err != nil {
+		a.cfg.Logger.Error("cannot read the settings of models; none is asked", "error", err)
+		return p.Result
+	}
+	providers := enabledProviders(s.Providers)
+	labels := reviewLabels(p.Record, p.Type)
+	if len(providers) == 0 || len(FieldsToRequest(p.Type, p.Result, labels)) == 0 && len(wholePageFields(p.Type, p.Result, labels)) == 0 {
+		return p.Result
+	}
+	if p.Rest != nil {
+		p.Rest()
+	}
+	select {
+	case a.sessionSlots <- struct{}{}:
+		defer func() { <-a.sessionSlots }()
+	case <-ctx.Done():
+		return p.Result
+	}
+	words, err := p.Words(ctx)
+	if err != nil {
+		a.cfg.Logger.Warn("cannot read the words again; no model is asked", "id", p.Record.ID, "error", err)
+		return p.Result
+	}
+	c := &fillSession{Filler: a, document: p, settings: s, words: words, finder: fields.NewFinder(words, p.Type), out: p.Result, tables: map[string]transcribedTable{}}
+	c.out.Fields = cloneFields(p.Result.Fields)
+	c.out.Warnings = slices.Clone(p.Result.Warnings)
+	c.acceptUsualValues()
+	for _, provider := range providers {
+		open, whole := FieldsToRequest(p.Type, c.out, labels), c.permittedPageFields(provider, wholePageFields(p.Type, c.out, labels))
+		if len(open)+len(whole) == 0 || c.layoutAlreadyLearned(provider, slices.Concat(open, whole)) {
+			continue
+		}
+		if ctx.Err() != nil || c.deferred {
+			break
+		}
+		if hasPromptInjection(c.finder.Text()) {
+			c.out.Warnings = append(c.out.Warnings, "the document holds text that is meant for language models, so none was asked")
+			break
+		}
+		if len(whole) == 0 || !c.requestWithPages(ctx, provider, whole) {
+			c.requestFields(ctx, provider, open)
+		}
+	}
+	if c.deferReason != nil && c.out.Route == doc.RouteReview && p.Waits != nil {
+		p.Waits(c.deferReason)
+		return c.out
+	}
+	c.sampleForReview()
+	return c.out
+}
+
+// enabledProviders returns the enabled providers, those on the local network first.
+func enabledProviders(all []doc.Provider) []doc.Provider {
+	var out []doc.Provider
+	for _, lan := range []bool{true, false} {
+		for _, p := range all {
+			if p.On && p.LAN == lan {
+				out = append(out, p)
+			}
+		}
+	}
+	return out
+}
+
+// reviewLabels returns the field values that a reviewer entered for r, or nil if r was not reviewed as type t.
+func reviewLabels(r doc.Record, t doc.Type) map[string]string {
+	if r.Review == nil || r.Review.Type != t.Name {
+		return nil
+	}
+	return r.Review.Labels
+}
+
+// fillSession holds the state of the LLM requests for one document.
+type fillSession struct {
+	*Filler
+	document    Document
+	settings    doc.CloudSettings
+	words       doc.Reading
+	finder      *fields.Finder
+	out         doc.Result
+	deferReason *doc.Error // why a request was deferred
+	deferred    bool       // a request was deferred or handed to Take
+
+	tables map[string]transcribedTable // tables transcribed by models, by field name
+}
+
+// requestFields requests the unverified fields that the policy lets provider p see, using an excerpt of the
+// document, and merges the response into the result.
+func (c *fillSession) requestFields(ctx context.Context, p doc.Provider, open []doc.FieldSpec) {
+	kept := func(f doc.FieldSpec) bool {
+		return !p.LAN && !doc.CloudText.Within(c.settings.Policy.Allows(c.document.Type.Name, f.Name, c.document.Record.Channel))
+	}
+	if open = slices.DeleteFunc(open, kept); len(open) == 0 {
+		return
+	}
+	j := newCalibrator(c.cfg.Reviews.ReviewSamples(c.document.Type.Name, ModelName(p)))
+	all := open
+	if p.LAN { // external providers get only the unverified fields
+		all = slices.Concat(open, c.controlFields(j, open))
+	}
+	e, q := c.buildRequest(ctx, p, all, open)
+	if len(e.lines) == 0 {
+		return
+	}
+	text, ok := c.sendRequest(ctx, p, q)
+	if !ok {
+		return
+	}
+	named := parseCitations(text)
+	c.mergeResponse(p, ModelName(p), j, open, all[len(open):], func(s doc.FieldSpec, before *doc.Field) (groundedValue, bool) {
+		return c.resolveCitation(s, named, e, before)
+	}, func(s doc.FieldSpec, g groundedValue, before *doc.Field) (float64, bool) {
+		score, agrees := scoreExcerptValue(s, g.value, before)
+		return score, agrees && !(g.inSentence && fromModel(before))
+	})
+}
+
+// sendRequest sends q to the model of p, records the cost and returns the response text. If there is no response,
+// ok is false and the request is either marked as deferred or explained by a warning in the result.
+func (c *fillSession) sendRequest(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (text string, ok bool) {
+	answer, err := c.fetchResponse(ctx, p, q)
+	c.addCost(answer.Cost)
+	if errors.Is(err, errDeferred) {
+		c.deferred = true
+		return "", false
+	}
+	if doc.DetailOf(err) == doc.DetailCloudAway {
+		c.out.Unanswered = p.Name
+	}
+	if err != nil {
+		c.out.Warnings = append(c.out.Warnings, fmt.Sprintf("%s gave no answer: %s", p.Model, userMessage(err)))
+		return "", false
+	}
+	c.out.Unanswered = "" // an earlier provider may have been unreachable
+	return answer.Text, true
+}
+
+// buildRequest returns the excerpt and the LLM request for the fields in all. The subset open holds the unverified
+// fields, which are logged as the reason for the request.
+func (c *fillSession) buildRequest(ctx context.Context, p doc.Provider, all, open []doc.FieldSpec) (excerpt, doc.ModelQuestion) {
+	var pictures []int
+	if c.maySendImages(p, all) {
+		pictures = rowsNeedingImages(c.finder, c.out, open)
+	}
+	e := newExcerpt(c.finder, c.out, c.document.Type, all, pictures, !p.LAN)
+	q := newExcerptRequest(all, e)
+	q.Sending = doc.Sending{
+		Document: c.document.Record.ID, Type: c.document.Type.Name, Source: c.document.Record.Channel, Fields: fieldNames(all),
+		Why: requestReason(c.out, open), Prompt: promptRevision(p), Form: doc.CloudText, Redacted: e.book.Counts(),
+	}
+	c.attachLineImages(ctx, &e, &q, pictures)
+	return e, q
+}
+
+// ModelName returns the name under which responses from the model of p are recorded. The name includes the prompt
+// revision, so each revision is calibrated as a separate model.
+func ModelName(p doc.Provider) string { return fmt.Sprintf("%s/prompt@%d", p.Model, promptRevision(p)) }
+
+// controlFields returns required fields that are already accepted, to be requested from a local model along with
+// the unverified fields. The extra samples calibrate the model with fewer reviewed documents. It returns nil once
+// the accuracy target is met for all fields in open.
+func (c *fillSession) controlFields(j calibrator, open []doc.FieldSpec) []doc.FieldSpec {
+	if !slices.ContainsFunc(open, func(s doc.FieldSpec) bool { return !j.threshold(s.Name).Holds }) {
+		return nil
+	}
+	var out []doc.FieldSpec
+	for _, s := range c.document.Type.Fields {
+		f := c.out.Field(s.Name)
+		asked := slices.ContainsFunc(open, func(o doc.FieldSpec) bool { return o.Name == s.Name })
+		if !asked && f != nil && slices.Contains(c.document.Type.Needed, s.Name) && s.Type != doc.Table && !s.Repeated && !hasExactSource(*f) {
+			out = append(out, s)
+		}
+	}
+	return out
+}
+
+// addCost adds the tokens and price of a request to the usage in the result.
+func (c *fillSession) addCost(cost doc.Cost) {
+	u := &c.out.Usage
+	u.TokensIn += cost.TokensIn
+	u.TokensOut += cost.TokensOut
+	if u.Micros += cost.Micros; u.Micros > 0 {
+		u.Currency, u.Cents = c.settings.Currency, int((u.Micros+microsPerCent/2)/microsPerCent)
+	}
+}
+
+const microsPerCent = 10_000
+
+// errDeferred indicates that a request has been deferred instead of answered.
+var errDeferred = errors.New("later")
+
+// fetchResponse returns the cached response to q, or sends q to the model and caches the response. It returns
+// errDeferred if the request is deferred or handed to Document.Take.
+func (c *fillSession) fetchResponse(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+	key := cacheKey(c.document.Record.ID, p, q)
+	if !c.document.Fresh {
+		var kept doc.ModelAnswer
+		if b, err := c.cfg.Answers.Get(ctx, key); err == nil && json.Unmarshal(b, &kept) == nil {
+			c.out.Usage.Questions++ // count cached responses too, so that reprocessing keeps the usage
+			if kept.None != "" {
+				return kept, doc.Errorf(doc.Invalid, "%s", kept.None)
+			}
+			return kept, nil
+		}
+	}
+	if c.document.Take != nil {
+		c.document.Take(Question{p, q, key})
+		return doc.ModelAnswer{}, errDeferred
+	}
+	if why := c.deferForSchedule(p, time.Now()); why != nil {
+		c.deferReason = why
+		return doc.ModelAnswer{}, errDeferred
+	}
+	patience, done, err := c.turns.acquire(ctx, p)
+	if err != nil {
+		return doc.ModelAnswer{}, doc.Errorf(doc.Unavailable, "the question was given up")
+	}
+	defer done()
+	limited, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	answer, err := c.cfg.Model.Ask(limited, p, q)
+	if err == nil || answer.Cost != (doc.Cost{}) {
+		c.out.Usage.Questions++
+	}
+	if why := c.deferForBudget(err, time.Now()); why != nil {
+		c.deferReason = why
+		return answer, errDeferred
+	}
+	if err != nil || c.document.Fresh {
+		return answer, err
+	}
+	b, err := json.Marshal(answer)
+	if err == nil {
+		err = c.cfg.Answers.Put(context.WithoutCancel(ctx), key, b)
+	}
+	if err != nil {
+		c.cfg.Logger.Warn("an answer was not kept; it may be asked for again", "id", c.document.Record.ID, "error", err)
+	}
+	return answer, nil
+}
+
+// CachePrefix returns the key prefix under which the LLM responses for a document are cached.
+func CachePrefix(id doc.ID) string { return "answers/" + string(id) + "/" }
+
+// cacheKey returns the response cache key for q: the document's prefix followed by a hash of the provider URL,
+// model, prompt, schema and images.
+func cacheKey(id doc.ID, p doc.Provider, q doc.ModelQuestion) string {
+	h := sha256.New()
+	for _, part := range []string{p.URL, p.Model, q.System, q.User, string(q.Schema)} {
+		fmt.Fprintf(h, "%d %s", len(part), part)
+	}
+	for _, jpeg := range q.Pictures {
+		fmt.Fprintf(h, "%d %s", len(jpeg), jpeg)
+	}
+	return CachePrefix(id) + hex.EncodeToString(h.Sum(nil)) + ".json"
+}
+
+func fieldNames(specs []doc.FieldSpec) []string {
+	out := make([]string, len(specs))
+	for i, s := range specs {
+		out[i] = s.Name
+	}
+	return out
+}

@@ -1,0 +1,182 @@
+package fill
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"image"
+	"image/color"
+	"image/draw"
+	"image/jpeg"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/llm/redact"
+)
+
+// If the words near a value are poorly recognised, as with handwriting and stamps, or not recognised at all, the
+// request includes images of those lines. Words that are redacted in the text are blacked out in the images.
+
+const (
+	maxLineImages    = 2
+	lowOCRConfidence = 0.75 // words below this confidence are sent as images
+	maxImageWidth    = 1536 // pixels
+	jpegQuality      = 80
+)
+
+// rowsNeedingImages returns up to maxLineImages rows to send as images: rows where the value of a field in open
+// was poorly recognised, or that contain the label of a missing field.
+func rowsNeedingImages(f *fields.Finder, r doc.Result, open []doc.FieldSpec) []int {
+	var out []int
+	for _, s := range open {
+		row := -1
+		if x := r.Field(s.Name); x != nil && x.Box != nil {
+			if at, ok := f.Holds(fields.Place{Page: x.Page, Box: *x.Box}); ok && hasLowConfidenceWord(f.Text().Rows[at], *x.Box) {
+				row = at
+			}
+		} else if x == nil {
+			row, _ = findLabel(f, s)
+		}
+		if row >= 0 && !slices.Contains(out, row) {
+			out = append(out, row)
+		}
+	}
+	return out[:min(len(out), maxLineImages)]
+}
+
+// hasLowConfidenceWord reports whether a word of rw that overlaps box at has low OCR confidence.
+func hasLowConfidenceWord(rw *layout.Row, at doc.Box) bool {
+	return slices.ContainsFunc(rw.Tokens, func(t layout.Token) bool { return t.Conf < lowOCRConfidence && t.Box.Overlaps(at) })
+}
+
+// findLabel returns the first row that contains a label of field s and the index of the word after the label. The
+// row is -1 if no label is found.
+func findLabel(f *fields.Finder, s doc.FieldSpec) (row, end int) {
+	const shortest = 4
+	for _, rw := range f.Text().Rows {
+		for _, l := range s.Labels {
+			w := value.Squash(l)
+			if len(w) < shortest || !strings.Contains(value.Squash(rw.Text), w) {
+				continue
+			}
+			for from := range rw.Tokens {
+				if to, rest := layout.SpellOut(rw, from, w); to > from && rest == "" {
+					return rw.Index, to
+				}
+			}
+			return rw.Index, 0
+		}
+	}
+	return -1, 0
+}
+
+// maySendImages reports whether a request to p for the fields in all may include images: the model must support
+// them and, for an external provider, the policy must allow them for every field.
+func (c *fillSession) maySendImages(p doc.Provider, all []doc.FieldSpec) bool {
+	return c.document.Picture != nil && p.Abilities.Pictures && (p.LAN || !slices.ContainsFunc(all, func(s doc.FieldSpec) bool {
+		return !doc.CloudCrop.Within(c.settings.Policy.Allows(c.document.Type.Name, s.Name, c.document.Record.Channel))
+	}))
+}
+
+// attachLineImages adds cropped images of the given rows to q. A row whose image cannot be produced is logged and
+// skipped.
+func (c *fillSession) attachLineImages(ctx context.Context, e *excerpt, q *doc.ModelQuestion, rows []int) {
+	var lines []string
+	for _, row := range rows {
+		l, ok := e.lineByNumber(row + 1)
+		if !ok {
+			continue
+		}
+		page, err := c.document.Picture(ctx, e.pageNumber(l.row.Page))
+		if err == nil {
+			page, err = e.cropLine(c.finder.Text(), l, page)
+		}
+		if err != nil {
+			c.cfg.Logger.Warn("a question leaves without the picture of a line", "id", c.document.Record.ID, "error", err)
+			continue
+		}
+		q.Pictures = append(q.Pictures, page)
+		e.imageLines = append(e.imageLines, l.number)
+		lines = append(lines, fmt.Sprint(l.number))
+	}
+	if len(lines) > 0 {
+		q.User += lineImagesIntro + strings.Join(lines, ", ") + "\n"
+		q.Sending.Form = doc.CloudCrop
+	}
+}
+
+// cropLine cuts line l, with a margin above and below, out of the JPEG image of its page, blacks out the redacted
+// words and returns the result as JPEG.
+func (e excerpt) cropLine(text *layout.Text, l excerptLine, page []byte) ([]byte, error) {
+	img, err := jpeg.Decode(bytes.NewReader(page))
+	if err != nil {
+		return nil, err
+	}
+	size, p := img.Bounds(), e.pages[l.row.Page]
+	if p.Width <= 0 || p.Height <= 0 {
+		return nil, fmt.Errorf("the page has no size")
+	}
+	scaled := func(b doc.Box) image.Rectangle {
+		return image.Rect(b[0]*size.Dx()/p.Width, b[1]*size.Dy()/p.Height, (b[2]*size.Dx()+p.Width-1)/p.Width, (b[3]*size.Dy()+p.Height-1)/p.Height).Add(size.Min)
+	}
+	height := max(l.row.Box.H(), 12)
+	cut := scaled(doc.Box{max(0, l.row.Box[0]-height), l.row.Box[1] - height, p.Width, l.row.Box[3] + height}).Intersect(size)
+	if cut.Empty() {
+		return nil, fmt.Errorf("the line lies outside of its page")
+	}
+	out := image.NewRGBA(image.Rect(0, 0, cut.Dx(), cut.Dy()))
+	draw.Draw(out, out.Bounds(), img, cut.Min, draw.Src)
+	for _, rw := range text.Rows {
+		if e.mask == nil || rw.Page != l.row.Page {
+			continue
+		}
+		if rw != l.row && scaled(rw.Box).Inset(-2).Intersect(cut).Empty() {
+			continue
+		}
+		for i, seen := range e.mask.visibleInImage(rw, rw == l.row) {
+			if at := scaled(rw.Tokens[i].Box).Inset(-2).Intersect(cut); !seen && !at.Empty() {
+				draw.Draw(out, at.Sub(cut.Min), image.NewUniform(color.Black), image.Point{}, draw.Src)
+			}
+		}
+	}
+	var b bytes.Buffer
+	err = jpeg.Encode(&b, downscale(out), &jpeg.Options{Quality: jpegQuality})
+	return b.Bytes(), err
+}
+
+// visibleInImage reports for each word of rw whether it may appear in an image. Words that are not redacted in the
+// text are visible. If own is set, rw is the requested line, and poorly recognised words where a value may be are
+// visible too, except for names and identifiers.
+func (m *mask) visibleInImage(rw *layout.Row, own bool) []bool {
+	out := make([]bool, len(rw.Tokens))
+	for _, p := range m.segments(rw) {
+		for i := p.From; i < p.To; i++ {
+			free := p.kind == "" || p.kind == redact.Text || p.kind == redact.Number || p.kind == redact.Date || p.kind == redact.Amount
+			out[i] = p.kind == "" || own && free && m.valueAreas[rw.Index][i] && rw.Tokens[i].Conf < lowOCRConfidence
+		}
+	}
+	return out
+}
+
+// downscale halves the size of img until it is at most maxImageWidth pixels wide.
+func downscale(img *image.RGBA) *image.RGBA {
+	for img.Bounds().Dx() > maxImageWidth {
+		half := image.NewRGBA(image.Rect(0, 0, img.Bounds().Dx()/2, max(1, img.Bounds().Dy()/2)))
+		for y := range half.Bounds().Dy() {
+			for x := range half.Bounds().Dx() {
+				var sum [3]int
+				for _, at := range []image.Point{{2 * x, 2 * y}, {2*x + 1, 2 * y}, {2 * x, 2*y + 1}, {2*x + 1, 2*y + 1}} {
+					c := img.RGBAAt(at.X, min(at.Y, img.Bounds().Dy()-1))
+					sum[0], sum[1], sum[2] = sum[0]+int(c.R), sum[1]+int(c.G), sum[2]+int(c.B)
+				}
+				half.SetRGBA(x, y, color.RGBA{uint8(sum[0] / 4), uint8(sum[1] / 4), uint8(sum[2] / 4), 255})
+			}
+		}
+		img = half
+	}
+	return img
+}

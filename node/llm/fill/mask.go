@@ -1,0 +1,234 @@
+package fill
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/llm/redact"
+)
+
+// mask decides which words of a document are redacted for an external model.
+//
+// The model sees only known labels and common words, plus amounts and dates if the request is for such fields. Any
+// other text may be a name or personal number in an unforeseen format, so it is replaced by a placeholder, which
+// the model returns in its response. The requested value and its other candidates are replaced in the same way.
+type mask struct {
+	labels      vocabulary // labels of the document's type
+	hints       value.Hints
+	showAmounts bool                   // an amount is requested, so other amounts are shown as context
+	dates       map[int]map[int]bool   // by row, the words of candidate dates
+	values      map[int][]redactedSpan // by row, spans that get one placeholder each, most likely first
+	names       []string               // normalised party names, redacted wherever they occur
+	valueAreas  map[int]map[int]bool   // by row, the words where a value may be; shown in images if poorly recognised
+}
+
+// redactedSpan is a run of words in a row that is replaced by a single placeholder of the given kind.
+type redactedSpan struct {
+	layout.Span
+	kind redact.Kind
+}
+
+// maskedCandidates is the number of candidates per field that each get a single placeholder.
+const maskedCandidates = 4
+
+// placeholderKind returns the kind of placeholder that replaces a value of field type t.
+func placeholderKind(t doc.FieldType) redact.Kind {
+	switch t {
+	case doc.Name:
+		return redact.Name
+	case doc.Address:
+		return redact.Address
+	case doc.IBAN:
+		return redact.IBAN
+	case doc.VATID:
+		return redact.Tax
+	case doc.Phone:
+		return redact.Phone
+	case doc.Email:
+		return redact.Email
+	case doc.Date:
+		return redact.Date
+	case doc.Money:
+		return redact.Amount
+	case doc.Text:
+		return redact.Text
+	}
+	return redact.Number
+}
+
+// newMask returns the redaction mask of a document for a request for the fields in asked.
+func newMask(f *fields.Finder, r doc.Result, t doc.Type, asked []doc.FieldSpec) *mask {
+	m := &mask{labels: typeVocabulary(t), hints: f.Hints(), dates: map[int]map[int]bool{}, values: map[int][]redactedSpan{}, valueAreas: map[int]map[int]bool{}}
+	for _, spec := range t.Fields {
+		isAsked := slices.ContainsFunc(asked, func(a doc.FieldSpec) bool { return a.Name == spec.Name })
+		m.showAmounts = m.showAmounts || isAsked && spec.Type == doc.Money
+		if isAsked || isParty(spec) {
+			m.addValues(f, r, spec)
+		}
+		if x := r.Field(spec.Name); x != nil && isParty(spec) {
+			m.addName(x.Raw)
+		}
+	}
+	if r.Supplier != nil {
+		m.addName(r.Supplier.Name)
+	}
+	m.addName(r.Company)
+	m.addDates(f, r, asked)
+	m.addValueAreas(f, r, asked)
+	return m
+}
+
+// isParty reports whether field s holds the name or address of a party.
+func isParty(s doc.FieldSpec) bool { return s.Type == doc.Name || s.Type == doc.Address }
+
+// addValues marks the extracted value and the best candidates of a field, so that each is replaced by a single
+// placeholder.
+func (m *mask) addValues(f *fields.Finder, r doc.Result, spec doc.FieldSpec) {
+	if row, at, ok := fieldSpan(f, r.Field(spec.Name)); ok {
+		m.values[row] = append(m.values[row], redactedSpan{at, placeholderKind(spec.Type)})
+	}
+	for _, c := range f.Best(spec.Name, maskedCandidates) {
+		m.values[c.Row] = append(m.values[c.Row], redactedSpan{c.At, placeholderKind(spec.Type)})
+	}
+}
+
+// fieldSpan returns the row and the words from which field x was extracted. It reports false if x is nil or has no
+// location.
+func fieldSpan(f *fields.Finder, x *doc.Field) (row int, at layout.Span, ok bool) {
+	if x == nil || x.Box == nil {
+		return 0, at, false
+	}
+	if row, ok = f.Holds(fields.Place{Page: x.Page, Box: *x.Box}); !ok {
+		return 0, at, false
+	}
+	for i, t := range f.Text().Rows[row].Tokens {
+		if one := (layout.Span{From: i, To: i + 1}); t.Box.Overlaps(*x.Box) && at.To == 0 {
+			at = one
+		} else if t.Box.Overlaps(*x.Box) {
+			at = at.With(one)
+		}
+	}
+	return row, at, at.To > 0
+}
+
+// addName registers a party name to be redacted wherever it occurs. A name that is a single common word is
+// skipped, because it is probably an extraction error.
+func (m *mask) addName(text string) {
+	for _, part := range strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == '\n' }) {
+		const shortest = 4
+		if name := value.Squash(part); len(name) >= shortest && (len(strings.Fields(part)) > 1 || !m.isKnownWord(part)) {
+			m.names = append(m.names, name)
+		}
+	}
+}
+
+// isKnownWord reports whether word is in the labels of the document type or in the common vocabulary.
+func (m *mask) isKnownWord(word string) bool {
+	return m.labels.has(word) || commonVocabulary().has(word)
+}
+
+// addDates marks the candidate dates of the requested fields as visible. It skips dates that are long before the
+// others or far in the future, because they are probably personal, such as a date of birth.
+func (m *mask) addDates(f *fields.Finder, r doc.Result, asked []doc.FieldSpec) {
+	type day struct {
+		value string
+		row   int
+		at    layout.Span
+	}
+	var days []day
+	latest := ""
+	add := func(v string, row int, at layout.Span) {
+		if written := f.Text().Rows[row].TextOf(at); isDate(written) && !farAhead(v, written) {
+			days, latest = append(days, day{v, row, at}), max(latest, v)
+		}
+	}
+	for _, spec := range asked {
+		if spec.Type != doc.Date {
+			continue
+		}
+		if x := r.Field(spec.Name); x != nil {
+			if row, at, ok := fieldSpan(f, x); ok {
+				add(x.Value, row, at)
+			}
+		}
+		for _, c := range f.Best(spec.Name, candidatesPerField) {
+			add(c.Value, c.Row, c.At)
+		}
+	}
+	for _, d := range days {
+		if longBefore(d.value, latest) {
+			continue
+		}
+		markSpan(m.dates, d.row, d.at)
+	}
+}
+
+// addValueAreas marks the words at each requested field's extracted value or, if there is no value, after its
+// label. Poorly recognised words in these areas may be shown in an image.
+func (m *mask) addValueAreas(f *fields.Finder, r doc.Result, asked []doc.FieldSpec) {
+	for _, spec := range asked {
+		if row, at, ok := fieldSpan(f, r.Field(spec.Name)); ok {
+			markSpan(m.valueAreas, row, at)
+		} else if row, end := findLabel(f, spec); row >= 0 {
+			markSpan(m.valueAreas, row, layout.Span{From: end, To: len(f.Text().Rows[row].Tokens)})
+		}
+	}
+}
+
+// markSpan adds the word indexes of span at to the set for row in to.
+func markSpan(to map[int]map[int]bool, row int, at layout.Span) {
+	if to[row] == nil {
+		to[row] = map[int]bool{}
+	}
+	for i := at.From; i < at.To; i++ {
+		to[row][i] = true
+	}
+}
+
+// longBefore reports whether the ISO date day is more than ten years before latest, which suggests a personal date
+// rather than a document date.
+func longBefore(day, latest string) bool {
+	const years = 10
+	a, err := time.Parse(time.DateOnly, day)
+	b, wrong := time.Parse(time.DateOnly, latest)
+	return err == nil && wrong == nil && a.AddDate(years, 0, 0).Before(b)
+}
+
+// farAhead reports whether the ISO date day is more than two years in the future and was written with a two-digit
+// year. Such a date belongs to the previous century and is probably personal.
+func farAhead(day, written string) bool {
+	const years = 2
+	at, err := time.Parse(time.DateOnly, day)
+	return err == nil && at.After(time.Now().AddDate(years, 0, 0)) && !strings.Contains(written, day[:len("2069")])
+}
+
+var (
+	numericDatePattern = regexp.MustCompile(`^(?:\d{1,2}\s?[./\-]\s?\d{1,2}\s?[./\-]\s?(?:\d{4}|\d{2})|\d{4}\s?[./\-]\s?\d{1,2}\s?[./\-]\s?\d{1,2})$`)
+	wordPattern        = regexp.MustCompile(`\pL+`)
+	dateFillerPattern  = regexp.MustCompile(`^(?:st|nd|rd|th|er|de|den|d)$`)
+)
+
+// isDate reports whether text is a date and nothing else. The match is strict because a personal identification
+// number may begin with a date.
+func isDate(text string) bool {
+	text = strings.TrimFunc(text, func(r rune) bool { return !value.IsAlnum(r) })
+	if numericDatePattern.MatchString(text) {
+		return true
+	}
+	digits, letters := value.Counts(text)
+	month := false
+	for _, w := range wordPattern.FindAllString(text, -1) {
+		named := value.IsMonth(w)
+		if !named && !dateFillerPattern.MatchString(strings.ToLower(w)) {
+			return false
+		}
+		month = month || named
+	}
+	return month && letters > 0 && digits >= len("126") && digits <= len("312026")
+}

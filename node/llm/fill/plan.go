@@ -1,0 +1,94 @@
+package fill
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/kind"
+)
+
+// FieldsToRequest returns the fields that are worth an LLM request: those that are required for automatic approval
+// but missing or unverified. It returns nil if the document would need review even with these fields filled, for
+// example because its type is uncertain or a table cannot be validated.
+func FieldsToRequest(t doc.Type, r doc.Result, labels map[string]string) []doc.FieldSpec {
+	if r.Route != doc.RouteReview || r.Split != nil || r.TypeConfidence < kind.Sure {
+		return nil
+	}
+	var open []doc.FieldSpec
+	hope := cloneFields(r.Fields) // the fields as if every request succeeded
+	for _, s := range t.Fields {
+		if _, said := labels[s.Name]; said || s.Type == doc.Table {
+			continue
+		}
+		found, ask := false, false
+		for i := range hope {
+			f := &hope[i]
+			if f.Name != s.Name {
+				continue
+			}
+			found = true
+			if !f.Accepted && t.Needs(s.Name) {
+				if s.Repeated || hasExactSource(*f) {
+					return nil // such fields are never requested, so review is unavoidable
+				}
+				ask, f.Accepted = true, true
+			}
+		}
+		if !found && t.Wants(s) {
+			ask = true
+			hope = append(hope, doc.Field{Name: s.Name, Type: s.Type, Accepted: true})
+		}
+		if ask {
+			open = append(open, s)
+		}
+	}
+	t.AcceptTables(hope)
+	if t.Open(hope, labels) {
+		return nil
+	}
+	return open
+}
+
+// cloneFields returns a copy of fs in which table rows are copied too.
+func cloneFields(fs []doc.Field) []doc.Field {
+	out := slices.Clone(fs)
+	for i := range out {
+		out[i].Rows = slices.Clone(out[i].Rows)
+		for k, row := range out[i].Rows {
+			out[i].Rows[k] = cloneFields(row)
+		}
+	}
+	return out
+}
+
+// hasExactSource reports whether f comes from structured data (XML, a machine-readable zone, a barcode or a form
+// field), which takes precedence over the page text.
+func hasExactSource(f doc.Field) bool {
+	return f.Source == doc.FromXML || f.Source == doc.FromMRZ || f.Source == doc.FromBarcode || f.Source == doc.FromForm
+}
+
+// requestReason returns the reason for a request as recorded in the egress log: each unverified field with its
+// confidence, or "missing".
+func requestReason(r doc.Result, open []doc.FieldSpec) string {
+	var out []string
+	for _, s := range open {
+		if f := r.Field(s.Name); f != nil {
+			out = append(out, fmt.Sprintf("%s %.2f", s.Name, f.Confidence))
+		} else {
+			out = append(out, s.Name+" missing")
+		}
+	}
+	return "not sure enough: " + strings.Join(out, ", ")
+}
+
+// userMessage returns the message of a doc.Error, or a pointer to the log for any other error.
+func userMessage(err error) string {
+	var e *doc.Error
+	if errors.As(err, &e) {
+		return e.Message
+	}
+	return "see the log"
+}

@@ -1,0 +1,129 @@
+package fill
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Concurrency limits.
+const (
+	maxConcurrentSessions = 24 // documents whose words are held in memory
+	maxConcurrentLAN      = 2  // more would not make a small machine faster
+	maxConcurrentExternal = 16
+)
+
+// providerLimiter limits the concurrent requests per provider, so that each request can finish in time.
+type providerLimiter struct {
+	mu    sync.Mutex
+	slots map[string]chan struct{}
+}
+
+// acquire blocks until a request may be sent to p. It returns the timeout for the request and a function that
+// releases the slot. For a local provider the timeout grows with the number of active requests, because most local
+// servers process them one at a time.
+func (t *providerLimiter) acquire(ctx context.Context, p doc.Provider) (patience time.Duration, done func(), err error) {
+	t.mu.Lock()
+	turn, ok := t.slots[p.Name]
+	if !ok {
+		n := maxConcurrentExternal
+		if p.LAN {
+			n = maxConcurrentLAN
+		}
+		turn = make(chan struct{}, n)
+		t.slots[p.Name] = turn
+	}
+	t.mu.Unlock()
+	select {
+	case turn <- struct{}{}:
+		if patience = RequestTimeout(p); p.LAN {
+			patience *= time.Duration(max(1, len(turn)))
+		}
+		return patience, func() { <-turn }, nil
+	case <-ctx.Done():
+		return 0, nil, ctx.Err()
+	}
+}
+
+// timeOfDayLayout is the time layout of the times of day in deferral rules.
+const timeOfDayLayout = "15:04"
+
+// DeferralWindow returns the earliest time and the deadline for the deferred LLM requests of document r. It
+// reports false if no rule matches or the deadline has passed. If several rules match, the rule with the earliest
+// deadline applies.
+func DeferralWindow(rules []doc.CloudWait, r doc.Record, now time.Time) (from, due time.Time, ok bool) {
+	for _, w := range rules {
+		if w.Type != "" && (r.Result == nil || w.Type != r.Result.Type) || w.Source != "" && w.Source != r.Channel || w.Priority != "" && w.Priority != r.Priority {
+			continue
+		}
+		begin, err := time.Parse(timeOfDayLayout, w.From)
+		end, wrong := time.Parse(timeOfDayLayout, w.Due)
+		if err != nil || wrong != nil {
+			continue // Validate rejects such rules
+		}
+		till := nextTimeOfDay(r.ReceivedAt.In(now.Location()), end)
+		if now.Before(till) && (!ok || till.Before(due)) {
+			from, due, ok = nextTimeOfDay(till.AddDate(0, 0, -1), begin), till, true
+		}
+	}
+	return from, due, ok
+}
+
+// nextTimeOfDay returns the first time after t that has the same hour and minute as the time of.
+func nextTimeOfDay(t, of time.Time) time.Time {
+	at := time.Date(t.Year(), t.Month(), t.Day(), of.Hour(), of.Minute(), 0, 0, t.Location())
+	if !at.After(t) {
+		at = time.Date(t.Year(), t.Month(), t.Day()+1, of.Hour(), of.Minute(), 0, 0, t.Location())
+	}
+	return at
+}
+
+const messageTimeLayout = "2 January 15:04 MST"
+
+// deferForSchedule returns the reason for deferring a request to p: its time window has not started, or it will be
+// sent in a batch. It returns nil if the request is to be sent now.
+func (c *fillSession) deferForSchedule(p doc.Provider, now time.Time) *doc.Error {
+	from, due, ok := c.deferralWindow(now)
+	if !ok {
+		return nil
+	}
+	batch := p.Abilities.Batch && !p.LAN
+	if !now.Before(from) && !batch {
+		return nil
+	}
+	how := fmt.Sprintf("waits for %s, which is asked from %s on", p.Name, from.Format(messageTimeLayout))
+	if !now.Before(from) {
+		how = fmt.Sprintf("waits for %s, which answers many questions together", p.Name)
+	}
+	return deferralError(doc.DetailCloudWait, how, due)
+}
+
+// deferForBudget returns the reason for deferring a request that failed with err because a spending limit was
+// reached. It returns nil for other errors and if the document may not wait.
+func (c *fillSession) deferForBudget(err error, now time.Time) *doc.Error {
+	_, due, ok := c.deferralWindow(now)
+	if doc.DetailOf(err) != doc.DetailCloudCap || !ok {
+		return nil
+	}
+	return deferralError(doc.DetailCloudCap, userMessage(err), due)
+}
+
+// deferralWindow returns the DeferralWindow of the session's document. It reports false if the caller does not
+// support deferral.
+func (c *fillSession) deferralWindow(now time.Time) (from, due time.Time, ok bool) {
+	if c.document.Waits == nil {
+		return from, due, false
+	}
+	r := c.document.Record
+	r.Result = &c.out
+	return DeferralWindow(c.settings.Wait, r, now)
+}
+
+// deferralError returns the Unavailable error that explains why a document is deferred and until when at the
+// latest.
+func deferralError(detail, why string, due time.Time) *doc.Error {
+	return &doc.Error{Code: doc.Unavailable, Detail: detail, Until: &due, Message: fmt.Sprintf("%s; the document waits until %s at the latest", why, due.Format(messageTimeLayout))}
+}

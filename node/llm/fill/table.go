@@ -1,0 +1,210 @@
+package fill
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/check"
+	"github.com/recto-edge/recto/node/extract/page"
+	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/llm/fill/pages"
+)
+
+// transcribedTable is a table that a model transcribed, with the results of validating it against the page.
+type transcribedTable struct {
+	doc.Field        // cells that the page confirms are accepted
+	notItem   []bool // by row: a totals row or part of a sentence, not a line item
+	complete  bool   // a column adds up to an amount elsewhere, and no more rows follow
+	untrusted bool   // accept nothing: the model is uncalibrated, or an amount is in a sentence (possible prompt injection)
+}
+
+// groundTable locates the rows that a model transcribed for table field s on the page and validates their
+// arithmetic. A cell that is not on the page fails the FoundOnPage check. The result may have no rows.
+func (x pageGrounder) groundTable(s doc.FieldSpec, rows []pages.Row) transcribedTable {
+	out := transcribedTable{Field: doc.Field{Name: s.Name, Type: doc.Table, Method: methodAsked}}
+	for i := range rows {
+		for c, text := range rows[i].Cells {
+			rows[i].Cells[c], _ = x.e.book.Restore(text, x.shown)
+		}
+	}
+	found := x.Finder.Table(s, rows)
+	proof := x.Finder.ValidateTable(s, found)
+	for i, places := range found {
+		held := false // arithmetic confirms the row, and thus its text cells
+		for c, p := range places {
+			held = held || p != nil && !proof.Totals[i] && (proof.Product[i][c] || proof.Sum[c])
+		}
+		var row []doc.Field
+		stands := false // at least one cell is outside a sentence
+		for c, p := range places {
+			f := doc.Field{Name: s.Columns[c].Name, Type: s.Columns[c].Type, Method: methodAsked}
+			if p != nil {
+				f.Value, f.Raw, f.Page, f.Box, f.Checks = p.Value, p.Raw, x.e.pageNumber(p.Page), &p.Box, []string{page.FoundOnPage}
+				out.Page, out.Box = f.Page, extendTableBox(out.Field, f)
+				told := x.Finder.InProse(*p)
+				out.untrusted, stands = out.untrusted || told && f.Type == doc.Money, stands || !told
+				switch {
+				case proof.Product[i][c]:
+					f.Checks = append(f.Checks, check.Product)
+				case proof.Sum[c]:
+					f.Checks = append(f.Checks, check.Sum)
+				}
+				f.Accepted = held && (len(f.Checks) > 1 || !pages.IsNumeric(f.Type) && proof.Whole[i][c])
+			} else if f.Raw = rows[i].Cells[c]; f.Raw != "" {
+				f.Value, _ = value.Canonical(f.Type, f.Raw, value.Hints{})
+				f.FailedChecks = []string{page.FoundOnPage}
+			}
+			if f.Value != "" {
+				row = append(row, f)
+			}
+		}
+		if len(row) > 0 {
+			out.Rows, out.notItem = append(out.Rows, row), append(out.notItem, proof.Totals[i] || !stands)
+		}
+	}
+	for c, adds := range proof.Sum {
+		out.complete = out.complete || adds && !proof.More && !slices.ContainsFunc(found, func(row []*pages.Place) bool { return row[c] == nil })
+	}
+	return out
+}
+
+// extendTableBox returns the bounding box of table extended by cell, or the box of cell alone if the table has no
+// box on that page.
+func extendTableBox(table, cell doc.Field) *doc.Box {
+	box := *cell.Box
+	if table.Box != nil && table.Page == cell.Page {
+		box = box.Union(*table.Box)
+	}
+	return &box
+}
+
+// Confidences, before calibration, of cells that a model transcribed.
+const (
+	cellFound   = 0.7
+	cellAgreed  = 0.9 // confirmed by the page's arithmetic, local extraction or another model
+	cellNowhere = 0.3
+)
+
+// mergeTable replaces the unverified, locally extracted table with a table that a model transcribed. If the model
+// meets the accuracy target (proven), cells confirmed by the page, local extraction or another model are accepted.
+// Of the tables from two models, the table with more accepted cells is kept.
+func (c *fillSession) mergeTable(table transcribedTable, by doc.Field, proven bool) {
+	if len(table.Rows) == 0 {
+		return
+	}
+	table.Source, table.Model, table.untrusted = by.Source, by.Model, table.untrusted || !proven
+	read, before := c.out.Field(table.Name), c.tables[table.Name]
+	own := c.document.Result.Field(table.Name)
+	c.acceptConfirmedCells(&table, own, &before.Field)
+	if c.acceptConfirmedCells(&before, own, &table.Field); len(before.Rows) > 0 && before.betterThan(table) {
+		table = before
+	}
+	c.tables[table.Name] = table
+	shown := cloneFields([]doc.Field{table.Field})[0] // document-level checks modify the copy
+	if read == nil {
+		c.insertField(shown)
+		return
+	}
+	*read = shown
+}
+
+// acceptConfirmedCells accepts the cells of table that the page or one of the other tables confirms, and sets
+// their confidences. It accepts the table itself if all cells are accepted and no row is missing.
+func (c *fillSession) acceptConfirmedCells(table *transcribedTable, others ...*doc.Field) {
+	table.Confidence, table.Accepted = 1, table.complete
+	for i, row := range table.Rows {
+		belongs := !table.notItem[i] && (!c.hasTextColumn(table.Name) || slices.ContainsFunc(row, isTextCell))
+		for k := range row {
+			f := &row[k]
+			f.Source, f.Model = table.Source, table.Model
+			if f.Box != nil && slices.ContainsFunc(others, func(o *doc.Field) bool { return o != nil && containsCell(*o, *f) }) && !slices.Contains(f.Checks, doc.CheckModelAgrees) {
+				f.Checks = append(f.Checks, doc.CheckModelAgrees)
+			}
+			f.Accepted = belongs && (f.Accepted || slices.Contains(f.Checks, doc.CheckModelAgrees))
+			switch {
+			case f.Box == nil:
+				f.Confidence = cellNowhere
+			case f.Accepted:
+				f.Confidence = cellAgreed
+			default:
+				f.Confidence = cellFound
+			}
+			table.Confidence = min(table.Confidence, f.Confidence)
+			table.Accepted = table.Accepted && f.Accepted
+		}
+	}
+}
+
+// betterThan reports whether t has more accepted cells than o or, in a tie, a better balance of cells found and
+// not found on the page.
+func (t transcribedTable) betterThan(o transcribedTable) bool {
+	if a, b := t.countCells(isAccepted), o.countCells(isAccepted); a != b {
+		return a > b
+	}
+	return t.countCells(isOnPage)-t.countCells(isNotOnPage) > o.countCells(isOnPage)-o.countCells(isNotOnPage)
+}
+
+func isAccepted(f doc.Field) bool  { return f.Accepted }
+func isOnPage(f doc.Field) bool    { return f.Box != nil }
+func isNotOnPage(f doc.Field) bool { return f.Box == nil }
+
+// countCells returns the number of cells in t that satisfy the predicate.
+func (t transcribedTable) countCells(is func(doc.Field) bool) (n int) {
+	for _, row := range t.Rows {
+		for _, f := range row {
+			if is(f) {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// isTextCell reports whether f is a non-numeric cell that was found on the page.
+func isTextCell(f doc.Field) bool { return f.Box != nil && !pages.IsNumeric(f.Type) }
+
+// hasTextColumn reports whether the named table field has a non-numeric column. In such a table, a row without
+// text may be a totals row.
+func (c *fillSession) hasTextColumn(table string) bool {
+	s, _ := c.document.Type.Field(table)
+	return slices.ContainsFunc(s.Columns, func(c doc.FieldSpec) bool { return !pages.IsNumeric(c.Type) })
+}
+
+// containsCell reports whether table has a cell with the same column, value and location as cell.
+func containsCell(table, cell doc.Field) bool {
+	return slices.ContainsFunc(table.Rows, func(row []doc.Field) bool {
+		return slices.ContainsFunc(row, func(f doc.Field) bool {
+			return f.Name == cell.Name && f.Value == cell.Value && f.Page == cell.Page && f.Box != nil && f.Box.Overlaps(*cell.Box)
+		})
+	})
+}
+
+// containsTotal reports whether table overlaps an accepted amount field of the document. A table that consists
+// only of the total would pass the sum check trivially.
+func (c *fillSession) containsTotal(table doc.Field) bool {
+	return slices.ContainsFunc(c.out.Fields, func(f doc.Field) bool {
+		return f.Type == doc.Money && f.Accepted && f.Box != nil && slices.ContainsFunc(table.Rows, func(row []doc.Field) bool {
+			return slices.ContainsFunc(row, func(x doc.Field) bool { return x.Box != nil && x.Page == f.Page && x.Box.Overlaps(*f.Box) })
+		})
+	})
+}
+
+// acceptTables accepts tables whose rows add up, except for transcribed tables that are untrusted or contain the
+// total. An uncalibrated model may have omitted one row and included another that makes up the difference.
+func (c *fillSession) acceptTables() {
+	c.document.Type.AcceptTables(c.out.Fields)
+	for i := range c.out.Fields {
+		f := &c.out.Fields[i]
+		table, copied := c.tables[f.Name]
+		if !copied {
+			continue
+		}
+		sums := !table.untrusted && !c.containsTotal(*f)
+		for _, row := range f.Rows {
+			for k := range row {
+				row[k].Accepted = row[k].Accepted && sums && len(row[k].FailedChecks) == 0
+			}
+		}
+		f.Accepted = f.Accepted && sums
+	}
+}

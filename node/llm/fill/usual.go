@@ -1,0 +1,68 @@
+package fill
+
+import (
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/trust"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// CheckUsual is the name of the check that a value is the one that nearly all of the organisation's documents
+// have.
+const CheckUsual = "usual"
+
+// acceptUsualValues accepts an unverified currency or country if reviews show that the organisation's documents
+// reliably have that value. This avoids a request or review merely to confirm that a local shop uses the local
+// currency.
+func (c *fillSession) acceptUsualValues() {
+	for _, s := range FieldsToRequest(c.document.Type, c.out, reviewLabels(c.document.Record, c.document.Type)) {
+		f := c.out.Field(s.Name)
+		if s.Type != doc.Currency && s.Type != doc.Country || f == nil || len(f.FailedChecks) > 0 {
+			continue
+		}
+		_, targets := c.cfg.Reviews.ReviewSamples(c.document.Type.Name, "")
+		target, own := targets.Fields[s.Name]
+		if !own {
+			target = targets.Default
+		}
+		if isUsual(c.cfg.Reviews.Said(c.document.Type.Name, s.Name), f.Value, target) {
+			f.Accepted, f.Checks = true, append(slices.Clone(f.Checks), CheckUsual)
+		}
+	}
+	c.document.Type.AcceptTables(c.out.Fields)
+	if !c.document.Type.Open(c.out.Fields, reviewLabels(c.document.Record, c.document.Type)) {
+		c.out.Route = doc.RouteLocal
+	}
+}
+
+// isUsual reports whether reviews show that values shared by as many suppliers as v meet accuracy target t. Each
+// supplier counts once and is excluded when its own documents are scored.
+func isUsual(said []doc.Said, v string, t doc.Target) bool {
+	vendors := map[string]map[string]bool{} // suppliers by value
+	all := map[string]bool{}
+	for _, x := range said {
+		if vendors[x.Right] == nil {
+			vendors[x.Right] = map[string]bool{}
+		}
+		vendors[x.Right][x.Vendor], all[x.Vendor] = true, true
+	}
+	share := func(v, but string) float64 {
+		with, of := len(vendors[v]), len(all)
+		if vendors[v][but] {
+			with--
+		}
+		if all[but] {
+			of--
+		}
+		return value.Rounded(float64(with) / float64(max(1, of)))
+	}
+	var samples []trust.Sample
+	for _, x := range said {
+		if x.Read != "" {
+			samples = append(samples, trust.Sample{Group: x.Vendor, Score: share(x.Read, x.Vendor), Right: x.Read == x.Right})
+		}
+	}
+	p := trust.Promised(samples, trust.Target{Precision: t.Precision, Delta: t.Delta, MinGroups: t.MinGroups, Apart: t.Apart})
+	return p.Holds && share(v, "") >= p.Threshold
+}

@@ -1,0 +1,148 @@
+package fill
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/kind"
+	"github.com/recto-edge/recto/node/extract/layout"
+	"github.com/recto-edge/recto/node/extract/value"
+	"github.com/recto-edge/recto/node/llm/fill/pages"
+	"github.com/recto-edge/recto/node/llm/redact"
+)
+
+// If much of a document is unverified, such as a table that was not found or several values of an unfamiliar
+// document type, the model receives whole pages instead of an excerpt. The values that it returns are located on
+// the pages; a value that is not found is only a suggestion for the reviewer.
+
+// minFieldsForPages is the minimum number of unverified fields that justifies sending whole pages.
+const minFieldsForPages = 2
+
+// wholePageFields returns the unverified fields that are worth requesting with whole pages. It returns nil if an
+// excerpt is enough, if the document type is uncertain, or if the document has values from an exact source.
+func wholePageFields(t doc.Type, r doc.Result, labels map[string]string) []doc.FieldSpec {
+	if r.Route != doc.RouteReview && len(r.Fields) > 0 || r.Split != nil || r.TypeConfidence < kind.Sure || slices.ContainsFunc(r.Fields, hasExactSource) {
+		return nil
+	}
+	var out []doc.FieldSpec
+	tables := false
+	for _, s := range t.Fields {
+		f := r.Field(s.Name)
+		if _, said := labels[s.Name]; said || s.Repeated || f != nil && f.Accepted || !t.Needs(s.Name) && !s.Required {
+			continue
+		}
+		tables = tables || s.Type == doc.Table
+		out = append(out, s)
+	}
+	if len(out) < minFieldsForPages && !tables {
+		return nil
+	}
+	return out
+}
+
+// permittedPageFields returns open if provider p may see whole pages, and nil otherwise. It is all or nothing
+// because a page shows every field.
+func (c *fillSession) permittedPageFields(p doc.Provider, open []doc.FieldSpec) []doc.FieldSpec {
+	if c.pageDisclosure(p) == doc.CloudNever {
+		return nil
+	}
+	return open
+}
+
+// pageDisclosure returns how much of the pages provider p may see: everything, redacted text or nothing. The most
+// restrictive field rule of the document type applies.
+func (c *fillSession) pageDisclosure(p doc.Provider) doc.CloudForm {
+	if p.LAN {
+		return doc.CloudPage
+	}
+	form := doc.CloudPage
+	for _, s := range c.document.Type.Fields {
+		allowed := c.settings.Policy.Allows(c.document.Type.Name, s.Name, c.document.Record.Channel)
+		switch {
+		case !doc.CloudMasked.Within(allowed):
+			return doc.CloudNever
+		case !doc.CloudPage.Within(allowed):
+			form = doc.CloudMasked
+		}
+	}
+	return form
+}
+
+// PagesModelName returns the name under which whole-page responses from the model of p are recorded. They are
+// calibrated separately from responses to excerpts.
+func PagesModelName(p doc.Provider) string {
+	return fmt.Sprintf("%s/prompt@%d", p.Model, pages.Revision)
+}
+
+// requestWithPages sends the text of all pages to the model of p, requests the fields in open and merges the
+// response into the result. It returns false only if the document is too long for one request.
+func (c *fillSession) requestWithPages(ctx context.Context, p doc.Provider, open []doc.FieldSpec) bool {
+	model, form := PagesModelName(p), c.pageDisclosure(p)
+	j := newCalibrator(c.cfg.Reviews.ReviewSamples(c.document.Type.Name, model))
+	all := open
+	if p.LAN {
+		all = slices.Concat(open, c.controlFields(j, open))
+	}
+	text := c.finder.Text()
+	e := excerpt{book: redact.New(), pages: text.Pages, maxLineRunes: pages.MaxPromptLength}
+	if form == doc.CloudMasked {
+		e.mask = newMask(c.finder, c.out, c.document.Type, all)
+	}
+	var shown strings.Builder
+	q, ok := pages.BuildRequest(text, all, func(rw *layout.Row) string {
+		line := e.renderRow(rw)
+		shown.WriteString(line + "\n")
+		return line
+	})
+	if !ok {
+		return false
+	}
+	q.Sending = doc.Sending{
+		Document: c.document.Record.ID, Type: c.document.Type.Name, Source: c.document.Record.Channel, Fields: fieldNames(all),
+		Why: requestReason(c.out, open), Prompt: pages.Revision, Form: form, Redacted: e.book.Counts(),
+	}
+	answer, ok := c.sendRequest(ctx, p, q)
+	if !ok {
+		return true
+	}
+	found := pageGrounder{pages.New(text, c.finder.Hints()), e, shown.String()}
+	said := pages.ParseResponse(answer, all)
+	proven := j.threshold("").Holds
+	for _, s := range open {
+		if s.Type == doc.Table {
+			c.mergeTable(found.groundTable(s, said.Tables[s.Name]), doc.Field{Source: providerSource(p), Model: model}, proven)
+		}
+	}
+	isTable := func(s doc.FieldSpec) bool { return s.Type == doc.Table }
+	values := slices.DeleteFunc(slices.Clone(open), isTable)
+	c.mergeResponse(p, model, j, values, slices.DeleteFunc(all[len(open):], isTable), func(s doc.FieldSpec, _ *doc.Field) (groundedValue, bool) {
+		return found.groundValue(s, said.Values[s.Name])
+	}, scorePageValue)
+	return true
+}
+
+// pageGrounder matches the values in a whole-page response to the words of the document.
+type pageGrounder struct {
+	*pages.Finder
+	e     excerpt
+	shown string // all lines as they were sent to the model
+}
+
+// groundValue returns the value that the model gave for field s. If the text is found on a page, the value is
+// built from the words there; otherwise it is parsed from the model's text and marked as not on the page.
+func (x pageGrounder) groundValue(s doc.FieldSpec, said pages.Citation) (groundedValue, bool) {
+	text, ok := x.e.book.Restore(said.Text, x.shown)
+	if said.Text == "" || !ok {
+		return groundedValue{}, false
+	}
+	said.Text = text
+	if p, ok := x.Finder.Value(s, said); ok {
+		told := x.Finder.InProse(p)
+		return groundedValue{value: p.Value, raw: p.Raw, page: x.e.pageNumber(p.Page), box: p.Box, inSentence: told, doubtful: told || p.Taken}, true
+	}
+	v, ok := value.Canonical(s.Type, text, value.Hints{})
+	return groundedValue{value: v, raw: text, notOnPage: true}, ok
+}

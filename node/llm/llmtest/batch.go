@@ -1,0 +1,247 @@
+package llmtest
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"io"
+	"net/http"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+)
+
+// batchStore holds the uploaded files and the jobs of the fake batch API.
+type batchStore struct {
+	mu      sync.Mutex
+	files   map[string][]byte
+	names   map[string]string
+	all     []*batchJob
+	next    int
+	uploads int // number of uploads
+}
+
+// batchJob is a batch as the provider's API represents it.
+type batchJob struct {
+	ID       string            `json:"id"`
+	Object   string            `json:"object"`
+	Endpoint string            `json:"endpoint"`
+	Status   string            `json:"status"`
+	Input    string            `json:"input_file_id"`
+	Output   *string           `json:"output_file_id"`
+	Errors   *string           `json:"error_file_id"`
+	Window   string            `json:"completion_window"`
+	Created  int64             `json:"created_at"`
+	Metadata map[string]string `json:"metadata"`
+	Counts   struct {
+		Total     int `json:"total"`
+		Completed int `json:"completed"`
+		Failed    int `json:"failed"`
+	} `json:"request_counts"`
+	Refused *batchErrors `json:"errors"` // why the whole batch failed
+	began   time.Time
+	ends    time.Time // when cancellation completes
+}
+
+// batchErrors is the list of errors of a failed batch.
+type batchErrors struct {
+	Object string              `json:"object"`
+	Data   []map[string]string `json:"data"`
+}
+
+func (s *Server) registerBatchRoutes() {
+	s.batches.files, s.batches.names = map[string][]byte{}, map[string]string{}
+	s.mux.HandleFunc("POST /v1/files", s.handleUpload)
+	s.mux.HandleFunc("GET /v1/files/{id}/content", s.handleFileContent)
+	s.mux.HandleFunc("DELETE /v1/files/{id}", s.handleDeleteFile)
+	s.mux.HandleFunc("POST /v1/batches", s.handleCreateBatch)
+	s.mux.HandleFunc("GET /v1/batches", s.handleListBatches)
+	s.mux.HandleFunc("GET /v1/batches/{id}", s.handleGetBatch)
+	s.mux.HandleFunc("POST /v1/batches/{id}/cancel", s.handleCancelBatch)
+}
+
+// Files returns the number of files currently stored.
+func (s *Server) Files() int {
+	s.batches.mu.Lock()
+	defer s.batches.mu.Unlock()
+	return len(s.batches.files)
+}
+
+// Uploads returns the number of batch input files received.
+func (s *Server) Uploads() int {
+	s.batches.mu.Lock()
+	defer s.batches.mu.Unlock()
+	return s.batches.uploads
+}
+
+// addFile stores a file and returns its new ID. The caller must hold b.mu.
+func (b *batchStore) addFile(name string, content []byte) string {
+	b.next++
+	id := "file-" + strconv.Itoa(b.next)
+	b.files[id], b.names[id] = content, name
+	return id
+}
+
+func (s *Server) handleUpload(w http.ResponseWriter, r *http.Request) {
+	r.Body = http.MaxBytesReader(w, r.Body, maxBody)
+	f, h, err := r.FormFile("file")
+	if err != nil || r.FormValue("purpose") != "batch" {
+		writeAPIError(w, http.StatusBadRequest, "invalid_request_error", "", "A file and the purpose 'batch' are required.")
+		return
+	}
+	defer f.Close()
+	content, err := io.ReadAll(f)
+	if err != nil {
+		writeAPIError(w, http.StatusBadRequest, "invalid_request_error", "", "The file could not be read.")
+		return
+	}
+	s.batches.mu.Lock()
+	defer s.batches.mu.Unlock()
+	s.batches.uploads++
+	writeJSON(w, http.StatusOK, map[string]any{"id": s.batches.addFile(h.Filename, content), "object": "file", "bytes": len(content), "filename": h.Filename, "purpose": "batch"})
+}
+
+func (s *Server) handleFileContent(w http.ResponseWriter, r *http.Request) {
+	s.batches.mu.Lock()
+	content, ok := s.batches.files[r.PathValue("id")]
+	s.batches.mu.Unlock()
+	if !ok {
+		writeAPIError(w, http.StatusNotFound, "invalid_request_error", "", "No such file.")
+		return
+	}
+	_, _ = w.Write(content) // the client may have disconnected
+}
+
+func (s *Server) handleDeleteFile(w http.ResponseWriter, r *http.Request) {
+	id := r.PathValue("id")
+	s.batches.mu.Lock()
+	defer s.batches.mu.Unlock()
+	delete(s.batches.files, id)
+	writeJSON(w, http.StatusOK, map[string]any{"id": id, "object": "file", "deleted": true})
+}
+
+func (s *Server) handleCreateBatch(w http.ResponseWriter, r *http.Request) {
+	b := &batchJob{Object: "batch", Status: "in_progress", Created: time.Now().Unix(), began: time.Now()}
+	s.batches.mu.Lock()
+	defer s.batches.mu.Unlock()
+	if json.NewDecoder(io.LimitReader(r.Body, maxBody)).Decode(b) != nil || s.batches.files[b.Input] == nil || b.Window != "24h" || !strings.HasSuffix(b.Endpoint, "/chat/completions") {
+		writeAPIError(w, http.StatusBadRequest, "invalid_request_error", "", "A file, an endpoint and the window '24h' are required.")
+		return
+	}
+	b.ID, b.Object, b.Status = "batch_"+strconv.Itoa(len(s.batches.all)+1), "batch", "in_progress"
+	b.Counts.Total = bytes.Count(s.batches.files[b.Input], []byte("\n"))
+	s.batches.all = append(s.batches.all, b)
+	writeJSON(w, http.StatusOK, b) // like a real provider, report a rejection only later
+	if s.cfg.NoBatches != "" {
+		b.Status, b.Refused = "failed", &batchErrors{"list", []map[string]string{{"code": s.cfg.NoBatches, "message": "The batch was refused."}}}
+	}
+}
+
+func (s *Server) handleListBatches(w http.ResponseWriter, _ *http.Request) {
+	s.batches.mu.Lock()
+	defer s.batches.mu.Unlock()
+	writeJSON(w, http.StatusOK, map[string]any{"object": "list", "data": s.batches.all, "has_more": false})
+}
+
+// findBatch returns the batch named in the request's path, or nil. The caller must hold s.batches.mu.
+func (s *Server) findBatch(r *http.Request) *batchJob {
+	for _, b := range s.batches.all {
+		if b.ID == r.PathValue("id") {
+			return b
+		}
+	}
+	return nil
+}
+
+// handleGetBatch returns the status of a batch, first finishing the batch if its configured duration has elapsed.
+func (s *Server) handleGetBatch(w http.ResponseWriter, r *http.Request) {
+	s.batches.mu.Lock()
+	defer s.batches.mu.Unlock()
+	b := s.findBatch(r)
+	if b == nil {
+		writeAPIError(w, http.StatusNotFound, "invalid_request_error", "", "No such batch.")
+		return
+	}
+	if b.Status == "in_progress" && time.Since(b.began) >= s.cfg.BatchTakes {
+		s.runBatch(b, 1-s.cfg.Expires)
+		if b.Status = "completed"; s.cfg.Expires > 0 {
+			b.Status = "expired"
+		}
+	}
+	if b.Status == "cancelling" && time.Now().After(b.ends) {
+		b.Status = "cancelled"
+	}
+	writeJSON(w, http.StatusOK, b)
+}
+
+func (s *Server) handleCancelBatch(w http.ResponseWriter, r *http.Request) {
+	s.batches.mu.Lock()
+	defer s.batches.mu.Unlock()
+	b := s.findBatch(r)
+	if b == nil {
+		writeAPIError(w, http.StatusNotFound, "invalid_request_error", "", "No such batch.")
+		return
+	}
+	if b.Status == "in_progress" {
+		s.runBatch(b, min(1, time.Since(b.began).Seconds()/max(0.001, s.cfg.BatchTakes.Seconds())))
+		b.Status, b.ends = "cancelling", time.Now().Add(s.cfg.Cancelling)
+	}
+	writeJSON(w, http.StatusOK, b)
+}
+
+// runBatch answers the first fraction part of a batch's requests. The remaining requests, and those that fail, go
+// to the error file.
+func (s *Server) runBatch(b *batchJob, part float64) {
+	var out, wrong bytes.Buffer
+	lines := bufio.NewScanner(bytes.NewReader(s.batches.files[b.Input]))
+	lines.Buffer(nil, maxBody)
+	for n := 0; lines.Scan(); n++ {
+		var q struct {
+			ID   string          `json:"custom_id"`
+			Body json.RawMessage `json:"body"`
+		}
+		var ask chatRequest
+		if json.Unmarshal(lines.Bytes(), &q) != nil || json.Unmarshal(q.Body, &ask) != nil {
+			continue
+		}
+		line := map[string]any{"id": "batch_req_" + strconv.Itoa(n), "custom_id": q.ID, "response": nil, "error": nil}
+		if float64(n) >= part*float64(b.Counts.Total) {
+			line["error"] = map[string]string{"code": "batch_expired", "message": "This request could not be executed before the completion window expired."}
+			writeJSONLine(&wrong, line)
+			continue
+		}
+		f := s.chooseFault(q.Body)
+		s.recordRequest(Request{Path: "/v1/batches", Body: q.Body, Fault: f})
+		status, answer, err := s.completeChat(ask, "", f)
+		var body any = answer
+		if f != None && f != Cut && f != Refusal && f != Schema {
+			status, body = http.StatusInternalServerError, nil
+		} else if err != nil {
+			body = map[string]any{"error": map[string]string{"message": err.Error()}}
+		}
+		line["response"] = map[string]any{"status_code": status, "request_id": "", "body": body}
+		if status == http.StatusOK {
+			b.Counts.Completed++
+			writeJSONLine(&out, line)
+		} else {
+			b.Counts.Failed++
+			writeJSONLine(&wrong, line)
+		}
+	}
+	if out.Len() > 0 {
+		id := s.batches.addFile("output", out.Bytes())
+		b.Output = &id
+	}
+	if wrong.Len() > 0 {
+		id := s.batches.addFile("errors", wrong.Bytes())
+		b.Errors = &id
+	}
+}
+
+func writeJSONLine(to *bytes.Buffer, line any) {
+	raw, err := json.Marshal(line)
+	if err == nil {
+		to.Write(append(raw, '\n'))
+	}
+}

@@ -1,0 +1,307 @@
+package llmtest
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"image"
+	_ "image/jpeg" // pictures arrive in these forms
+	_ "image/png"
+	"io"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+const maxBody = 32 << 20
+
+// chatRequest holds the request fields that the fake server understands. Like real providers, it ignores the rest.
+type chatRequest struct {
+	Model               string    `json:"model"`
+	Messages            []message `json:"messages"`
+	MaxTokens           int       `json:"max_tokens"`
+	MaxCompletionTokens int       `json:"max_completion_tokens"`
+	Temperature         *float64  `json:"temperature"`
+	ReasoningEffort     string    `json:"reasoning_effort"`
+	Stream              bool      `json:"stream"`
+	ResponseFormat      *struct {
+		Type       string `json:"type"`
+		JSONSchema *struct {
+			Name   string          `json:"name"`
+			Strict bool            `json:"strict"`
+			Schema json.RawMessage `json:"schema"`
+		} `json:"json_schema"`
+	} `json:"response_format"`
+}
+
+type message struct {
+	Role    string          `json:"role"`
+	Content json.RawMessage `json:"content"`
+}
+
+// parseContent returns the text of a message and the dimensions of its images.
+func (m message) parseContent() (text string, pictures []image.Config, err error) {
+	if json.Unmarshal(m.Content, &text) == nil {
+		return text, nil, nil
+	}
+	var list []struct {
+		Type     string `json:"type"`
+		Text     string `json:"text"`
+		ImageURL struct {
+			URL string `json:"url"`
+		} `json:"image_url"`
+	}
+	if err := json.Unmarshal(m.Content, &list); err != nil {
+		return "", nil, fmt.Errorf("content is neither a text nor a list of parts")
+	}
+	for _, p := range list {
+		switch p.Type {
+		case "text":
+			text += p.Text
+		case "image_url":
+			_, data, ok := strings.Cut(p.ImageURL.URL, ";base64,")
+			if !ok {
+				return "", nil, fmt.Errorf("a picture must be a data URL")
+			}
+			c, _, err := image.DecodeConfig(base64.NewDecoder(base64.StdEncoding, strings.NewReader(data)))
+			if err != nil {
+				return "", nil, fmt.Errorf("the picture cannot be read")
+			}
+			pictures = append(pictures, c)
+		default:
+			return "", nil, fmt.Errorf("unknown part %q", p.Type)
+		}
+	}
+	return text, pictures, nil
+}
+
+// handleChat serves POST /v1/chat/completions.
+func (s *Server) handleChat(w http.ResponseWriter, r *http.Request) {
+	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
+	if err != nil {
+		writeAPIError(w, http.StatusRequestEntityTooLarge, "invalid_request_error", "", "The request is too large.")
+		return
+	}
+	f := s.chooseFault(body)
+	s.recordRequest(Request{Path: r.URL.Path, Body: body, Header: r.Header.Clone(), Fault: f})
+	if injectHTTPFault(w, r, f) {
+		return
+	}
+	w.Header().Set("X-Ratelimit-Limit-Requests", "5000")
+	w.Header().Set("X-Ratelimit-Remaining-Requests", strconv.Itoa(4999))
+	w.Header().Set("X-Ratelimit-Reset-Requests", "12ms")
+	w.Header().Set("X-Request-Id", "req_"+strconv.FormatUint(uint64(s.seededFraction("id", string(body))*(1<<53)), 16))
+	var q chatRequest
+	if err := json.Unmarshal(body, &q); err != nil {
+		writeAPIError(w, http.StatusBadRequest, "invalid_request_error", "", "We could not parse the JSON body of your request.")
+		return
+	}
+	status, answer, err := s.completeChat(q, r.Header.Get(DocumentHeader), f)
+	switch {
+	case err != nil:
+		writeAPIError(w, status, "invalid_request_error", "", err.Error())
+	case f == Trickle:
+		b, err := json.Marshal(answer)
+		if err == nil {
+			trickleResponse(w, r, b)
+		}
+	default:
+		writeJSON(w, http.StatusOK, answer)
+	}
+}
+
+type usage struct {
+	Prompt     int `json:"prompt_tokens"`
+	Completion int `json:"completion_tokens"`
+	Total      int `json:"total_tokens"`
+}
+
+type assistantMessage struct {
+	Role    string  `json:"role"`
+	Content *string `json:"content"`
+	Refusal *string `json:"refusal"`
+}
+
+type choice struct {
+	Index   int              `json:"index"`
+	Message assistantMessage `json:"message"`
+	Finish  string           `json:"finish_reason"`
+}
+
+type completion struct {
+	ID      string   `json:"id"`
+	Object  string   `json:"object"`
+	Created int64    `json:"created"`
+	Model   string   `json:"model"`
+	Choices []choice `json:"choices"`
+	Usage   usage    `json:"usage"`
+}
+
+// completeChat returns the completion for a request, with the fault f applied, or the status and error with which
+// a provider would reject it.
+func (s *Server) completeChat(q chatRequest, document string, f Fault) (status int, out completion, err error) {
+	m, ok := s.findModel(q.Model)
+	if !ok || !m.Ends.IsZero() && time.Now().After(m.Ends) {
+		return http.StatusNotFound, out, fmt.Errorf("the model %q does not exist or you do not have access to it", q.Model)
+	}
+	if err := m.validateRequest(q); err != nil {
+		return http.StatusBadRequest, out, err
+	}
+	text, tokens := "", 3
+	for _, msg := range q.Messages {
+		t, pictures, err := msg.parseContent()
+		if err != nil {
+			return http.StatusBadRequest, out, err
+		}
+		if len(pictures) > 0 && m.Blind {
+			return http.StatusBadRequest, out, fmt.Errorf("%s takes no pictures", m.ID)
+		}
+		for _, p := range pictures {
+			tokens += ImageTokens(p.Width, p.Height)
+		}
+		if msg.Role == "user" {
+			text += t
+		}
+		tokens += 4 + Tokens(t)
+	}
+	var fields []string
+	if q.ResponseFormat != nil && q.ResponseFormat.JSONSchema != nil {
+		schema := q.ResponseFormat.JSONSchema
+		if fields, err = schemaFields(schema.Schema, schema.Strict); err != nil {
+			return http.StatusBadRequest, out, fmt.Errorf("invalid schema for response_format %q: %w", schema.Name, err)
+		}
+		tokens += Tokens(string(schema.Schema))
+	}
+	if seen := m.truncateToContext(text); seen != text {
+		tokens -= Tokens(text) - Tokens(seen)
+		text = seen
+	}
+	content := ""
+	switch {
+	case strings.Contains("\n"+text, "\n"+classifyMarker+"\n"):
+		content = s.answerClassification(text, document)
+	case pageMarker.MatchString(text):
+		content = s.answerPages(text, document)
+	default:
+		content = s.answerFields(parseFieldPrompt(text, fields), document)
+	}
+	c := choice{Message: assistantMessage{Role: "assistant", Content: &content}, Finish: "stop"}
+	switch f {
+	case Cut:
+		*c.Message.Content, c.Finish = content[:len(content)/2], "length"
+	case Refusal:
+		no := "I'm sorry, but I can't help with that."
+		c.Message = assistantMessage{Role: "assistant", Refusal: &no}
+	case Schema:
+		*c.Message.Content = `The answer is {"value": "12.00"}.`
+	default:
+	}
+	used := usage{Prompt: tokens, Completion: Tokens(content)}
+	room := max(q.MaxTokens, q.MaxCompletionTokens)
+	thoughts := m.reasoningTokens(q)
+	switch {
+	case room > 0 && thoughts >= room: // reasoning used up all output tokens
+		empty := ""
+		c.Message.Content, c.Finish, used.Completion = &empty, "length", room
+	case room > 0 && used.Completion > room-thoughts:
+		*c.Message.Content, c.Finish, used.Completion = content[:len(content)*(room-thoughts)/used.Completion], "length", room
+	default:
+		used.Completion += thoughts
+	}
+	used.Total = used.Prompt + used.Completion
+	return http.StatusOK, completion{ID: "chatcmpl-" + strconv.FormatUint(uint64(s.seededFraction("answer", text)*(1<<53)), 36), Object: "chat.completion", Created: time.Now().Unix(), Model: m.ID, Choices: []choice{c}, Usage: used}, nil
+}
+
+// truncateToContext returns the end of text that fits in the model's context window.
+func (m Model) truncateToContext(text string) string {
+	if m.Context == 0 || Tokens(text) <= m.Context {
+		return text
+	}
+	return text[len(text)-len(text)*m.Context/Tokens(text):]
+}
+
+// reasoningTokens returns the number of reasoning tokens that the model spends on a request.
+func (m Model) reasoningTokens(q chatRequest) int {
+	if q.ReasoningEffort == "none" && !m.Always {
+		return 0
+	}
+	return m.Thinks
+}
+
+// validateRequest returns an error if the model does not support the request's parameters.
+func (m Model) validateRequest(q chatRequest) error {
+	switch {
+	case len(q.Messages) == 0:
+		return fmt.Errorf("messages must not be empty")
+	case q.Stream:
+		return fmt.Errorf("this stand-in does not stream")
+	case len(m.Efforts) > 0 && !slices.Contains(m.Efforts, q.ReasoningEffort):
+		return fmt.Errorf("unsupported value: 'reasoning_effort' does not support %q with this model", q.ReasoningEffort)
+	case m.Plain:
+		return nil
+	case q.MaxTokens > 0:
+		return fmt.Errorf("unsupported parameter: 'max_tokens' is not supported with this model, use 'max_completion_tokens' instead")
+	case q.Temperature != nil && q.ReasoningEffort != "none":
+		return fmt.Errorf("unsupported parameter: 'temperature' is not supported with this model")
+	}
+	return nil
+}
+
+// schemaFields returns the sorted top-level properties of a JSON schema. If isStrict is true, it returns an error
+// unless every object requires all its properties, forbids others, and uses no pattern or maxLength.
+func schemaFields(raw json.RawMessage, isStrict bool) ([]string, error) {
+	type node struct {
+		Type                 any                        `json:"type"`
+		Properties           map[string]json.RawMessage `json:"properties"`
+		Required             []string                   `json:"required"`
+		AdditionalProperties *bool                      `json:"additionalProperties"`
+		Defs                 map[string]json.RawMessage `json:"$defs"`
+		AnyOf                []json.RawMessage          `json:"anyOf"`
+		Pattern              *string                    `json:"pattern"`
+		MaxLength            *int                       `json:"maxLength"`
+	}
+	var fields []string
+	var walk func(raw json.RawMessage, top bool) error
+	walk = func(raw json.RawMessage, top bool) error {
+		var n node
+		if err := json.Unmarshal(raw, &n); err != nil {
+			return fmt.Errorf("it is no schema")
+		}
+		if n.Type == "object" && (n.AdditionalProperties == nil || *n.AdditionalProperties) {
+			return fmt.Errorf("'additionalProperties' is required to be supplied and to be false")
+		}
+		if n.Pattern != nil || n.MaxLength != nil {
+			return fmt.Errorf("'pattern' and 'maxLength' are not permitted")
+		}
+		for name, p := range n.Properties {
+			if !slices.Contains(n.Required, name) {
+				return fmt.Errorf("'required' is required to include every key in properties; missing %q", name)
+			}
+			if top {
+				fields = append(fields, name)
+			}
+			if err := walk(p, false); err != nil {
+				return err
+			}
+		}
+		for _, p := range n.Defs {
+			if err := walk(p, false); err != nil {
+				return err
+			}
+		}
+		for _, p := range n.AnyOf {
+			if err := walk(p, false); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	err := walk(raw, true)
+	slices.Sort(fields)
+	if !isStrict {
+		err = nil
+	}
+	return fields, err
+}

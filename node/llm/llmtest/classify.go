@@ -1,0 +1,92 @@
+package llmtest
+
+import (
+	"encoding/json"
+	"regexp"
+	"strings"
+)
+
+// classifyMarker separates the list of document types from the document's lines in a classification prompt.
+
+const classifyMarker = "--- the document"
+
+var typeLinePattern = regexp.MustCompile(`(?m)^([a-z][a-z0-9_]*): .* \(.*\)$`)
+
+// Label keys for classification: the name of the document's type, and a description for a document that has no
+// type. They cannot clash with field names.
+const (
+	LabelType  = "@type"
+	LabelAbout = "@about"
+)
+
+// answerClassification returns the JSON response to a classification prompt: the labelled type if the prompt lists
+// it, and a description of the document.
+func (s *Server) answerClassification(text, document string) string {
+	listed, lines, _ := strings.Cut(text, classifyMarker)
+	if s.cfg.Labels[document] == nil {
+		document = s.identifyByText(lines)
+	}
+	labels := s.cfg.Labels[document]
+	if labels == nil {
+		labels = map[string]string{LabelAbout: describeDocument(lines)}
+	}
+	var out struct {
+		Type  *string `json:"type"`
+		About string  `json:"about"`
+	}
+	out.About = labels[LabelAbout]
+	for _, m := range typeLinePattern.FindAllStringSubmatch(listed, -1) {
+		if m[1] == labels[LabelType] {
+			out.Type = &m[1]
+		}
+	}
+	b, err := json.Marshal(out)
+	if err != nil {
+		return "{}"
+	}
+	return string(b)
+}
+
+// identifyByText returns the labelled document with the most values that occur verbatim in lines, or "" if there
+// is none.
+func (s *Server) identifyByText(lines string) string {
+	best, most := "", 0
+	for name, labels := range s.cfg.Labels {
+		n := 0
+		for field, l := range labels {
+			if field != LabelType && field != LabelAbout && l != "" && strings.Contains(lines, l) {
+				n++
+			}
+		}
+		if n > most || n == most && n > 0 && name < best {
+			best, most = name, n
+		}
+	}
+	return best
+}
+
+// maxDescribedLabels is the maximum number of printed labels in the description of an unlabelled document.
+const maxDescribedLabels = 8
+
+// describeDocument returns "title: label, …" for a document. The title is its first single-cell line without
+// digits, and the labels are the first cells of lines with several cells. It returns "" if either is missing.
+func describeDocument(lines string) string {
+	title, captions := "", []string{}
+	for _, l := range strings.Split(lines, "\n") {
+		_, text, _ := strings.Cut(l, "|")
+		cells := strings.Split(text, " | ")
+		if strings.ContainsAny(cells[0], "0123456789,:") || strings.TrimSpace(cells[0]) == "" {
+			continue
+		}
+		if len(cells) == 1 && title == "" {
+			title = cells[0]
+		}
+		if len(cells) > 1 && len(captions) < maxDescribedLabels {
+			captions = append(captions, cells[0])
+		}
+	}
+	if title == "" || len(captions) == 0 {
+		return ""
+	}
+	return title + ": " + strings.Join(captions, ", ")
+}

@@ -1,0 +1,230 @@
+package provider
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strconv"
+
+	openai "github.com/sashabaranov/go-openai"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// BatchGate is the egress gate for batch requests, and the only path by which they reach a provider.
+type BatchGate interface {
+	// Upload sends the permitted requests as one file and records in each line its egress log entry or why it was
+	// blocked. It returns the provider's file ID, or "" if no request may be sent.
+	Upload(ctx context.Context, p doc.Provider, name string, lines []doc.BatchLine) (file string, err error)
+	// Look makes a request about a file or batch. The request contains no document data.
+	Look(ctx context.Context, p doc.Provider, method, path string, body []byte, why string) ([]byte, error)
+	// RecordOutcome records the outcome of one line and returns its cost.
+	RecordOutcome(ctx context.Context, p doc.Provider, l doc.BatchLine, o doc.SendingOutcome) (doc.Cost, error)
+}
+
+// Batches is a client for a provider's batch API, which responds within a day at a lower price. It is stateless:
+// the caller stores the batch IDs.
+type Batches struct{ gate BatchGate }
+
+// NewBatches returns a Batches that sends through gate.
+func NewBatches(gate BatchGate) Batches { return Batches{gate} }
+
+// RequestBody returns the JSON chat completion request for q.
+func RequestBody(p doc.Provider, q doc.ModelQuestion) ([]byte, error) {
+	return json.Marshal(buildChatRequest(p, q, false))
+}
+
+// Batch is the status of a batch job as the provider reports it.
+type Batch struct {
+	ID     string            `json:"id"`
+	Status string            `json:"status"`
+	Input  string            `json:"input_file_id"`
+	Output string            `json:"output_file_id"`
+	Errors string            `json:"error_file_id"`
+	Marks  map[string]string `json:"metadata"`
+	Wrong  struct {
+		Data []struct {
+			Code string `json:"code"`
+		} `json:"data"`
+	} `json:"errors"`
+}
+
+// Code returns the provider's error code for rejecting the whole batch, or "" if there is none.
+func (b Batch) Code() string {
+	for _, e := range b.Wrong.Data {
+		if e.Code != "" {
+			return e.Code
+		}
+	}
+	return ""
+}
+
+// Ended reports whether the batch is in a final state.
+func (b Batch) Ended() bool {
+	return b.Status == "completed" || b.Status == "expired" || b.Status == "cancelled" || b.Status == "failed"
+}
+
+// markName is the metadata key under which a batch carries the caller's tag.
+const markName = "recto"
+
+// Begin submits the requests as one batch job tagged with mark, by which Find can locate the job. It returns an
+// empty ID if nothing was sent.
+func (s Batches) Begin(ctx context.Context, p doc.Provider, mark string, lines []doc.BatchLine) (id string, err error) {
+	file, err := s.gate.Upload(ctx, p, mark+".jsonl", lines)
+	if err != nil || file == "" {
+		return "", err
+	}
+	body, err := json.Marshal(map[string]any{
+		"input_file_id": file, "endpoint": openai.BatchEndpointChatCompletions, "completion_window": "24h", "metadata": map[string]string{markName: mark},
+	})
+	if err != nil {
+		return "", err
+	}
+	b, err := s.callBatchAPI(ctx, p, http.MethodPost, "/batches", body, "questions that left in a file are to be answered")
+	if doc.CodeOf(err) == doc.Invalid { // the uploaded file will never be processed
+		err = errors.Join(err, s.DeleteFiles(ctx, p, Batch{Input: file}))
+	}
+	return b.ID, err
+}
+
+// Of returns the current status of the batch id.
+func (s Batches) Of(ctx context.Context, p doc.Provider, id string) (Batch, error) {
+	return s.callBatchAPI(ctx, p, http.MethodGet, "/batches/"+url.PathEscape(id), nil, "are the answers there?")
+}
+
+// Cancel cancels a batch. The responses completed so far become available shortly afterwards.
+func (s Batches) Cancel(ctx context.Context, p doc.Provider, id string) error {
+	_, err := s.callBatchAPI(ctx, p, http.MethodPost, "/batches/"+url.PathEscape(id)+"/cancel", []byte("{}"), "the answers would come too late")
+	return err
+}
+
+// callBatchAPI makes a request to the batch API and decodes the Batch in the response.
+func (s Batches) callBatchAPI(ctx context.Context, p doc.Provider, method, path string, body []byte, why string) (b Batch, err error) {
+	raw, err := s.gate.Look(ctx, p, method, path, body, why)
+	if err == nil && (json.Unmarshal(raw, &b) != nil || b.ID == "") {
+		err = doc.Errorf(doc.Unavailable, "%s did not answer as one that takes batches", p.Name)
+	}
+	return b, err
+}
+
+// Find returns the batch tagged with mark among the provider's latest 100 batches, or false if there is none.
+func (s Batches) Find(ctx context.Context, p doc.Provider, mark string) (Batch, bool, error) {
+	raw, err := s.gate.Look(ctx, p, http.MethodGet, "/batches?limit=100", nil, "did a batch begin before this member died?")
+	var list struct {
+		Data []Batch `json:"data"`
+	}
+	if err == nil && json.Unmarshal(raw, &list) != nil {
+		err = doc.Errorf(doc.Unavailable, "%s did not answer as one that takes batches", p.Name)
+	}
+	for _, b := range list.Data {
+		if b.Marks[markName] == mark {
+			return b, true, nil
+		}
+	}
+	return Batch{}, false, err
+}
+
+// Answers downloads the responses of a finished batch, keyed by line index, and records the outcome of every line.
+// Lines that the provider did not process have no response.
+func (s Batches) Answers(ctx context.Context, p doc.Provider, b Batch, lines []doc.BatchLine) (map[int]doc.ModelAnswer, error) {
+	out := map[int]doc.ModelAnswer{}
+	outcomes := map[int]doc.SendingOutcome{}
+	for _, file := range []string{b.Output, b.Errors} {
+		if file == "" {
+			continue
+		}
+		raw, err := s.gate.Look(ctx, p, http.MethodGet, "/files/"+url.PathEscape(file)+"/content", nil, "the answers to a batch")
+		if err != nil {
+			return nil, err
+		}
+		for line := range bytes.Lines(raw) {
+			i, a, o, ok := parseResponseLine(p, line, lines)
+			if ok {
+				outcomes[i] = o
+			}
+			if ok && (a.Text != "" || a.None != "") {
+				out[i] = a
+			}
+		}
+	}
+	for i, l := range lines {
+		o, ok := outcomes[i]
+		if !ok {
+			o.Error = "the provider did not come to it: " + b.Status
+		}
+		cost, err := s.gate.RecordOutcome(ctx, p, l, o)
+		if err != nil {
+			return nil, err
+		}
+		if a, ok := out[i]; ok {
+			a.Cost = cost
+			out[i] = a
+		}
+	}
+	return out, nil
+}
+
+// parseResponseLine parses one line of a batch's output or error file. It returns the index of the request in
+// lines, the response and the outcome; ok is false if the line is malformed.
+func parseResponseLine(p doc.Provider, raw []byte, lines []doc.BatchLine) (i int, a doc.ModelAnswer, o doc.SendingOutcome, ok bool) {
+	var got struct {
+		ID       string `json:"custom_id"`
+		Response *struct {
+			Status int             `json:"status_code"`
+			Body   json.RawMessage `json:"body"`
+		} `json:"response"`
+		Error *struct {
+			Code string `json:"code"`
+		} `json:"error"`
+	}
+	if json.Unmarshal(raw, &got) != nil {
+		return 0, a, o, false
+	}
+	i, err := strconv.Atoi(got.ID)
+	if err != nil || i < 0 || i >= len(lines) {
+		return 0, a, o, false
+	}
+	if got.Response == nil {
+		o.Error = "the provider did not come to it"
+		return i, a, o, true
+	}
+	o.Status = got.Response.Status
+	var resp openai.ChatCompletionResponse
+	if o.Status != http.StatusOK || json.Unmarshal(got.Response.Body, &resp) != nil {
+		o.Error = fmt.Sprintf("the provider answered with status %d", o.Status)
+		if o.Status < http.StatusInternalServerError && o.Status != http.StatusTooManyRequests {
+			a.None = "the provider did not take the question (status " + strconv.Itoa(o.Status) + ")" // a retry would fail too
+		}
+		return i, a, o, true
+	}
+	o.Cost = doc.Cost{TokensIn: resp.Usage.PromptTokens, TokensOut: resp.Usage.CompletionTokens}
+	schema, err := json.Marshal(map[string][]string{"required": lines[i].Sending.Fields})
+	if err != nil {
+		return 0, a, o, false
+	}
+	text, why := extractJSON(p, resp, schema)
+	if why != nil {
+		a.None, o.Error = why.err.Message, why.err.Message
+		return i, a, o, true
+	}
+	a.Text = text
+	return i, a, o, true
+}
+
+// DeleteFiles deletes the files of a batch at the provider. A failure is harmless, because providers eventually
+// delete the files themselves.
+func (s Batches) DeleteFiles(ctx context.Context, p doc.Provider, b Batch) error {
+	for _, file := range []string{b.Input, b.Output, b.Errors} {
+		if file == "" {
+			continue
+		}
+		if _, err := s.gate.Look(ctx, p, http.MethodDelete, "/files/"+url.PathEscape(file), nil, "the file is not needed any more"); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,154 @@
+package provider
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Outage records why a provider's model is currently unusable, and since when.
+type Outage struct {
+	Since time.Time `json:"since"`
+	Cause doc.Cause `json:"cause"`
+}
+
+// OutageStore shares model outages between nodes, so that all nodes see a model in the same state.
+type OutageStore interface {
+	// Read returns the recorded outage of a model, or false if there is none.
+	Read(model string) (Outage, bool)
+	// Write records the outage of a model. A nil t clears it.
+	Write(ctx context.Context, model string, t *Outage)
+}
+
+// OutageKey returns the key of a provider's model in an OutageStore. The key changes with the URL or model name,
+// so a reconfigured provider starts without an outage.
+func OutageKey(p doc.Provider) string {
+	sum := sha256.Sum256([]byte(p.URL + "\n" + p.Model))
+	return p.Name + "-" + hex.EncodeToString(sum[:4])
+}
+
+// memoryOutageStore is an OutageStore local to one process.
+type memoryOutageStore struct {
+	mu sync.Mutex
+	by map[string]Outage
+}
+
+func (m *memoryOutageStore) Read(model string) (Outage, bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	t, ok := m.by[model]
+	return t, ok
+}
+
+func (m *memoryOutageStore) Write(_ context.Context, model string, t *Outage) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if delete(m.by, model); t != nil {
+		m.by[model] = *t
+	}
+}
+
+// Parameters of the circuit breaker.
+const (
+	maxFailures         = 3 // consecutive failures that open the breaker
+	breakerCooldown     = 30 * time.Second
+	breakerLongCooldown = 5 * time.Minute // for failures that an administrator must fix
+)
+
+// breaker is a circuit breaker that blocks requests to a failing provider, apart from an occasional probe. It
+// follows the recorded outage: clearing the outage closes the breaker on all nodes.
+type breaker struct {
+	mu           sync.Mutex
+	fails        int       // consecutive attempts without a usable connection
+	badResponses int       // consecutive unusable responses
+	until        time.Time // open until this time; zero if closed
+	plain        bool      // the model rejects the effort parameter; see buildChatRequest
+}
+
+// allowRequest returns an error while the breaker is open. The first request after the cooldown is a probe: it
+// starts the next cooldown, which a success ends.
+func (b *breaker) allowRequest(t Outage, noted bool, now time.Time) error {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if !noted {
+		b.until = time.Time{}
+	}
+	if b.until.IsZero() {
+		return nil
+	}
+	if now.Before(b.until) {
+		e := doc.Errorf(doc.Unavailable, "the provider is left alone for a while: %s", t.Cause.Why)
+		e.Detail = doc.DetailCloudAway
+		return e
+	}
+	b.until = now.Add(breakerCooldown)
+	return nil
+}
+
+// rejectsEffort reports whether the model has rejected the reasoning effort parameter.
+func (b *breaker) rejectsEffort() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.plain
+}
+
+func (b *breaker) setRejectsEffort(yes bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.plain = yes
+}
+
+// recordResult updates the breaker with the result of an attempt; f is nil on success. It reports whether the
+// result marks an outage (trouble) or shows that the model is healthy (well).
+func (b *breaker) recordResult(f *fault, now time.Time) (trouble, well bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	switch {
+	case f == nil || f.cause == nil && f.err.Code == doc.Invalid: // the model is reachable
+		b.fails, b.badResponses, b.until = 0, 0, time.Time{}
+		return false, true
+	case f.needsAdmin:
+		b.until = now.Add(breakerLongCooldown)
+		return true, false
+	case f.counts:
+		if b.fails++; b.fails >= maxFailures {
+			b.until = now.Add(breakerCooldown)
+		}
+		return b.fails >= maxSends || f.timedOut, false
+	case f.cause != nil:
+		b.badResponses++
+		return b.badResponses >= maxFailures, false
+	}
+	return false, false // blocked by the gate, or cancelled
+}
+
+// updateHealth updates the circuit breaker and the recorded outage of a provider's model with the result of an
+// attempt.
+func (c *Client) updateHealth(ctx context.Context, p doc.Provider, f *fault) {
+	trouble, well := c.breakerOf(p).recordResult(f, time.Now())
+	known, noted := c.outages.Read(OutageKey(p))
+	switch {
+	case well && noted:
+		c.outages.Write(context.WithoutCancel(ctx), OutageKey(p), nil)
+		c.log.Info("a model answers again", "provider", p.Name)
+	case trouble && (!noted || known.Cause.Code != f.cause.Code):
+		t := Outage{Since: time.Now().UTC().Truncate(time.Second), Cause: *f.cause}
+		if noted {
+			t.Since = known.Since // the outage has been continuous
+		}
+		c.outages.Write(context.WithoutCancel(ctx), OutageKey(p), &t)
+	}
+}
+
+// Trouble returns the recorded outage of a provider's model, or false if there is none.
+func (c *Client) Trouble(p doc.Provider) (Outage, bool) { return c.outages.Read(OutageKey(p)) }
+
+// ClearOutage clears the recorded outage of a provider's model, which also closes its circuit breaker. Call it
+// after the problem has been fixed.
+func (c *Client) ClearOutage(ctx context.Context, p doc.Provider) {
+	c.outages.Write(ctx, OutageKey(p), nil)
+}

@@ -1,0 +1,193 @@
+// Package provider is the client for language models, at a cloud provider or on a LAN server with the same protocol. It
+// builds requests to suit a model's capabilities, classifies failures, and backs off from failing providers.
+//
+// It guarantees that a request is sent at most twice and only through the egress gate, that a response is either
+// complete or an error, and that no error repeats the provider's text, which may contain the prompt. The content
+// of prompts and the evaluation of responses are up to the caller.
+package provider
+
+import (
+	"context"
+	"log/slog"
+	"math/rand/v2"
+	"net/http"
+	"sync"
+	"time"
+
+	openai "github.com/sashabaranov/go-openai"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// Gate is the egress gate, the only path by which requests reach a provider; see doc.Sending.
+type Gate interface {
+	Send(ctx context.Context, s doc.Sending, r *http.Request) (resp *http.Response, done func(doc.SendingOutcome) (doc.Cost, error), err error)
+}
+
+// Client sends requests to language models. It is safe for concurrent use.
+type Client struct {
+	gate    Gate
+	outages OutageStore
+	log     *slog.Logger
+
+	mu       sync.Mutex
+	breakers map[string]*breaker // by OutageKey
+}
+
+// New returns a Client that sends through gate. If notes is nil, the Client tracks outages in memory.
+func New(gate Gate, notes OutageStore, log *slog.Logger) *Client {
+	if notes == nil {
+		notes = &memoryOutageStore{by: map[string]Outage{}}
+	}
+	return &Client{gate: gate, outages: notes, log: log, breakers: map[string]*breaker{}}
+}
+
+// maxSends is the maximum number of attempts per request. Each attempt may be billed.
+const maxSends = 2
+
+// Ask sends q to the provider's model and returns the response. Errors are *doc.Error with a user-facing reason:
+// Forbidden if the gate blocked the request, Unavailable if the provider did not respond, Invalid if the response
+// is unusable. Ask retries where that may help, so callers need not.
+func (c *Client) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+	t, noted := c.outages.Read(OutageKey(p))
+	if err := c.breakerOf(p).allowRequest(t, noted, time.Now()); err != nil {
+		return doc.ModelAnswer{}, err
+	}
+	answer, f := c.sendWithRetry(ctx, p, q)
+	if f != nil {
+		return doc.ModelAnswer{Cost: answer.Cost}, f.err
+	}
+	return answer, nil
+}
+
+// Test sends a test request that belongs to no document, bypassing the circuit breaker. A response that does not
+// match the schema is returned unchanged.
+func (c *Client) Test(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+	answer, f := c.sendWithRetry(ctx, p, q)
+	if f != nil && !(f.schemaMismatch && answer.Text != "") {
+		return doc.ModelAnswer{Cost: answer.Cost}, f.testError()
+	}
+	return answer, nil
+}
+
+// sendWithRetry sends q, retries once if that may help, and updates the model's health. The returned cost covers
+// all attempts.
+func (c *Client) sendWithRetry(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, *fault) {
+	q.Sending.Provider, q.Sending.Model = p.Name, p.Model
+	var spent doc.Cost
+	for q.Sending.Attempt = 1; ; q.Sending.Attempt++ {
+		plain := c.breakerOf(p).rejectsEffort()
+		answer, f := c.sendOnce(ctx, p, q, plain)
+		spent.TokensIn += answer.Cost.TokensIn
+		spent.TokensOut += answer.Cost.TokensOut
+		spent.Micros += answer.Cost.Micros
+		answer.Cost = spent
+		if f != nil && f.status == http.StatusBadRequest && p.LAN && !p.Abilities.Reasoning && !plain && q.Sending.Attempt < maxSends {
+			c.breakerOf(p).setRejectsEffort(true) // some servers reject the reasoning effort parameter or its value
+			continue
+		}
+		if f != nil && f.status == http.StatusBadRequest && plain {
+			c.breakerOf(p).setRejectsEffort(false) // the effort parameter was not the cause
+		}
+		c.updateHealth(ctx, p, f)
+		if f == nil {
+			return answer, nil
+		}
+		c.log.Warn("a model gave no answer", "provider", p.Name, "document", q.Sending.Document, "attempt", q.Sending.Attempt, "reason", f.err.Message)
+		if !f.retryable || q.Sending.Attempt == maxSends || !waitBeforeRetry(ctx, f.retryDelay) {
+			return answer, f
+		}
+	}
+}
+
+// breakerOf returns the circuit breaker of the provider's model, creating it if needed.
+func (c *Client) breakerOf(p doc.Provider) *breaker {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	b, ok := c.breakers[OutageKey(p)]
+	if !ok {
+		b = &breaker{}
+		c.breakers[OutageKey(p)] = b
+	}
+	return b
+}
+
+// gatedRequest is the HTTP client for one attempt. It sends through the gate and captures the status, headers and
+// gate error, which the client library does not expose.
+type gatedRequest struct {
+	gate    Gate
+	sending doc.Sending
+	done    func(doc.SendingOutcome) (doc.Cost, error)
+	status  int
+	header  http.Header
+	refused error // the error returned by the gate
+}
+
+// Do implements openai.HTTPDoer.
+func (f *gatedRequest) Do(r *http.Request) (*http.Response, error) {
+	resp, done, err := f.gate.Send(r.Context(), f.sending, r)
+	if err != nil {
+		f.refused = err
+		return nil, err
+	}
+	f.done, f.status, f.header = done, resp.StatusCode, resp.Header
+	return resp, nil
+}
+
+// sendOnce makes one attempt at q and reports its outcome to the gate.
+func (c *Client) sendOnce(ctx context.Context, p doc.Provider, q doc.ModelQuestion, plain bool) (doc.ModelAnswer, *fault) {
+	if deadline, ok := ctx.Deadline(); ok && !p.LAN && q.Sending.Attempt == 1 {
+		var cancel context.CancelFunc // leave time for a retry; a slow LAN server needs all of it for the first attempt
+		ctx, cancel = context.WithTimeout(ctx, time.Until(deadline)/2)
+		defer cancel()
+	}
+	f := &gatedRequest{gate: c.gate, sending: q.Sending}
+	cfg := openai.DefaultConfig("") // the gate adds the key
+	cfg.BaseURL, cfg.HTTPClient = p.URL, f
+	resp, err := openai.NewClientWithConfig(cfg).CreateChatCompletion(ctx, buildChatRequest(p, q, plain))
+	out := doc.ModelAnswer{Cost: doc.Cost{TokensIn: resp.Usage.PromptTokens, TokensOut: resp.Usage.CompletionTokens}}
+	if d := resp.Usage.PromptTokensDetails; d != nil {
+		out.Cost.Cached = d.CachedTokens
+	}
+	why := f.classifyError(ctx, p, err)
+	finish := ""
+	if why == nil {
+		if len(resp.Choices) > 0 {
+			finish = string(resp.Choices[0].FinishReason)
+		}
+		out.Text, why = extractJSON(p, resp, q.Schema)
+		if p.LAN && wasPromptTruncated(q, out.Cost.TokensIn) { // regardless of the response
+			why = contextOverflowFault(p)
+		}
+	}
+	if f.done == nil {
+		return out, why
+	}
+	outcome := doc.SendingOutcome{Status: f.status, Finish: finish, Cost: out.Cost}
+	if why != nil {
+		outcome.Error = why.err.Message
+	}
+	cost, err := f.done(outcome)
+	if err != nil {
+		c.log.Error("the outcome of a question is not in the ledger", "provider", p.Name, "document", q.Sending.Document, "error", err)
+	}
+	out.Cost.Micros = cost.Micros
+	return out, why
+}
+
+// waitBeforeRetry sleeps for d plus random jitter, so that retries do not coincide. It returns false if ctx ends
+// or its deadline leaves no time.
+func waitBeforeRetry(ctx context.Context, d time.Duration) bool {
+	d += time.Duration(rand.Int64N(int64(d)/4 + int64(100*time.Millisecond)))
+	if deadline, ok := ctx.Deadline(); ok && time.Until(deadline) <= d {
+		return false
+	}
+	t := time.NewTimer(d)
+	defer t.Stop()
+	select {
+	case <-t.C:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}

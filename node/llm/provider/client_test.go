@@ -1,0 +1,275 @@
+package provider_test
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/llmtest"
+	"github.com/recto-edge/recto/node/llm/provider"
+)
+
+// plainGate lets everything out and keeps what it was told.
+type plainGate struct {
+	mu       sync.Mutex
+	refuse   error
+	sent     []doc.Sending
+	outcomes []doc.SendingOutcome
+}
+
+func (g *plainGate) Send(ctx context.Context, s doc.Sending, r *http.Request) (*http.Response, func(doc.SendingOutcome) (doc.Cost, error), error) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.refuse != nil {
+		return nil, nil, g.refuse
+	}
+	g.sent = append(g.sent, s)
+	resp, err := http.DefaultTransport.RoundTrip(r.WithContext(ctx))
+	if err != nil {
+		return nil, nil, err
+	}
+	return resp, func(o doc.SendingOutcome) (doc.Cost, error) {
+		g.mu.Lock()
+		defer g.mu.Unlock()
+		g.outcomes = append(g.outcomes, o)
+		return o.Cost, nil
+	}, nil
+}
+
+var schema = []byte(`{"type":"object","additionalProperties":false,"required":["total"],"properties":{"total":{"anyOf":[{"type":"object","additionalProperties":false,"required":["line","text"],"properties":{"line":{"type":"integer"},"text":{"type":"string"}}},{"type":"null"}]}}}`)
+
+func question() doc.ModelQuestion {
+	return doc.ModelQuestion{System: "Copy.", User: "total: Total (money)\n3|10,20|Total 12.50", Schema: schema, Longest: 100, Sending: doc.Sending{Form: doc.CloudText}}
+}
+
+func setUp(t *testing.T) (*llmtest.Server, *plainGate, *provider.Client, doc.Provider) {
+	t.Helper()
+	s, g := llmtest.New(llmtest.Config{}), &plainGate{}
+	server := httptest.NewServer(s)
+	t.Cleanup(server.Close)
+	return s, g, provider.New(g, nil, slog.New(slog.DiscardHandler)), doc.Provider{Name: "x", URL: server.URL + "/v1", Model: "gpt-6-luna", Abilities: doc.Abilities{Schema: true, Reasoning: true}}
+}
+
+const right = `{"total":{"line":3,"text":"12.50"}}`
+
+// TestAsk_EachFault: what each way of failing comes to, and how often it is sent.
+func TestAsk_EachFault(t *testing.T) {
+	t.Parallel()
+	for f, c := range map[llmtest.Fault]struct {
+		sends int
+		code  doc.Code // of the error; empty: the second send was answered
+		says  string
+	}{
+		llmtest.None: {1, "", ""}, llmtest.Busy: {2, "", ""}, llmtest.Broken: {2, "", ""}, llmtest.Overload: {2, "", ""}, llmtest.Reset: {2, "", ""},
+		llmtest.Hang: {2, "", ""}, llmtest.Trickle: {2, "", ""},
+		llmtest.NoQuota: {1, doc.Unavailable, "no money left"},
+		llmtest.HTML:    {1, doc.Invalid, "no answer of a model"}, llmtest.Empty: {1, doc.Invalid, "no answer of a model"},
+		llmtest.Cut: {1, doc.Invalid, "cut off"}, llmtest.Schema: {1, doc.Invalid, "form"},
+		llmtest.Refusal: {1, doc.Invalid, "refused"}, llmtest.Filter: {1, doc.Invalid, "filter"},
+	} {
+		t.Run("after "+string(f), func(t *testing.T) {
+			t.Parallel()
+			s, g, client, p := setUp(t)
+			s.QueueFaults(f)
+			ctx, cancel := context.WithTimeout(t.Context(), 12*time.Second)
+			defer cancel()
+			got, err := client.Ask(ctx, p, question())
+			if doc.CodeOf(err) != c.code || c.code == "" && got.Text != right || c.code != "" && !strings.Contains(err.Error(), c.says) {
+				t.Errorf("answered %q, %v", got.Text, err)
+			}
+			if len(g.sent) != c.sends || len(s.Requests()) != c.sends {
+				t.Errorf("sent %d times, want %d", len(g.sent), c.sends)
+			}
+			for i, sent := range g.sent {
+				if sent.Attempt != i+1 || sent.Provider != "x" || sent.Model != p.Model {
+					t.Errorf("the gate was told %+v", sent)
+				}
+			}
+			for _, o := range g.outcomes {
+				if strings.Contains(o.Error, "quota, please") || strings.Contains(o.Error, "12.50") {
+					t.Errorf("the outcome repeats what the provider wrote: %s", o.Error)
+				}
+			}
+		})
+	}
+}
+
+// TestAsk_ByAbility: each model gets what it takes, and words around an answer are taken off.
+func TestAsk_ByAbility(t *testing.T) {
+	t.Parallel()
+	s, g, client, p := setUp(t)
+	for _, x := range []struct {
+		model     string
+		abilities doc.Abilities
+	}{{"gpt-6-luna", doc.Abilities{Schema: true, Reasoning: true}}, {"gpt-4o", doc.Abilities{Schema: true}}} {
+		p.Model, p.Abilities = x.model, x.abilities
+		if got, err := client.Ask(t.Context(), p, question()); err != nil || got.Text != right || got.Cost.TokensIn == 0 {
+			t.Errorf("%s: %+v, %v", x.model, got, err)
+		}
+	}
+	p.Abilities = doc.Abilities{}
+	if _, err := client.Ask(t.Context(), p, question()); err != nil {
+		t.Errorf("without a schema: %v", err)
+	}
+	last := s.Requests()[2]
+	if strings.Contains(string(last.Body), "response_format") || !strings.Contains(string(last.Body), "Answer with one JSON object") {
+		t.Errorf("a model that keeps no schema was asked for one: %s", last.Body)
+	}
+	if last.Header.Get("Authorization") != "" {
+		t.Error("a key was sent that only the gate may add")
+	}
+	if o := g.outcomes[0]; o.Finish != "stop" || o.Cost.TokensIn == 0 || o.Status != http.StatusOK {
+		t.Errorf("the gate was told %+v", o)
+	}
+}
+
+// TestAsk_LeavesAloneWhoDoesNotAnswer: after three failures nothing is sent for a while.
+func TestAsk_LeavesAloneWhoDoesNotAnswer(t *testing.T) {
+	t.Parallel()
+	s, g, client, p := setUp(t)
+	s.QueueFaults(llmtest.Broken, llmtest.Broken, llmtest.Broken, llmtest.Broken)
+	for range 5 {
+		if _, err := client.Ask(t.Context(), p, question()); doc.CodeOf(err) != doc.Unavailable {
+			t.Errorf("answered %v", err)
+		}
+	}
+	trouble, ok := client.Trouble(p)
+	if len(g.sent) != 4 || !ok || trouble.Cause.Code != "model_failed" || time.Since(trouble.Since) > time.Minute {
+		t.Errorf("sent %d times, want 4; trouble: %+v", len(g.sent), trouble)
+	}
+	client.ClearOutage(t.Context(), p) // somebody has seen to it
+	if _, err := client.Ask(t.Context(), p, question()); err != nil {
+		t.Errorf("it rests still: %v", err)
+	}
+}
+
+// TestAsk_GateSaysNo: its reason reaches the caller, and it says nothing about the provider.
+func TestAsk_GateSaysNo(t *testing.T) {
+	t.Parallel()
+	_, g, client, p := setUp(t)
+	g.refuse = &doc.Error{Code: doc.Forbidden, Detail: doc.DetailCloudCap, Message: "nothing left today"}
+	for range 5 {
+		if _, err := client.Ask(t.Context(), p, question()); doc.DetailOf(err) != doc.DetailCloudCap {
+			t.Errorf("answered %v", err)
+		}
+	}
+	if trouble, ok := client.Trouble(p); ok {
+		t.Errorf("left alone: %+v", trouble)
+	}
+}
+
+// TestAsk_SaysWhatIsWrong: each kind of trouble is known with its cause and what to do as soon as a question
+// has met it, and over with the next answer or test.
+func TestAsk_SaysWhatIsWrong(t *testing.T) {
+	t.Parallel()
+	for f, want := range map[llmtest.Fault]string{
+		llmtest.Busy: "model_busy", llmtest.Broken: "model_failed", llmtest.Reset: "model_away", llmtest.NoQuota: "model_quota", llmtest.NoKey: "model_key", llmtest.HTML: "model_strange",
+	} {
+		s, _, client, p := setUp(t)
+		s.QueueFaults(f, f)
+		_, err := client.Ask(t.Context(), p, question())
+		trouble, ok := client.Trouble(p)
+		if err == nil || !ok || trouble.Cause.Code != want || trouble.Cause.Why == "" || trouble.Cause.Do == "" {
+			t.Errorf("%s: %v, %+v", f, err, trouble)
+		}
+		if s.QueueFaults(); f == llmtest.NoKey {
+			if _, err := client.Ask(t.Context(), p, question()); doc.DetailOf(err) != doc.DetailCloudAway {
+				t.Errorf("asked on without a key: %v", err)
+			}
+		}
+		if _, err := client.Test(t.Context(), p, question()); err != nil && f != llmtest.NoKey && f != llmtest.NoQuota && f != llmtest.HTML {
+			t.Errorf("%s: the test failed: %v", f, err)
+		}
+		s.QueueFaults(llmtest.None)
+		if _, err := client.Test(t.Context(), p, question()); err != nil {
+			t.Errorf("%s: the test failed: %v", f, err)
+		}
+		if trouble, ok := client.Trouble(p); ok {
+			t.Errorf("%s: still %+v", f, trouble)
+		}
+	}
+}
+
+// TestAsk_GivenUp: a model that may take minutes is in no trouble because a person waits for seconds.
+func TestAsk_GivenUp(t *testing.T) {
+	t.Parallel()
+	for cause, known := range map[error]bool{errors.New("nobody waits any longer"): false, context.DeadlineExceeded: true} {
+		s, _, client, p := setUp(t)
+		p.LAN, p.Model, p.Abilities = true, "small-local", doc.Abilities{Schema: true}
+		s.QueueFaults(llmtest.Hang)
+		ctx, cancel := context.WithTimeoutCause(t.Context(), 200*time.Millisecond, cause)
+		defer cancel()
+		_, err := client.Ask(ctx, p, question())
+		if _, ok := client.Trouble(p); err == nil || !strings.Contains(err.Error(), "in time") || ok != known {
+			t.Errorf("%v: %v, in trouble: %v", cause, err, ok)
+		}
+	}
+}
+
+// TestAsk_SeesAll: an answer is none where the server showed its model only the end of the question.
+func TestAsk_SeesAll(t *testing.T) {
+	t.Parallel()
+	_, g, client, p := setUp(t)
+	p.LAN, p.Model, p.Abilities = true, "short-local", doc.Abilities{Schema: true}
+	q := question()
+	if got, err := client.Ask(t.Context(), p, q); err != nil || got.Text != right {
+		t.Fatalf("a short question: %q, %v", got.Text, err)
+	}
+	q.User = strings.Repeat("1|10,20|Delivered without charge as agreed on the day before\n", 800) + q.User
+	for range 3 {
+		if got, err := client.Ask(t.Context(), p, q); err == nil || !strings.Contains(err.Error(), "longer than its context") {
+			t.Errorf("a question longer than the context: %q, %v", got.Text, err)
+		}
+	}
+	if trouble, ok := client.Trouble(p); !ok || trouble.Cause.Code != "model_context" || g.outcomes[1].Error == "" {
+		t.Errorf("nobody is told: %+v, %+v", trouble, g.outcomes)
+	}
+	p.Model = "small-local"
+	if _, err := client.Ask(t.Context(), p, q); err != nil {
+		t.Errorf("a model with room for it: %v", err)
+	}
+	asked := 0
+	llama := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { // as llama.cpp says it
+		asked++
+		w.WriteHeader(http.StatusBadRequest)
+		_, _ = w.Write([]byte(`{"error":{"code":400,"message":"request (7530 tokens) exceeds the available context size (2048 tokens), try increasing it","type":"exceed_context_size_error"}}`))
+	}))
+	defer llama.Close()
+	p.URL = llama.URL + "/v1"
+	if _, err := client.Ask(t.Context(), p, q); err == nil || !strings.Contains(err.Error(), "longer than its context") || asked != 1 {
+		t.Errorf("asked %d times a server that has no room: %v", asked, err)
+	}
+}
+
+// TestAsk_ModelsThatThink: a server on the network is told that the model need not think, and asked without that where
+// it does not know it; one that thinks all the same says so.
+func TestAsk_ModelsThatThink(t *testing.T) {
+	t.Parallel()
+	s, _, client, p := setUp(t)
+	p.LAN, p.Abilities = true, doc.Abilities{Schema: true}
+	for _, x := range []struct {
+		model       string
+		first, next int // questions that arrive for the first answer, and for the next one
+		says        string
+	}{{"thinks-local", 1, 1, ""}, {"plain-local", 2, 1, ""}, {"thinks-always", 1, 1, "no room to answer"}} {
+		p.Model = x.model
+		for i, want := range []int{x.first, x.next} {
+			before := len(s.Requests())
+			got, err := client.Ask(t.Context(), p, question())
+			if n := len(s.Requests()) - before; n != want || x.says == "" && got.Text != right || x.says != "" && (err == nil || !strings.Contains(err.Error(), x.says)) {
+				t.Errorf("%s, question %d: %d arrived; %q, %v", x.model, i, n, got.Text, err)
+			}
+		}
+	}
+	p.LAN, p.Model, p.Abilities = false, "gpt-6-astra", doc.Abilities{Schema: true, Reasoning: true, Effort: "low"}
+	if got, err := client.Ask(t.Context(), p, question()); err != nil || got.Text != right {
+		t.Errorf("a model that takes no less than a little effort: %q, %v", got.Text, err)
+	}
+}

@@ -1,0 +1,167 @@
+package provider
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	openai "github.com/sashabaranov/go-openai"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// fault describes why an attempt failed and how to react.
+type fault struct {
+	err        *doc.Error
+	status     int           // HTTP status; 0 if there was no response
+	retryable  bool          // a retry may help
+	retryDelay time.Duration // delay before the retry
+	cause      *doc.Cause    // why the model is unusable; nil if the request was at fault
+	counts     bool          // counts towards opening the circuit breaker
+	timedOut   bool          // a timeout, which marks an outage without a second failure
+	needsAdmin bool          // the provider rejects all requests until an administrator acts
+	// schemaMismatch is set if the model responded, but not in the requested format.
+	schemaMismatch bool
+}
+
+// testError returns the error to show after a connection test, including the advice of f's cause.
+func (f *fault) testError() error {
+	switch {
+	case f.err.Code == doc.Forbidden: // blocked by the gate
+		return f.err
+	case f.cause == nil:
+		return &doc.Error{Code: doc.Unavailable, Detail: f.err.Detail, Message: f.err.Message}
+	}
+	return &doc.Error{Code: doc.Unavailable, Detail: f.err.Detail, Message: f.cause.Error()}
+}
+
+// invalidFault returns a fault for a request or response that is unusable, which a retry would not fix.
+func invalidFault(message string) *fault {
+	return &fault{err: &doc.Error{Code: doc.Invalid, Message: message}}
+}
+
+// transientFault returns a retryable fault for a provider that is temporarily unavailable.
+func transientFault(message string, cause *doc.Cause) *fault {
+	return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: message}, cause: cause, retryable: true, retryDelay: time.Second, counts: true}
+}
+
+// permanentFault returns a fault for a provider that is unusable until an administrator acts.
+func permanentFault(message string, cause *doc.Cause) *fault {
+	return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: message}, cause: cause, needsAdmin: true}
+}
+
+// UnreachableCause returns the outage cause for a model that cannot be reached.
+func UnreachableCause(p doc.Provider) *doc.Cause {
+	return doc.NewCause("model_away", "%[1]s cannot be reached", "check that it is running, and the network between", p.Name)
+}
+
+// TimeoutCause returns the outage cause for a model that does not respond in time.
+func TimeoutCause(p doc.Provider) *doc.Cause {
+	return doc.NewCause("model_slow", "%[1]s does not answer in time", "check its load, or use a smaller model", p.Name)
+}
+
+// contextOverflowFault returns the fault for a prompt that exceeds the context window of a LAN server.
+func contextOverflowFault(p doc.Provider) *fault {
+	f := invalidFault("the question is longer than its context")
+	f.cause = doc.NewCause("model_context", "%[1]s has no room for a document of several pages", "give its server a longer context, at Ollama with OLLAMA_CONTEXT_LENGTH=16384", p.Name)
+	return f
+}
+
+// notModelServerFault returns the fault for a response that does not come from a model server, such as a proxy's
+// page.
+func notModelServerFault(p doc.Provider) *fault {
+	return &fault{
+		err:   &doc.Error{Code: doc.Invalid, Detail: doc.DetailCloudAway, Message: "what came is no answer of a model: is the address that of a model server?"},
+		cause: doc.NewCause("model_strange", "no language model answers at the address of %[1]s", "correct the address, which often ends in /v1: recto cloud add %[1]s --at …", p.Name),
+	}
+}
+
+// classifyError converts an error of the client library to a fault, or returns nil if err is nil. The provider's
+// error text is never passed on.
+func (f *gatedRequest) classifyError(ctx context.Context, p doc.Provider, err error) *fault {
+	var own *doc.Error
+	var known *openai.APIError
+	var other *openai.RequestError
+	var timeout interface{ Timeout() bool }
+	var syntax *json.SyntaxError
+	var form *json.UnmarshalTypeError
+	switch {
+	case err == nil:
+		return nil
+	case f.refused != nil && errors.As(f.refused, &own) && own.Code == doc.Forbidden:
+		return &fault{err: own}
+	case errors.As(err, &known):
+		code, _ := known.Code.(string)
+		if p.LAN && f.status == http.StatusBadRequest && strings.Contains(known.Message, "context") { // servers have no common code for it
+			return contextOverflowFault(p)
+		}
+		return f.classifyErrorResponse(p, code, known.Type)
+	case errors.As(err, &other):
+		return f.classifyErrorResponse(p, "", "")
+	case ctx.Err() != nil && !errors.Is(context.Cause(ctx), ctx.Err()): // the caller's deadline was shorter than the model's timeout
+		return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: "no answer came in time"}}
+	case errors.Is(err, context.Canceled):
+		return &fault{err: &doc.Error{Code: doc.Unavailable, Detail: doc.DetailCloudAway, Message: "the question was given up"}}
+	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
+		slow := transientFault("no answer came in time", TimeoutCause(p))
+		slow.timedOut = true
+		return slow
+	case f.status != 0 && (errors.As(err, &syntax) || errors.As(err, &form)):
+		page := notModelServerFault(p)
+		page.needsAdmin = true // stop sending prompts to a server that is not a model
+		return page
+	case f.refused == nil && f.status == 0:
+		return invalidFault("the question cannot be put to this model: " + err.Error()) // detected before anything was sent
+	}
+	return transientFault("the connection to the provider failed", UnreachableCause(p))
+}
+
+// classifyErrorResponse returns the fault for an HTTP error response, with its status set.
+func (f *gatedRequest) classifyErrorResponse(p doc.Provider, code, kind string) *fault {
+	out := f.faultForStatus(p, code, kind)
+	out.status = f.status
+	return out
+}
+
+// faultForStatus maps the HTTP status and the provider's error code and type to a fault.
+func (f *gatedRequest) faultForStatus(p doc.Provider, code, kind string) *fault {
+	switch {
+	case code == "insufficient_quota" || kind == "insufficient_quota":
+		return permanentFault("the provider's account has no money left: see to it there",
+			doc.NewCause("model_quota", "the account at %[1]s has no money left", "top it up there, then test the model", p.Name))
+	case code == "content_filter":
+		return invalidFault("the provider's filter held the question back")
+	case f.status == http.StatusUnauthorized, f.status == http.StatusForbidden:
+		return permanentFault("the provider does not accept the key: set another",
+			doc.NewCause("model_key", "%[1]s does not accept the key", "set another with recto cloud key %[1]s", p.Name))
+	case f.status == http.StatusNotFound:
+		return permanentFault("the provider has no such model or address: look at its name and URL",
+			doc.NewCause("model_unknown", "%[1]s has no model %[2]s, or its address is wrong", "correct it with recto cloud add %[1]s --model … --at …", p.Name, p.Model))
+	case f.status == http.StatusTooManyRequests:
+		busy := transientFault("the provider is busy", doc.NewCause("model_busy", "%[1]s limits the rate of questions", "if this goes on, raise the limit of the account there", p.Name))
+		busy.retryDelay = retryAfter(f.header, time.Now())
+		return busy
+	case f.status >= http.StatusInternalServerError, f.status == http.StatusRequestTimeout:
+		failed := transientFault("the provider failed", doc.NewCause("model_failed", "%[1]s answers with errors (status %[2]s)", "check its log or status page", p.Name, strconv.Itoa(f.status)))
+		failed.retryDelay = retryAfter(f.header, time.Now())
+		return failed
+	}
+	return invalidFault("the provider does not take the question (status " + strconv.Itoa(f.status) + "): do its abilities fit the model?")
+}
+
+// retryAfter returns the delay in the Retry-After header, given in seconds or as a date. The default is one
+// second.
+func retryAfter(h http.Header, now time.Time) time.Duration {
+	v := h.Get("Retry-After")
+	if n, err := strconv.ParseFloat(v, 64); err == nil && n > 0 && n < 1e6 {
+		return time.Duration(n * float64(time.Second))
+	}
+	if at, err := http.ParseTime(v); err == nil && at.After(now) {
+		return at.Sub(now)
+	}
+	return time.Second
+}

@@ -1,0 +1,142 @@
+package provider
+
+import (
+	"cmp"
+	"encoding/base64"
+	"encoding/json"
+	"strings"
+	"unicode"
+
+	openai "github.com/sashabaranov/go-openai"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+// nearZeroTemperature stands in for a temperature of 0, which the library omits, so that providers would default
+// to 1.
+const nearZeroTemperature = 0.0001
+
+// reasoningTokenBudget is the number of tokens allowed for reasoning, in addition to the response, by reasoning
+// effort.
+var reasoningTokenBudget = map[string]int{"minimal": 1000, "low": 2000, "medium": 8000, "high": 25000, "xhigh": 32000, "max": 32000}
+
+// buildChatRequest builds the chat completion request for q according to the model's capabilities. It disables
+// reasoning on LAN servers, where reasoning is on by default and uses up the token limit; plain omits that
+// parameter for servers that reject it.
+func buildChatRequest(p doc.Provider, q doc.ModelQuestion, plain bool) openai.ChatCompletionRequest {
+	user := openai.ChatCompletionMessage{Role: openai.ChatMessageRoleUser, Content: q.User}
+	if len(q.Pictures) > 0 {
+		user.Content = ""
+		user.MultiContent = []openai.ChatMessagePart{{Type: openai.ChatMessagePartTypeText, Text: q.User}}
+		for _, jpeg := range q.Pictures {
+			user.MultiContent = append(user.MultiContent, openai.ChatMessagePart{
+				Type:     openai.ChatMessagePartTypeImageURL,
+				ImageURL: &openai.ChatMessageImageURL{URL: "data:image/jpeg;base64," + base64.StdEncoding.EncodeToString(jpeg)},
+			})
+		}
+	}
+	r := openai.ChatCompletionRequest{Model: p.Model, Messages: []openai.ChatCompletionMessage{{Role: openai.ChatMessageRoleSystem, Content: q.System}, user}}
+	if p.Abilities.Reasoning {
+		r.ReasoningEffort = cmp.Or(p.Abilities.Effort, openai.ReasoningEffortNone)
+		r.MaxCompletionTokens = q.Longest + reasoningTokenBudget[r.ReasoningEffort]
+	} else {
+		r.MaxTokens, r.Temperature = q.Longest, nearZeroTemperature //nolint:staticcheck // servers on the network know no other limit
+		if p.LAN && !plain {
+			r.ReasoningEffort = openai.ReasoningEffortNone
+		}
+	}
+	if p.Abilities.Schema {
+		r.ResponseFormat = &openai.ChatCompletionResponseFormat{
+			Type:       openai.ChatCompletionResponseFormatTypeJSONSchema,
+			JSONSchema: &openai.ChatCompletionResponseFormatJSONSchema{Name: "fields", Strict: true, Schema: json.RawMessage(q.Schema)},
+		}
+	} else {
+		r.Messages[0].Content += "\nAnswer with one JSON object of this schema and nothing else:\n" + string(q.Schema)
+	}
+	return r
+}
+
+// minTruncatedTokens is the fewest tokens that truncation leaves: half of the smallest context window. A lower
+// count may merely exclude a prefix that the server had cached.
+const minTruncatedTokens = 1000
+
+// wasPromptTruncated reports whether the server's prompt token count shows that it truncated the prompt. Some
+// servers silently drop the start of a prompt that exceeds the context window, instructions first.
+func wasPromptTruncated(q doc.ModelQuestion, tokens int) bool {
+	return tokens >= minTruncatedTokens && tokens < minTokenCount(q.System+"\n"+q.User)
+}
+
+// minTokenCount returns a lower bound on the number of tokens in text: no token spans two words or four digits,
+// and punctuation joins at most the following word. For document pages the bound is two thirds of the real count,
+// whereas truncation leaves half.
+func minTokenCount(text string) int {
+	letter := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsMark(r) }
+	sign := func(r rune) bool { return !letter(r) && !unicode.IsDigit(r) && !unicode.IsSpace(r) }
+	n, digits, before := 0, 0, ' '
+	for _, r := range text + " " {
+		if sign(before) && !sign(r) && !letter(r) || letter(r) && !letter(before) {
+			n++
+		}
+		if !unicode.IsDigit(r) {
+			digits = 0
+		} else if digits++; digits%3 == 1 {
+			n++
+		}
+		before = r
+	}
+	return n
+}
+
+// extractJSON returns the JSON object in a model's response, or a fault. If the response does not match the
+// schema, it returns the raw text with the fault.
+func extractJSON(p doc.Provider, r openai.ChatCompletionResponse, schema []byte) (string, *fault) {
+	if len(r.Choices) == 0 {
+		return "", notModelServerFault(p)
+	}
+	c := r.Choices[0]
+	text := c.Message.Content
+	if _, behind, ok := strings.Cut(text, "</think>"); ok {
+		text = behind
+	}
+	switch {
+	case c.FinishReason == openai.FinishReasonContentFilter:
+		return "", invalidFault("the provider's filter held the answer back")
+	case c.Message.Refusal != "":
+		return "", invalidFault("the model refused to answer")
+	case c.FinishReason == openai.FinishReasonLength && (strings.TrimSpace(text) == "" || strings.HasPrefix(strings.TrimSpace(text), "<think>")):
+		f := invalidFault("it thought and had no room to answer")
+		f.cause = doc.NewCause("model_thinks", "%[1]s thought and had no room to answer", "use a model that does not think, or switch thinking off on the server", p.Name)
+		if p.Abilities.Reasoning {
+			f.cause = doc.NewCause("model_effort", "%[1]s thought and had no room to answer", "give it more with recto cloud add %[1]s --effort medium", p.Name)
+		}
+		return "", f
+	case c.FinishReason == openai.FinishReasonLength:
+		return "", invalidFault("the answer was cut off")
+	}
+	// Servers that do not enforce a schema may wrap the object in prose or a code fence.
+	from, to := strings.IndexByte(text, '{'), strings.LastIndexByte(text, '}')
+	if from < 0 || to < from || !hasRequiredFields([]byte(text[from:to+1]), schema) {
+		f := invalidFault("the answer does not have the form that was asked for")
+		f.schemaMismatch = true
+		f.cause = doc.NewCause("model_form", "%[1]s does not answer in the form it is asked for", "use another model", p.Name)
+		return text, f
+	}
+	return text[from : to+1], nil
+}
+
+// hasRequiredFields reports whether text is a JSON object with all the properties that schema requires.
+func hasRequiredFields(text, schema []byte) bool {
+	var asked struct {
+		Required []string `json:"required"`
+	}
+	var got map[string]json.RawMessage
+	if json.Unmarshal(schema, &asked) != nil || json.Unmarshal(text, &got) != nil {
+		return false
+	}
+	for _, name := range asked.Required {
+		if _, ok := got[name]; !ok {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,43 @@
+package service
+
+import (
+	"context"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill"
+)
+
+// Proofs returns, for each enabled model and document type, how far reviews show that the model meets the accuracy
+// target. It covers the types that have reviewed responses and the types that a policy rule allows by name.
+func (s *Service) Proofs(ctx context.Context) ([]doc.ModelProof, error) {
+	settings, err := s.Settings().Get()
+	if err != nil {
+		return nil, err
+	}
+	types, err := s.cfg.Types.List(ctx)
+	if err != nil {
+		return nil, err
+	}
+	out := []doc.ModelProof{}
+	for _, p := range settings.Providers {
+		for _, t := range types {
+			samples, targets := combinedReviews{s.cfg.Learner, s}.ReviewSamples(t.Name, fill.ModelName(p))
+			if !p.On || len(t.Needed) == 0 || len(samples) == 0 && !policyAllowsType(settings.Policy, t.Name) {
+				continue
+			}
+			out = append(out, fill.AccuracyStatus(p, t, samples, targets))
+		}
+	}
+	return out, ctx.Err()
+}
+
+// policyAllowsType reports whether p has a rule that names the document type explicitly and allows data to be
+// sent.
+func policyAllowsType(p doc.CloudPolicy, typeName string) bool {
+	for _, r := range p.Rules {
+		if r.Type == typeName && r.Allow != doc.CloudNever {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,250 @@
+package service
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/provider"
+)
+
+const (
+	batchKind         = "model-batch" // shared state, keyed by batch tag
+	maxBatchRequests  = 100
+	batchPollInterval = 5 * time.Minute
+	batchCancelMargin = 10 * time.Minute // a batch is cancelled this long before its earliest deadline
+)
+
+// deferredRequest is an LLM request for a deferred document.
+type deferredRequest struct {
+	fill.Question
+	document doc.ID
+}
+
+// batchJob is the shared state record of a batch of requests submitted to a provider.
+type batchJob struct {
+	Provider string          `json:"provider"`
+	ID       string          `json:"id,omitempty"` // the provider's ID; empty: the batch may not have started
+	At       time.Time       `json:"at"`
+	Due      time.Time       `json:"due"`
+	Seen     time.Time       `json:"seen"`           // time of the last status check
+	Ends     bool            `json:"ends,omitempty"` // cancellation has been requested
+	Lines    []doc.BatchLine `json:"lines"`
+}
+
+// submitBatches submits requests for a single provider in batches of at most maxBatchRequests.
+func (s *Service) submitBatches(ctx context.Context, qs []deferredRequest, settings doc.CloudSettings) error {
+	for len(qs) > 0 {
+		n := min(len(qs), maxBatchRequests)
+		if err := s.submitBatch(ctx, qs[:n], settings); err != nil {
+			return err
+		}
+		qs = qs[n:]
+	}
+	return nil
+}
+
+// submitBatch records qs as a batch in the shared state and submits it to their provider. It does nothing if the
+// earliest deadline is too close.
+func (s *Service) submitBatch(ctx context.Context, qs []deferredRequest, settings doc.CloudSettings) error {
+	now := time.Now()
+	b := batchJob{Provider: qs[0].Provider.Name, At: now.UTC()}
+	for _, q := range qs {
+		body, err := provider.RequestBody(q.Provider, q.ModelQuestion)
+		if err != nil {
+			return err
+		}
+		r, err := s.cfg.Documents.Get(ctx, q.document)
+		if err != nil {
+			return err
+		}
+		if _, due, ok := fill.DeferralWindow(settings.Wait, r, now); ok && (b.Due.IsZero() || due.Before(b.Due)) {
+			b.Due = due.UTC()
+		}
+		b.Lines = append(b.Lines, doc.BatchLine{Sending: q.Sending, Key: q.Key, Body: body})
+	}
+	if now.Add(batchCancelMargin).After(b.Due) {
+		return nil // too late for a batch: each request is sent at its deadline
+	}
+	mark := rand.Text()
+	if err := s.saveBatch(ctx, mark, b); err != nil {
+		return err
+	}
+	id, err := s.batchAPI.Begin(ctx, qs[0].Provider, mark, b.Lines)
+	if doc.CodeOf(err) == doc.Invalid { // the provider rejects this batch or all batches
+		return errors.Join(s.recordBatchRejection(ctx, qs[0].Provider, doc.DetailOf(err)), s.cfg.Gate.State.Delete(ctx, batchKind, mark))
+	}
+	if err != nil {
+		return errors.Join(err, s.saveBatch(ctx, mark, b)) // it may have started; see recoverBatch
+	}
+	if id == "" {
+		return s.cfg.Gate.State.Delete(ctx, batchKind, mark)
+	}
+	b.ID, b.Seen = id, time.Now().UTC()
+	s.cfg.Logger.Info("questions wait together for answers", "model", b.Provider, "documents", len(b.Lines), "due", b.Due)
+	return s.saveBatch(ctx, mark, b)
+}
+
+// saveBatch stores b in the shared state under the tag mark.
+func (s *Service) saveBatch(ctx context.Context, mark string, b batchJob) error {
+	raw, err := json.Marshal(b)
+	if err != nil {
+		return err
+	}
+	return updateState(ctx, s.cfg.Gate.State, batchKind, mark, func([]byte) ([]byte, error) { return raw, nil })
+}
+
+// pollBatches polls all recorded batches and returns the documents that are part of an unfinished batch.
+func (s *Service) pollBatches(ctx context.Context) (map[doc.ID]bool, error) {
+	under := map[doc.ID]bool{}
+	var failed error
+	for mark, raw := range s.cfg.Gate.State.List(batchKind) {
+		var b batchJob
+		if err := json.Unmarshal(raw, &b); err != nil {
+			return nil, err
+		}
+		ended, err := s.pollBatch(ctx, mark, b)
+		failed = errors.Join(failed, err)
+		for _, l := range b.Lines {
+			if !ended && l.Refused == "" {
+				under[l.Sending.Document] = true
+			}
+		}
+	}
+	if failed != nil {
+		s.cfg.Logger.Warn("a provider does not say how far a batch is; asking again", "error", failed)
+	}
+	return under, ctx.Err()
+}
+
+// pollBatch checks the status of a batch, at most once per poll interval, and reports whether it has ended. It
+// collects the responses of an ended batch and cancels a batch that is near its deadline.
+func (s *Service) pollBatch(ctx context.Context, mark string, b batchJob) (ended bool, err error) {
+	settings, err := s.Settings().Get()
+	if err != nil {
+		return false, err
+	}
+	p, ok := settings.Provider(b.Provider)
+	now := time.Now()
+	if !ok || now.After(b.Due.Add(24*time.Hour)) { // the outcome can no longer be determined
+		return true, s.cfg.Gate.State.Delete(ctx, batchKind, mark)
+	}
+	late := now.Add(batchCancelMargin).After(b.Due) && !b.Ends
+	if now.Sub(b.Seen) < s.batchPoll && !late {
+		return false, nil
+	}
+	if b.ID == "" {
+		return s.recoverBatch(ctx, mark, b, p)
+	}
+	state, err := s.batchAPI.Of(ctx, p, b.ID)
+	if err != nil {
+		return false, err
+	}
+	if state.Ended() {
+		return true, s.collectBatch(ctx, mark, b, p, state)
+	}
+	if late {
+		if err := s.batchAPI.Cancel(ctx, p, b.ID); err != nil {
+			return false, err // the next poll retries
+		}
+		b.Ends = true
+	}
+	b.Seen = now.UTC()
+	return false, s.saveBatch(ctx, mark, b)
+}
+
+// recoverBatch searches the provider for a batch that has no ID because the submitting node died or got no
+// response. It stores the ID if the batch exists, and otherwise deletes the record and reports it as ended.
+func (s *Service) recoverBatch(ctx context.Context, mark string, b batchJob, p doc.Provider) (ended bool, err error) {
+	if time.Since(b.At) < heartbeatTimeout {
+		return false, nil // submission may still be in progress
+	}
+	found, ok, err := s.batchAPI.Find(ctx, p, mark)
+	if err != nil {
+		return false, err
+	}
+	if !ok {
+		return true, s.cfg.Gate.State.Delete(ctx, batchKind, mark)
+	}
+	b.ID, b.Seen = found.ID, time.Now().UTC()
+	return false, s.saveBatch(ctx, mark, b)
+}
+
+// collectBatch stores the responses of an ended batch in the response cache, where the released documents find
+// them, and deletes the batch's record and its files at the provider.
+func (s *Service) collectBatch(ctx context.Context, mark string, b batchJob, p doc.Provider, state provider.Batch) error {
+	answers, err := s.batchAPI.Answers(ctx, p, state, b.Lines)
+	if err != nil {
+		return err
+	}
+	for i, a := range answers {
+		raw, err := json.Marshal(a)
+		if err == nil {
+			err = s.cfg.Answers.Put(ctx, b.Lines[i].Key, raw)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if state.Status == "failed" {
+		if err := s.recordBatchRejection(ctx, p, state.Code()); err != nil {
+			return err
+		}
+	}
+	s.cfg.Logger.Info("a batch of questions has ended", "model", b.Provider, "state", state.Status, "questions", len(b.Lines), "answers", len(answers))
+	if err := s.cfg.Gate.State.Delete(ctx, batchKind, mark); err != nil {
+		return err
+	}
+	if err := s.batchAPI.DeleteFiles(ctx, p, state); err != nil {
+		s.cfg.Logger.Warn("the files of a batch stay at the provider until it removes them", "model", b.Provider, "error", err)
+	}
+	return nil
+}
+
+// batchRejectionKind is the shared state kind for models whose provider rejected an entire batch.
+const batchRejectionKind = "model-no-batches"
+
+// batchRejectionTTL is how long batching stays off for a model after a rejection, unless the model is tested
+// sooner.
+const batchRejectionTTL = 7 * 24 * time.Hour
+
+// batchRejection records that a provider rejected an entire batch.
+type batchRejection struct {
+	At   time.Time `json:"at"`
+	Code string    `json:"code"` // the provider's error code
+}
+
+// recordBatchRejection turns batching off for p. The provider would reject the next batch too, and each attempt
+// would send the same data out again.
+func (s *Service) recordBatchRejection(ctx context.Context, p doc.Provider, code string) error {
+	s.cfg.Logger.Warn("a provider refused questions that left together; it is asked singly from now on", "model", p.Name, "code", code)
+	raw, err := json.Marshal(batchRejection{time.Now().UTC(), code})
+	if err != nil {
+		return err
+	}
+	return updateState(ctx, s.cfg.Gate.State, batchRejectionKind, provider.OutageKey(p), func([]byte) ([]byte, error) { return raw, nil })
+}
+
+// recentBatchRejection returns the unexpired batch rejection of p and reports whether there is one.
+func (s *Service) recentBatchRejection(p doc.Provider) (r batchRejection, ok bool) {
+	raw, _, ok := s.cfg.Gate.State.Get(batchRejectionKind, provider.OutageKey(p))
+	return r, ok && json.Unmarshal(raw, &r) == nil && time.Since(r.At) < batchRejectionTTL
+}
+
+// effectiveSettings returns the current LLM settings, with batching turned off for providers that recently
+// rejected a batch.
+func (s *Service) effectiveSettings() (doc.CloudSettings, error) {
+	out, err := s.Settings().Get()
+	out.Providers = slices.Clone(out.Providers)
+	for i, p := range out.Providers {
+		if _, refused := s.recentBatchRejection(p); refused {
+			out.Providers[i].Abilities.Batch = false
+		}
+	}
+	return out, err
+}

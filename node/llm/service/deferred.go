@@ -1,0 +1,268 @@
+package service
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/budget"
+	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/provider"
+)
+
+// Documents with deferred LLM requests are in the held state, with a reason and a deadline. A leader task handles
+// them for the whole cluster: it submits their requests in batches if the provider supports that, and otherwise
+// releases a few documents at a time, which then send their own requests.
+
+const (
+	deferredScanInterval = 15 * time.Second
+	maxReleased          = 8    // documents reprocessed concurrently
+	maxDuePerRound       = 200  // overdue documents released per round, regardless of maxReleased
+	maxInspectedPerRound = 200  // documents whose requests are built per round
+	maxHeldPerRound      = 2000 // documents scanned per round; the next round continues after them
+)
+
+// Start starts the background tasks that probe models and handle deferred documents. Call it once the documents
+// are available.
+func (s *Service) Start() {
+	s.work.Every(deferredScanInterval, s.runLeaderTask)
+	s.work.Every(probeInterval, s.probeLocalServers)
+}
+
+// Waiting returns the number of deferred documents by what they wait for: "an answer" or "money". It returns nil
+// on nodes that do not run the leader task.
+func (s *Service) Waiting() map[string]float64 {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.waiting
+}
+
+// runLeaderTask rechecks failing models and advances deferred documents, if this node holds the leader task.
+func (s *Service) runLeaderTask(ctx context.Context) {
+	duty, done, yes := s.acquireLeadership(ctx)
+	defer done()
+	if !yes {
+		s.setWaiting(nil)
+		return
+	}
+	s.recheckFailingModels(duty)
+	waiting, err := s.nextDeferred(duty)
+	if err == nil {
+		err = s.advanceDeferred(duty, waiting)
+	}
+	if err != nil && ctx.Err() == nil && doc.CodeOf(err) != doc.Unavailable { // Unavailable: the index is being built
+		s.cfg.Logger.Warn("look after documents that wait for answers; trying again", "error", err)
+	}
+}
+
+// acquireLeadership reports whether this node runs the leader task, and returns the task's context and a function
+// that ends it. Without a configured Duty, the node always leads.
+func (s *Service) acquireLeadership(ctx context.Context) (context.Context, func(), bool) {
+	if s.cfg.Gate.Duty == nil {
+		return ctx, func() {}, true
+	}
+	return s.cfg.Gate.Duty(ctx)
+}
+
+func (s *Service) setWaiting(counts map[string]float64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.waiting = counts
+}
+
+// heldScan is the cursor and running counts of a scan over all held documents, which proceeds in rounds of
+// maxHeldPerRound.
+type heldScan struct {
+	cursor string
+	counts map[string]float64
+}
+
+func newHeldScan() heldScan { return heldScan{counts: map[string]float64{"an answer": 0, "money": 0}} }
+
+// nextDeferred returns the next documents that are held for an LLM request. After the last document it publishes
+// the counts and restarts the scan.
+func (s *Service) nextDeferred(ctx context.Context) ([]doc.Record, error) {
+	var out []doc.Record
+	for seen := 0; seen < maxHeldPerRound && ctx.Err() == nil; {
+		page, err := s.cfg.Documents.List(ctx, doc.Query{State: doc.StateHeld, Order: doc.Oldest, Cursor: s.deferredScan.cursor, Limit: 500, CountTo: 1})
+		if err != nil {
+			s.deferredScan = newHeldScan()
+			return nil, err
+		}
+		for _, d := range page.Documents {
+			r, err := s.cfg.Documents.Get(ctx, d.ID)
+			if err != nil || r.State != doc.StateHeld || !r.Reason.Answering() {
+				continue // already released, or held for a password
+			}
+			if r.Reason.Detail == doc.DetailCloudCap {
+				s.deferredScan.counts["money"]++
+			} else {
+				s.deferredScan.counts["an answer"]++
+			}
+			out = append(out, r)
+		}
+		seen += len(page.Documents)
+		if s.deferredScan.cursor = page.Next; page.Next == "" {
+			s.setWaiting(s.deferredScan.counts)
+			s.deferredScan = newHeldScan()
+			break
+		}
+	}
+	return out, ctx.Err()
+}
+
+// advanceDeferred polls the running batches, releases the documents in waiting whose deadline has passed or whose
+// time window has started, and submits new batches for providers that support them.
+func (s *Service) advanceDeferred(ctx context.Context, waiting []doc.Record) error {
+	under, err := s.pollBatches(ctx)
+	if err != nil || len(waiting) == 0 {
+		return err
+	}
+	st, err := s.Gate.Status()
+	if err != nil {
+		return err
+	}
+	if st.Settings, err = s.effectiveSettings(); err != nil {
+		return err
+	}
+	rd := deferralRound{st: st, now: time.Now(), inspectionsLeft: maxInspectedPerRound, toBatch: map[string][]deferredRequest{}}
+	rd.batches = slices.ContainsFunc(st.Settings.Providers, func(p doc.Provider) bool { return p.On && supportsBatches(p) })
+	free, due := maxReleased-s.countInProgress(ctx), maxDuePerRound
+	for _, r := range waiting {
+		if _, _, may := fill.DeferralWindow(st.Settings.Wait, r, rd.now); !may { // overdue: release even if the provider fails or egress is stopped
+			if due > 0 {
+				due--
+				err = s.requeueDocument(ctx, r, byModels)
+			}
+		} else if !under[r.ID] && st.Stopped == nil && (free > 0 || rd.batches) {
+			var yes bool
+			if yes, err = s.readyForRelease(ctx, &rd, r); yes && err == nil && free > 0 {
+				free--
+				err = s.requeueDocument(ctx, r, byModels)
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	for _, qs := range rd.toBatch {
+		if err := s.submitBatches(ctx, qs, st.Settings); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// deferralRound holds the state of one pass over the deferred documents.
+type deferralRound struct {
+	st              doc.CloudStatus
+	now             time.Time
+	batches         bool // an enabled provider supports batches
+	inspectionsLeft int
+	toBatch         map[string][]deferredRequest
+}
+
+// readyForRelease reports whether a deferred document can be released before its deadline. If its request belongs
+// in a batch, it adds the request to rd and returns false.
+func (s *Service) readyForRelease(ctx context.Context, rd *deferralRound, r doc.Record) (bool, error) {
+	from, _, _ := fill.DeferralWindow(rd.st.Settings.Wait, r, rd.now)
+	money := r.Reason.Detail == doc.DetailCloudCap
+	switch {
+	case rd.now.Before(from):
+		return false, nil
+	case !rd.batches && !money:
+		return true, nil
+	case rd.inspectionsLeft == 0:
+		return false, nil
+	}
+	rd.inspectionsLeft--
+	q, err := s.pendingRequest(ctx, r)
+	if q == nil || err != nil {
+		return err == nil, err
+	}
+	most, err := s.maxRequestCost(*q)
+	if err != nil || !withinBudget(rd.st.Caps, r, most) {
+		return false, err
+	}
+	if !supportsBatches(q.Provider) {
+		return true, nil
+	}
+	rd.toBatch[q.Provider.Name] = append(rd.toBatch[q.Provider.Name], deferredRequest{*q, r.ID})
+	return false, nil
+}
+
+// maxRequestCost returns the maximum cost of q in micros.
+func (s *Service) maxRequestCost(q fill.Question) (int64, error) {
+	body, err := provider.RequestBody(q.Provider, q.ModelQuestion)
+	if err != nil {
+		return 0, err
+	}
+	most, err := budget.MaxCost(q.Provider, body)
+	return most.Micros, err
+}
+
+// withinBudget reports whether every spending limit that applies to r has at least micros left.
+func withinBudget(caps []doc.CapUse, r doc.Record, micros int64) bool {
+	return !slices.ContainsFunc(caps, func(c doc.CapUse) bool {
+		return (c.Type == "" || c.Type == r.Result.Type) && (c.Source == "" || c.Source == r.Channel) && c.Micros-c.Drawn < micros
+	})
+}
+
+// supportsBatches reports whether p is an external provider with a batch API.
+func supportsBatches(p doc.Provider) bool { return p.Abilities.Batch && !p.LAN }
+
+// pendingRequest returns the LLM request that document r is waiting for, or nil if the response is already cached
+// or the document cannot be loaded.
+func (s *Service) pendingRequest(ctx context.Context, r doc.Record) (*fill.Question, error) {
+	p, err := s.loadDocument(ctx, r.ID)
+	if err != nil {
+		return nil, nil // the type or document was deleted; processing reports that
+	}
+	var first *fill.Question
+	p.Take = func(q fill.Question) { first = &q }
+	s.filler.Complete(ctx, p)
+	return first, ctx.Err()
+}
+
+// byModels is the actor recorded in a document's history when the service releases it.
+const byModels = "models"
+
+// requeueDocument queues r to be processed again: it is extracted again, at no cost, and its LLM requests are
+// sent. A concurrent change to the document is not an error.
+func (s *Service) requeueDocument(ctx context.Context, r doc.Record, by string) error {
+	next, err := r.Next(doc.StateQueued, by, time.Now().UTC())
+	if err != nil {
+		return err
+	}
+	next.Attempts = 0
+	_, err = s.cfg.Documents.Append(ctx, next)
+	if doc.CodeOf(err) == doc.Conflict {
+		return nil // the document was changed concurrently
+	}
+	if err == nil {
+		s.mu.Lock()
+		s.released[r.ID] = next.Revision
+		s.mu.Unlock()
+	}
+	return err
+}
+
+// countInProgress returns the number of released documents that are still being processed, and stops tracking the
+// others.
+func (s *Service) countInProgress(ctx context.Context) int {
+	s.mu.Lock()
+	released := maps.Clone(s.released)
+	s.mu.Unlock()
+	maps.DeleteFunc(released, func(id doc.ID, revision uint64) bool {
+		r, err := s.cfg.Documents.Get(ctx, id)
+		return err == nil && (r.Revision <= revision || !r.State.Settled())
+	})
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for id := range released { // finished or deleted
+		delete(s.released, id)
+	}
+	return len(s.released)
+}

@@ -1,0 +1,398 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/trust"
+	"github.com/recto-edge/recto/node/llm/egress"
+	"github.com/recto-edge/recto/node/llm/fill"
+)
+
+const (
+	trialKind = "model-trial" // shared state, keyed by provider name
+
+	defaultEvalDocuments = 50
+	maxEvalDocuments     = 200 // the results must fit into the shared state
+	maxScannedDocuments  = 20_000
+	priceSampleSize      = 3 // documents used to estimate the price
+	evalConcurrency      = 4 // concurrent requests
+
+	heartbeatInterval = 3 * time.Second // between progress updates of an evaluation
+	heartbeatTimeout  = time.Minute     // after which the node is presumed dead
+)
+
+// evaluation is the shared state record of a model evaluation on reviewed documents.
+type evaluation struct {
+	doc.ModelTrial
+	Answers []evaluationSample `json:"answers,omitempty"`
+}
+
+// evaluationSample is the score and correctness of one evaluated response, with its document type. It does not
+// contain the field's value.
+type evaluationSample struct {
+	Type string `json:"t"`
+	trust.Sample
+}
+
+// providerDigest returns a hash of the settings of p that affect its responses.
+func providerDigest(p doc.Provider) string {
+	raw, err := json.Marshal([]any{p.Kind, p.URL, p.Model, p.LAN, p.Abilities.Schema, p.Abilities.Reasoning})
+	if err != nil {
+		panic("asking: texts do not marshal: " + err.Error())
+	}
+	sum := sha256.Sum256(raw)
+	return hex.EncodeToString(sum[:12])
+}
+
+// loadEvaluation returns the latest evaluation of the named provider and reports whether there is one.
+func (s *Service) loadEvaluation(name string) (evaluation, bool) {
+	var t evaluation
+	raw, _, ok := s.cfg.Gate.State.Get(trialKind, name)
+	return t, ok && json.Unmarshal(raw, &t) == nil
+}
+
+// Trials returns the latest evaluation of each model, sorted by provider name. An evaluation whose node has
+// stopped sending heartbeats is reported as ended with an error.
+func (s *Service) Trials() ([]doc.ModelTrial, error) {
+	var out []doc.ModelTrial
+	for _, raw := range s.cfg.Gate.State.List(trialKind) {
+		var t evaluation
+		if err := json.Unmarshal(raw, &t); err != nil {
+			return nil, err
+		}
+		if !t.Ended && time.Since(t.Seen) > heartbeatTimeout {
+			t.Ended, t.Error = true, "the member that asked is gone: begin it again; what was answered costs nothing then"
+		}
+		out = append(out, t.ModelTrial)
+	}
+	slices.SortFunc(out, func(a, b doc.ModelTrial) int { return cmp.Compare(a.Provider, b.Provider) })
+	return out, nil
+}
+
+// candidateProvider returns the named provider, including any change that awaits approval, and the current
+// settings. Errors: NotFound.
+func (s *Service) candidateProvider(name string) (doc.Provider, doc.CloudSettings, error) {
+	settings, err := s.Settings().Get()
+	if err != nil {
+		return doc.Provider{}, settings, err
+	}
+	p, ok := settings.Candidate(name)
+	if !ok {
+		return p, settings, doc.Errorf(doc.NotFound, "there is no model called %s: see recto cloud ls", name)
+	}
+	return p, settings, nil
+}
+
+// PlanTrial returns the number of reviewed documents that an evaluation of the named model would use, and its
+// maximum cost. It sends nothing to the provider.
+func (s *Service) PlanTrial(ctx context.Context, name string, w doc.TrialWish) (doc.TrialPlan, error) {
+	plan, _, err := s.planEvaluation(ctx, name, w)
+	return plan, err
+}
+
+// planEvaluation selects the documents for an evaluation and estimates its maximum cost from previews of a few
+// requests. If no document can be used, the plan's Why field gives the reason.
+func (s *Service) planEvaluation(ctx context.Context, name string, w doc.TrialWish) (doc.TrialPlan, []doc.Record, error) {
+	p, settings, err := s.candidateProvider(name)
+	if err != nil {
+		return doc.TrialPlan{}, nil, err
+	}
+	if w.Documents < 0 || w.Documents > maxEvalDocuments {
+		return doc.TrialPlan{}, nil, doc.Errorf(doc.Invalid, "a trial asks about 1 to %d documents", maxEvalDocuments)
+	}
+	out := doc.TrialPlan{Provider: name, Model: fill.ModelName(p), Currency: settings.Currency}
+	all, err := s.evaluationDocuments(ctx, out.Model)
+	if err != nil {
+		return out, nil, err
+	}
+	out.Of = len(all)
+	if out.Of == 0 {
+		out.Why = "no document was reviewed yet that this model could be tried on: approve it, and its answers are suggestions until reviews prove them"
+		return out, nil, nil
+	}
+	all = all[:min(len(all), cmp.Or(w.Documents, defaultEvalDocuments))]
+	seen := 0
+	for i := range all {
+		if seen == priceSampleSize {
+			break
+		}
+		bodies, err := egress.Preview(ctx, func(ctx context.Context) error { _, _, err := s.evaluateDocument(ctx, p, all[i], true); return err })
+		if err != nil && doc.CodeOf(err) != doc.Forbidden {
+			return out, nil, err
+		}
+		for _, b := range bodies {
+			if b.Refused != "" {
+				return out, nil, doc.Errorf(doc.Forbidden, "%s", b.Refused)
+			}
+			seen++
+			out.Most = max(out.Most, b.Most.Micros)
+		}
+	}
+	if seen == 0 {
+		out.Why = "of the reviewed documents nothing may be asked: allow it with recto cloud policy"
+		return out, nil, nil
+	}
+	out.Documents, out.Most = len(all), out.Most*int64(len(all))
+	return out, all, nil
+}
+
+// evaluationDocuments returns the reviewed documents on which model can be evaluated: those with confirmed values
+// that the model did not contribute to. They are interleaved by supplier, so that one document of each supplier
+// comes first.
+func (s *Service) evaluationDocuments(ctx context.Context, model string) ([]doc.Record, error) {
+	by := map[string][]doc.Record{}
+	after, looked := doc.ID(""), 0
+	for {
+		found, next, err := s.cfg.Documents.Select(ctx, doc.Query{Reviewed: true}, after, maxEvalDocuments)
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range found {
+			asked := r.Review != nil && slices.ContainsFunc(r.Review.Read, func(p doc.Pick) bool { return p.Model == model })
+			if r.Review != nil && r.Result != nil && r.Result.Split == nil && len(r.Review.Labels) > 0 && !asked {
+				by[r.Review.Vendor] = append(by[r.Review.Vendor], r)
+			}
+		}
+		if looked += len(found); next == "" || looked >= maxScannedDocuments || ctx.Err() != nil {
+			break
+		}
+		after = next
+	}
+	type turn struct {
+		n int
+		r doc.Record
+	}
+	var turns []turn
+	for _, rs := range by {
+		for n, r := range rs {
+			turns = append(turns, turn{n, r})
+		}
+	}
+	slices.SortFunc(turns, func(a, b turn) int { return cmp.Or(a.n-b.n, strings.Compare(string(a.r.ID), string(b.r.ID))) })
+	out := make([]doc.Record, len(turns))
+	for i := range turns {
+		out[i] = turns[i].r
+	}
+	return out, ctx.Err()
+}
+
+// evaluateDocument extracts the reviewed document r without supplier memory, as if its supplier were new, and
+// evaluates the model of p on it. If fresh is set, the response cache is bypassed.
+func (s *Service) evaluateDocument(ctx context.Context, p doc.Provider, r doc.Record, fresh bool) ([]fill.FieldEvaluation, doc.Cost, error) {
+	labels := r.Review.Labels
+	r.Type, r.Model, r.Review = r.Review.Type, "", nil
+	t, err := s.cfg.Types.Get(ctx, r.Type)
+	if err != nil {
+		return nil, doc.Cost{}, nil // the type has been deleted
+	}
+	words, err := s.cfg.Reader.Words(ctx, r)
+	if err != nil {
+		return nil, doc.Cost{}, nil // its password is gone or it is damaged; use the others
+	}
+	known, err := s.cfg.Learner.With(ctx, r.Type, doc.AsLive, false)
+	if err != nil {
+		return nil, doc.Cost{}, err
+	}
+	read, err := s.cfg.Reader.Answers(ctx, r, words, []lesson.Knowledge{known})
+	if err != nil {
+		return nil, doc.Cost{}, err
+	}
+	return s.filler.Evaluate(ctx, fill.Document{
+		Record: r, Type: t, Result: read[0], Fresh: fresh, Words: func(context.Context) (doc.Reading, error) { return words, nil },
+	}, p, labels)
+}
+
+// StartTrial starts evaluating the named model on reviewed documents in the background and returns the
+// evaluation's initial state. It returns Conflict if an evaluation is already running or no document can be used.
+func (s *Service) StartTrial(ctx context.Context, name, by string, w doc.TrialWish) (doc.ModelTrial, error) {
+	if old, ok := s.loadEvaluation(name); ok && !old.Ended && time.Since(old.Seen) < heartbeatTimeout {
+		return old.ModelTrial, doc.Errorf(doc.Conflict, "%s is being tried already: %d of %d documents", name, old.Asked, old.Documents)
+	}
+	plan, papers, err := s.planEvaluation(ctx, name, w)
+	if err != nil {
+		return doc.ModelTrial{}, err
+	}
+	if len(papers) == 0 {
+		return doc.ModelTrial{}, doc.Errorf(doc.Conflict, "%s", plan.Why)
+	}
+	p, _, err := s.candidateProvider(name)
+	if err != nil {
+		return doc.ModelTrial{}, err
+	}
+	now := time.Now().UTC()
+	t := evaluation{ModelTrial: doc.ModelTrial{
+		Provider: name, Model: plan.Model, Tried: providerDigest(p), Member: s.cfg.Gate.Member, By: by, At: now, Seen: now, Documents: len(papers), Most: plan.Most,
+	}}
+	if err := s.saveEvaluation(ctx, t, true); err != nil {
+		return t.ModelTrial, err
+	}
+	s.work.Go(func(ctx context.Context) {
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		s.mu.Lock()
+		s.trials[name] = cancel
+		s.mu.Unlock()
+		s.runEvaluation(ctx, &evaluationRun{trial: t, provider: p}, papers)
+	})
+	return t.ModelTrial, nil
+}
+
+// saveEvaluation stores t in the shared state. Unless first is set, it returns errDropped instead of recreating an
+// evaluation that has been deleted.
+func (s *Service) saveEvaluation(ctx context.Context, t evaluation, first bool) error {
+	raw, err := json.Marshal(t)
+	if err != nil {
+		return err
+	}
+	return updateState(ctx, s.cfg.Gate.State, trialKind, t.Provider, func(old []byte) ([]byte, error) {
+		if old == nil && !first {
+			return nil, errDropped
+		}
+		return raw, nil
+	})
+}
+
+// evaluationRun is the in-memory state of a running evaluation.
+type evaluationRun struct {
+	mu        sync.Mutex
+	trial     evaluation
+	provider  doc.Provider
+	inFlight  int // requests in progress, each reserved at the maximum price
+	usable    []bool
+	lastSaved time.Time
+}
+
+// runEvaluation evaluates the model on each of the documents while the cost stays within the estimate, and saves
+// the progress and the final result.
+func (s *Service) runEvaluation(ctx context.Context, r *evaluationRun, papers []doc.Record) {
+	var all sync.WaitGroup
+	slots := make(chan struct{}, evalConcurrency)
+	for _, paper := range papers {
+		slots <- struct{}{}
+		if ctx.Err() != nil || !r.reserveRequest() {
+			break
+		}
+		all.Go(func() {
+			defer func() { <-slots }()
+			answers, cost, err := s.evaluateDocument(ctx, r.provider, paper, false)
+			r.recordResult(paper, answers, cost, err)
+			r.mu.Lock()
+			now, due := r.trial, time.Since(r.lastSaved) > heartbeatInterval
+			if due {
+				r.lastSaved = time.Now()
+			}
+			r.mu.Unlock()
+			if now.Answers = nil; due {
+				if err := s.saveEvaluation(ctx, now, false); err != nil && ctx.Err() == nil {
+					s.cfg.Logger.Warn("how far the trial of a model is cannot be told", "model", now.Provider, "error", err)
+				}
+			}
+		})
+	}
+	all.Wait()
+	s.countAccepted(r)
+	if ctx.Err() != nil {
+		r.trial.Error = "it was ended before all documents were asked about"
+	}
+	r.trial.Ended, r.trial.Seen = true, time.Now().UTC()
+	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), heartbeatInterval)
+	defer cancel()
+	if err := s.saveEvaluation(last, r.trial, false); err != nil && !errors.Is(err, errDropped) {
+		s.cfg.Logger.Error("the trial of a model is lost", "model", r.provider.Name, "error", err)
+	}
+}
+
+// reserveRequest reserves the cost of one more request and reports whether it may start: the evaluation must not
+// have failed or be about to exceed its maximum cost.
+func (r *evaluationRun) reserveRequest() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	each := r.trial.Most / int64(r.trial.Documents)
+	if r.trial.Error != "" || r.trial.Cost.Micros+int64(r.inFlight+1)*each > r.trial.Most {
+		return false
+	}
+	r.inFlight++
+	return true
+}
+
+// recordResult releases the reservation of a finished request and adds its cost and per-field results to the
+// evaluation.
+func (r *evaluationRun) recordResult(paper doc.Record, answers []fill.FieldEvaluation, cost doc.Cost, err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.inFlight--
+	t := &r.trial
+	t.Asked, t.Seen = t.Asked+1, time.Now().UTC()
+	t.Cost.TokensIn, t.Cost.TokensOut, t.Cost.Micros = t.Cost.TokensIn+cost.TokensIn, t.Cost.TokensOut+cost.TokensOut, t.Cost.Micros+cost.Micros
+	if code := doc.CodeOf(err); code == doc.Forbidden || code == doc.Unavailable {
+		t.Error = err.Error() // the next request would fail too
+	}
+	for _, a := range answers {
+		f := t.fieldStats(paper.Review.Type, a.Field)
+		switch {
+		case !a.Said:
+			f.None++
+			continue
+		case a.Right:
+			f.Right++
+		default:
+			f.Wrong++
+		}
+		a.Group = paper.Review.Vendor
+		t.Answers, r.usable = append(t.Answers, evaluationSample{paper.Review.Type, a.Sample}), append(r.usable, a.Usable)
+	}
+}
+
+// fieldStats returns the counters for the named field of a document type, adding them if necessary.
+func (t *evaluation) fieldStats(docType, name string) *doc.TrialField {
+	i := slices.IndexFunc(t.Fields, func(f doc.TrialField) bool { return f.Type == docType && f.Field == name })
+	if i < 0 {
+		i = len(t.Fields)
+		t.Fields = append(t.Fields, doc.TrialField{Type: docType, Field: name})
+	}
+	return &t.Fields[i]
+}
+
+// countAccepted counts, per field, the evaluated values that would have been accepted without review, and how many
+// of those were wrong.
+func (s *Service) countAccepted(r *evaluationRun) {
+	t := &r.trial
+	slices.SortFunc(t.Fields, func(a, b doc.TrialField) int {
+		return cmp.Or(strings.Compare(a.Type, b.Type), strings.Compare(a.Field, b.Field))
+	})
+	types := map[string]bool{}
+	for _, f := range t.Fields {
+		types[f.Type] = true
+	}
+	for name := range types {
+		before, targets := s.cfg.Learner.ReviewSamples(name, t.Model)
+		var samples []trust.Sample
+		var at []int
+		for i, a := range t.Answers {
+			if a.Type == name {
+				samples, at = append(samples, a.Sample), append(at, i)
+			}
+		}
+		for i, yes := range fill.WouldAccept(slices.Concat(samples, before), targets)[:len(samples)] {
+			if !yes || !r.usable[at[i]] {
+				continue
+			}
+			f := t.fieldStats(name, samples[i].Field)
+			f.Accepted++
+			if !samples[i].Right {
+				f.Missed++
+			}
+		}
+	}
+}

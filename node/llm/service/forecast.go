@@ -1,0 +1,124 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/fill"
+)
+
+const (
+	forecastDays       = 30
+	forecastSample     = 1000
+	stageAsking        = "asking" // key in the timings of a result
+	forecastPreviews   = 5        // documents previewed to estimate the price of a request
+	assumedConcurrency = 2        // minimum number of requests answered concurrently
+)
+
+// Forecast estimates the LLM requests, cost and time for the given number of documents from a sample of recent
+// documents. The sample is taken in ID order, which is effectively random. A document that needed a request but
+// got none, because no model was enabled or a spending limit was reached, counts as one request.
+func (s *Service) Forecast(ctx context.Context, docType string, documents int) (doc.ModelForecast, error) {
+	out := doc.ModelForecast{Type: docType, Documents: documents}
+	if documents < 1 || documents > 100_000_000 {
+		return out, doc.Errorf(doc.Invalid, "a forecast is for 1 to 100,000,000 documents, not for %d", documents)
+	}
+	st, err := s.Gate.Status()
+	if err != nil {
+		return out, err
+	}
+	out.Currency = st.Settings.Currency
+	var l recentUsage
+	for after := doc.ID(""); out.Seen < forecastSample; {
+		found, next, err := s.cfg.Documents.Select(ctx, doc.Query{Type: docType, Since: time.Now().AddDate(0, 0, -forecastDays)}, after, forecastSample-out.Seen)
+		if err != nil {
+			return out, err
+		}
+		for _, r := range found {
+			if r.Result != nil {
+				out.Seen++
+				l.add(r, s.wouldRequest(ctx, st.Settings, r))
+			}
+		}
+		if after = next; next == "" || ctx.Err() != nil {
+			break
+		}
+	}
+	if out.Seen == 0 {
+		return out, ctx.Err()
+	}
+	all := int64(documents)
+	out.Questions = int(all * int64(l.questions+len(l.wanted)) / int64(out.Seen))
+	out.Micros = int64(float64(out.Questions) * s.costPerRequest(ctx, l))
+	if len(l.took) > 0 {
+		slices.Sort(l.took)
+		out.Minutes = float64(l.took[len(l.took)/2]) * float64(out.Questions) / assumedConcurrency / float64(time.Minute/time.Millisecond)
+	}
+	for _, c := range st.Caps {
+		if left := max(0, c.Micros-c.Drawn); c.Source == "" && (c.Type == "" || c.Type == docType) && (out.Left == nil || left < *out.Left) {
+			out.Left = &left
+		}
+	}
+	if out.Left != nil && out.Micros > *out.Left {
+		out.Enough = int(cmp.Or(all**out.Left/out.Micros, 1))
+	}
+	return out, ctx.Err()
+}
+
+// recentUsage accumulates the LLM usage of the sampled recent documents.
+type recentUsage struct {
+	questions int
+	micros    int64
+	took      []int    // response time per document, in milliseconds
+	wanted    []doc.ID // documents that needed a request but got none
+}
+
+// add adds the LLM usage of r. The argument wants states whether r would cause a request under the current
+// settings.
+func (l *recentUsage) add(r doc.Record, wants bool) {
+	u := r.Result.Usage
+	l.questions, l.micros = l.questions+u.Questions, l.micros+u.Micros
+	if ms := r.Result.TimingsMS[stageAsking]; ms > 0 && u.Questions > 0 {
+		l.took = append(l.took, ms)
+	}
+	if wants && u.Questions == 0 {
+		l.wanted = append(l.wanted, r.ID)
+	}
+}
+
+// wouldRequest reports whether the extraction result of r would cause a request to an enabled model under the
+// settings c.
+func (s *Service) wouldRequest(ctx context.Context, c doc.CloudSettings, r doc.Record) bool {
+	t, err := s.cfg.Types.Get(ctx, r.Result.Type)
+	if err != nil {
+		return false // the type has been deleted
+	}
+	open := fill.FieldsToRequest(t, *r.Result, nil)
+	return slices.ContainsFunc(c.Providers, func(p doc.Provider) bool {
+		return p.On && slices.ContainsFunc(open, func(f doc.FieldSpec) bool {
+			return p.LAN || doc.CloudText.Within(c.Policy.Allows(t.Name, f.Name, r.Channel))
+		})
+	})
+}
+
+// costPerRequest returns the average cost in micros of recent requests or, if there were none, the highest maximum
+// cost among a few previewed requests.
+func (s *Service) costPerRequest(ctx context.Context, l recentUsage) float64 {
+	if l.questions > 0 {
+		return float64(l.micros) / float64(l.questions)
+	}
+	var most int64
+	for _, id := range l.wanted[:min(len(l.wanted), forecastPreviews)] {
+		p, err := s.Preview(ctx, id)
+		if err != nil {
+			continue // its words are no longer available; use the others
+		}
+		for _, q := range p.Sendings {
+			most = max(most, q.Most.Micros)
+		}
+	}
+	return float64(most)
+}

@@ -1,0 +1,205 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"log/slog"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/egress"
+	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/provider"
+)
+
+// troubleKind is the shared state kind under which model errors are stored.
+const troubleKind = "model-trouble"
+
+// modelErrorStore implements llm.Notes by storing the current error of each model in the state that all nodes
+// share.
+type modelErrorStore struct {
+	state egress.State
+	log   *slog.Logger
+}
+
+// Read implements llm.Notes.
+func (n modelErrorStore) Read(model string) (t provider.Outage, ok bool) {
+	raw, _, ok := n.state.Get(troubleKind, model)
+	return t, ok && json.Unmarshal(raw, &t) == nil
+}
+
+const errorWriteTimeout = 5 * time.Second
+
+// Write implements llm.Notes. A failed write is only logged, because the next request detects the error again.
+func (n modelErrorStore) Write(ctx context.Context, model string, t *provider.Outage) {
+	ctx, cancel := context.WithTimeout(ctx, errorWriteTimeout)
+	defer cancel()
+	var err error
+	if t == nil {
+		err = n.state.Delete(ctx, troubleKind, model)
+	} else {
+		err = updateState(ctx, n.state, troubleKind, model, func([]byte) ([]byte, error) { return json.Marshal(t) })
+	}
+	if err != nil {
+		n.log.Info("how a model is could not be noted for the other members", "error", err)
+	}
+}
+
+// previewClient implements ask.Model for previews, which send nothing. It also builds requests for models that are
+// being skipped after an error.
+type previewClient struct{ *provider.Client }
+
+// Ask implements ask.Model.
+func (a previewClient) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+	return a.Test(ctx, p, q)
+}
+
+// Now returns the connection status of each enabled model. All nodes report the same, except for problems that
+// this node detects with its own requests and probes.
+func (s *Service) Now(ctx context.Context) []doc.Connection {
+	st, err := s.Gate.Status()
+	if err != nil {
+		return nil
+	}
+	waiting := int64(s.countUnanswered(ctx)) + int64(s.Waiting()["an answer"])
+	var out []doc.Connection
+	for _, p := range st.Settings.Providers {
+		if !p.On {
+			continue
+		}
+		c := doc.Connection{Kind: doc.KindModel, Name: p.Name, At: p.URL, State: doc.ConnectionOK, Cause: missingSetup(st, p)}
+		if c.Cause != nil {
+			c.State = doc.ConnectionTrouble
+		}
+		if t, ok := s.models.Trouble(p); ok && c.Cause == nil {
+			c.State, c.Since, c.Cause = doc.ConnectionTrouble, &t.Since, &t.Cause
+		}
+		if since, shut := s.doors.unreachableSince(p); shut && c.State == doc.ConnectionOK {
+			c.State, c.Since, c.Cause = doc.ConnectionTrouble, &since, provider.UnreachableCause(p)
+		}
+		if since, late := s.models.latency.slowSince(p); late && c.State == doc.ConnectionOK {
+			c.State, c.Since, c.Cause = doc.ConnectionTrouble, &since, provider.TimeoutCause(p)
+		}
+		if st.Stopped != nil {
+			c.State, c.Since = doc.ConnectionPaused, &st.Stopped.At
+			c.Cause = doc.NewCause("model_stopped", "%[1]s stopped all questions to models", "recto cloud resume ends that", st.Stopped.By)
+		}
+		if c.State == doc.ConnectionOK && !p.LAN && !st.Keys[p.Name] { // some providers need no key
+			c.Cause = doc.NewCause("model_no_key", "there is no key for %[1]s", "set it with recto cloud key %[1]s", p.Name)
+		}
+		if r, ok := s.recentBatchRejection(p); ok && c.State == doc.ConnectionOK {
+			c.Cause = doc.NewCause("model_singly", "%[1]s refused a batch of questions (%[2]s) and is asked singly now, at the full price", "to try batches again, test it with recto cloud test %[1]s", p.Name, cmp.Or(r.Code, "no reason given"))
+		}
+		if waiting > 0 && c.State != doc.ConnectionOK {
+			c.Waits = &doc.Backlog{Count: waiting, Of: "documents"}
+		}
+		c.Text = c.String()
+		out = append(out, c)
+	}
+	return out
+}
+
+// errorSummary returns the errors of all enabled, failing models as one string for the node status, or "" if there
+// are none.
+func (s *Service) errorSummary() string {
+	settings, err := egress.NewSettings(s.cfg.Gate.State).Get() // s.Gate may not be set yet
+	if err != nil {
+		return err.Error()
+	}
+	var out []string
+	for _, p := range settings.Providers {
+		if t, ok := (modelErrorStore{s.cfg.Gate.State, s.cfg.Logger}).Read(provider.OutageKey(p)); ok && p.On {
+			out = append(out, t.Cause.Error())
+		}
+	}
+	return strings.Join(out, "; ")
+}
+
+// missingSetup returns the setting that an administrator must still make before external provider p is used, a
+// policy rule or an overall spending limit, or nil if nothing is missing.
+func missingSetup(st doc.CloudStatus, p doc.Provider) *doc.Cause {
+	allows := func(r doc.CloudRule) bool { return r.Allow != doc.CloudNever }
+	forAll := func(c doc.CloudCap) bool { return c.Type == "" && c.Source == "" }
+	switch {
+	case p.LAN:
+		return nil
+	case !slices.ContainsFunc(st.Settings.Policy.Rules, allows):
+		return doc.NewCause("model_no_rule", "%[1]s is on, and no rule lets anything leave", "set one with recto cloud policy invoice=text", p.Name)
+	case !slices.ContainsFunc(st.Settings.Caps, forAll):
+		return doc.NewCause("model_no_cap", "%[1]s is on, and there is no spending limit for all questions", "set one with recto cloud caps month=10", p.Name)
+	}
+	return nil
+}
+
+// Trial runs a connection test: it sends the named model, enabled or not, a fixed request that contains no
+// document data. A response clears the model's error on all nodes, and any batch rejection.
+func (s *Service) Trial(ctx context.Context, name string) (doc.CloudTrial, error) {
+	out := doc.CloudTrial{Provider: name}
+	settings, err := s.Settings().Get()
+	if err != nil {
+		return out, err
+	}
+	p, ok := settings.Candidate(name)
+	if !ok {
+		return out, doc.Errorf(doc.NotFound, "there is no provider %q: see recto cloud ls", name)
+	}
+	began := time.Now()
+	ctx, cancel := context.WithTimeout(ctx, fill.RequestTimeout(p))
+	defer cancel()
+	answer, err := s.models.Test(ctx, p, egress.ConnectionTestRequest())
+	if err != nil {
+		return out, err
+	}
+	if _, refused := s.recentBatchRejection(p); refused {
+		if err := s.cfg.Gate.State.Delete(ctx, batchRejectionKind, provider.OutageKey(p)); err != nil {
+			return out, err
+		}
+	}
+	const longest = 200
+	text := []rune(answer.Text)
+	out.Answer, out.Right = string(text[:min(len(text), longest)]), egress.IsCorrectTestResponse(answer.Text)
+	out.Cost, out.Usage, out.TookMS = answer.Cost, answer.Cost.TokensIn > 0, int(time.Since(began).Milliseconds())
+	if out.Right && p.LAN { // external models have enough context, and each request costs money
+		out.Pages = s.testLongContext(ctx, p)
+	}
+	return out, nil
+}
+
+// testLongContext tests whether the model of p answers a request as long as a document of several pages, correctly
+// and in time.
+func (s *Service) testLongContext(ctx context.Context, p doc.Provider) doc.LongTrial {
+	ctx, cancel := context.WithTimeout(ctx, longContextTimeout)
+	defer cancel()
+	answer, err := s.models.Test(ctx, p, egress.LongContextTestRequest())
+	switch {
+	case ctx.Err() != nil:
+		return doc.LongTrialSlow
+	case err != nil || !egress.IsCorrectTestResponse(answer.Text):
+		return doc.LongTrialCut
+	}
+	return doc.LongTrialRight
+}
+
+// longContextTimeout limits the long-context test. It equals the request timeout for local models.
+const longContextTimeout = 2 * time.Minute
+
+// SetKey stores the API key of a provider for all nodes and clears the model's error, so that requests resume
+// immediately.
+func (s *Service) SetKey(ctx context.Context, name, key string) error {
+	if err := s.Gate.SetKey(ctx, name, key); err != nil {
+		return err
+	}
+	settings, err := s.Settings().Get()
+	if err != nil {
+		return err
+	}
+	for _, find := range []func(string) (doc.Provider, bool){settings.Provider, settings.Candidate} {
+		if p, ok := find(name); ok {
+			s.models.ClearOutage(ctx, p)
+		}
+	}
+	return nil
+}

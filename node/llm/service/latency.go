@@ -1,0 +1,96 @@
+package service
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/provider"
+)
+
+// A hung model returns no error, and request timeouts are long. Each node therefore times its own requests and
+// reports a model as slow, before the timeout, when a request takes much longer than usual.
+
+const (
+	minSlowThreshold          = 6 * time.Second  // a request is never reported as slow sooner
+	firstResponseThresholdLAN = 30 * time.Second // until a local server has responded once: it may have to load the model
+	slowFactor                = 3                // multiple of the usual latency
+)
+
+// timedClient wraps an llm.Client and records the latency of each request.
+type timedClient struct {
+	*provider.Client
+	latency *latencyTracker
+}
+
+// Ask implements ask.Model.
+func (t timedClient) Ask(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+	return t.latency.measure(p, func() (doc.ModelAnswer, error) { return t.Client.Ask(ctx, p, q) })
+}
+
+// Test calls Client.Test and records its latency.
+func (t timedClient) Test(ctx context.Context, p doc.Provider, q doc.ModelQuestion) (doc.ModelAnswer, error) {
+	return t.latency.measure(p, func() (doc.ModelAnswer, error) { return t.Client.Test(ctx, p, q) })
+}
+
+// latencyTracker tracks this node's in-flight requests and the usual latency of each model.
+type latencyTracker struct {
+	minThreshold time.Duration
+
+	mu            sync.Mutex
+	lastRequestID int
+	inFlight      map[string]map[int]time.Time // start times of in-flight requests, by model and request ID
+	usual         map[string]time.Duration     // decaying maximum of recent latencies, by model
+}
+
+func newLatencyTracker() *latencyTracker {
+	return &latencyTracker{minThreshold: minSlowThreshold, inFlight: map[string]map[int]time.Time{}, usual: map[string]time.Duration{}}
+}
+
+// measure calls question, tracks it as an in-flight request to p and, if it succeeds, updates the model's usual
+// latency.
+func (a *latencyTracker) measure(p doc.Provider, question func() (doc.ModelAnswer, error)) (doc.ModelAnswer, error) {
+	model, began := provider.OutageKey(p), time.Now()
+	a.mu.Lock()
+	a.lastRequestID++
+	n := a.lastRequestID
+	if a.inFlight[model] == nil {
+		a.inFlight[model] = map[int]time.Time{}
+	}
+	a.inFlight[model][n] = began
+	a.mu.Unlock()
+	out, err := question()
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	delete(a.inFlight[model], n)
+	if err == nil {
+		a.usual[model] = max(time.Since(began), a.usual[model]*9/10) // old peaks decay
+	}
+	return out, err
+}
+
+// hasInFlight reports whether a request to the model of p is in progress.
+func (a *latencyTracker) hasInFlight(p doc.Provider) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return len(a.inFlight[provider.OutageKey(p)]) > 0
+}
+
+// slowSince reports whether a request to the model of p is taking much longer than usual, and returns the start
+// time of the oldest such request.
+func (a *latencyTracker) slowSince(p doc.Provider) (since time.Time, yes bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	model := provider.OutageKey(p)
+	patience := max(a.minThreshold, slowFactor*a.usual[model])
+	if p.LAN && a.usual[model] == 0 {
+		patience = firstResponseThresholdLAN
+	}
+	for _, began := range a.inFlight[model] {
+		if time.Since(began) > patience && (!yes || began.Before(since)) {
+			since, yes = began.UTC().Truncate(time.Second), true
+		}
+	}
+	return since, yes
+}

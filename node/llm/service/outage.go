@@ -1,0 +1,162 @@
+package service
+
+import (
+	"context"
+	"encoding/json"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// Documents for which a model gave no response go to review with their local extraction result. Once the model is
+// available again, one call retries all such documents that have not been reviewed.
+
+const (
+	outageKind           = "model-outage" // shared state: the period in which requests went unanswered
+	outageKey            = "last"
+	outageLookback       = time.Hour // how long before its extraction a document may have been uploaded
+	maxUnanswered        = 5000      // documents counted or retried at a time
+	unansweredCountTTL   = 30 * time.Second
+	outageUpdateInterval = time.Minute
+	outageExpiry         = 10 * time.Minute // applies once all documents of the outage are reviewed
+	releasePollInterval  = time.Second      // between checks whether released documents are processed
+)
+
+// outage is the period during which LLM requests went unanswered.
+type outage struct {
+	Since time.Time `json:"since"`
+	Last  time.Time `json:"last"` // approximate
+}
+
+// recordOutage starts or extends the outage period in the shared state after a document got no LLM response. It
+// writes at most once per outageUpdateInterval.
+func (s *Service) recordOutage(ctx context.Context) {
+	now := time.Now().UTC()
+	o, ok := s.loadOutage()
+	if ok && now.Sub(o.Last) < outageUpdateInterval {
+		return
+	}
+	err := updateState(context.WithoutCancel(ctx), s.cfg.Gate.State, outageKind, outageKey, func(old []byte) ([]byte, error) {
+		o := outage{Since: now}
+		if old != nil && json.Unmarshal(old, &o) != nil {
+			o.Since = now
+		}
+		o.Last = now
+		return json.Marshal(o)
+	})
+	if err != nil {
+		s.cfg.Logger.Info("that a document went unanswered was not noted; the next one tries again", "error", err)
+	}
+}
+
+// loadOutage returns the outage period from the shared state and reports whether there is one.
+func (s *Service) loadOutage() (o outage, ok bool) {
+	raw, _, ok := s.cfg.Gate.State.Get(outageKind, outageKey)
+	return o, ok && json.Unmarshal(raw, &o) == nil
+}
+
+// unansweredDocuments returns the unreviewed documents that got no LLM response during the recorded outage, newest
+// first.
+func (s *Service) unansweredDocuments(ctx context.Context) ([]doc.Record, error) {
+	o, ok := s.loadOutage()
+	if !ok {
+		return nil, nil
+	}
+	var out []doc.Record
+	for q := (doc.Query{State: doc.StateReview, Since: o.Since.Add(-outageLookback), Limit: 500, CountTo: 1}); ctx.Err() == nil && len(out) < maxUnanswered; {
+		page, err := s.cfg.Documents.List(ctx, q)
+		if err != nil {
+			return nil, err
+		}
+		for _, d := range page.Documents {
+			r, err := s.cfg.Documents.Get(ctx, d.ID)
+			if err == nil && r.State == doc.StateReview && r.Review == nil && r.Result != nil && r.Result.Unanswered != "" {
+				out = append(out, r)
+			}
+		}
+		if q.Cursor = page.Next; q.Cursor == "" {
+			break
+		}
+	}
+	return out, ctx.Err()
+}
+
+// cachedCount is a number of documents and the time at which they were counted.
+type cachedCount struct {
+	n  int
+	at time.Time
+}
+
+// countUnanswered returns the number of unreviewed documents that got no LLM response. The count is cached for
+// unansweredCountTTL. It also deletes an expired outage that has no documents left.
+func (s *Service) countUnanswered(ctx context.Context) int {
+	s.mu.Lock()
+	known := s.unansweredCount
+	s.mu.Unlock()
+	if time.Since(known.at) < unansweredCountTTL {
+		return known.n
+	}
+	found, err := s.unansweredDocuments(ctx)
+	if o, ok := s.loadOutage(); err == nil && ok && len(found) == 0 && time.Since(o.Last) > outageExpiry {
+		err = s.cfg.Gate.State.Delete(ctx, outageKind, outageKey) // otherwise each count would scan ever more documents
+	}
+	if err != nil {
+		return known.n
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.unansweredCount = cachedCount{len(found), time.Now()}
+	return len(found)
+}
+
+// AskAgain retries, in the background and a few at a time, all unreviewed documents that got no LLM response, and
+// returns their number. It returns Conflict if no model is available or a retry is already running.
+func (s *Service) AskAgain(ctx context.Context) (out doc.AskedAgain, err error) {
+	why := "none is on: see recto cloud"
+	for _, c := range s.Now(ctx) {
+		if c.State == doc.ConnectionOK {
+			why = ""
+			break
+		}
+		why = c.Cause.Error()
+	}
+	if why != "" {
+		return out, doc.Errorf(doc.Conflict, "no model would answer now: %s", why)
+	}
+	found, err := s.unansweredDocuments(ctx)
+	if err != nil {
+		return out, err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.retrying {
+		return out, doc.Errorf(doc.Conflict, "these documents are being asked about already")
+	}
+	s.retrying = true
+	s.work.Go(func(ctx context.Context) {
+		if err := s.reprocessThrottled(ctx, found, byModels); err != nil && ctx.Err() == nil {
+			s.cfg.Logger.Warn("not all documents that went unanswered were asked about again", "error", err)
+		}
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.retrying, s.unansweredCount = false, cachedCount{}
+	})
+	return doc.AskedAgain{Documents: len(found)}, nil
+}
+
+// reprocessThrottled queues the given documents for processing again on behalf of by, keeping only a few in
+// progress at a time.
+func (s *Service) reprocessThrottled(ctx context.Context, found []doc.Record, by string) error {
+	for _, r := range found {
+		for s.countInProgress(ctx) >= maxReleased {
+			if !background.Pause(ctx, s.releasePoll) {
+				return ctx.Err()
+			}
+		}
+		if err := s.requeueDocument(ctx, r, by); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,57 @@
+package service
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/llmtest"
+)
+
+// However a provider fails, and however long, a document goes to a person as it was read, with the
+// reason; its question is sent twice at most, and each time that a model may have worked is paid for.
+func TestOutage_NoDocumentFails(t *testing.T) {
+	t.Parallel()
+	free := []llmtest.Fault{llmtest.Busy, llmtest.NoQuota, llmtest.NoKey}
+	twice := []llmtest.Fault{llmtest.Busy, llmtest.Broken, llmtest.Overload, llmtest.Reset, llmtest.Hang, llmtest.Trickle}
+	for _, f := range llmtest.Faults() {
+		t.Run(string(f), func(t *testing.T) {
+			t.Parallel()
+			s := newSite(t, llmtest.Config{Faults: map[llmtest.Fault]float64{f: 1}})
+			before := s.add(1, "10.50")
+			ctx, cancel := context.WithTimeout(t.Context(), 12*time.Second) // a provider that hangs takes all the time there is
+			defer cancel()
+			out, wait := s.Complete(ctx, before, *before.Result, func(context.Context) (doc.Reading, error) { return s.words[before.ID], nil }, func() {})
+			if wait != nil || out.Route != doc.RouteReview || len(out.Fields) != len(before.Result.Fields) || !strings.Contains(strings.Join(out.Warnings, " "), "gave no answer") {
+				t.Errorf("%s, %v, %q", out.Route, wait, out.Warnings)
+			}
+			for i, x := range out.Fields {
+				if x.Accepted != before.Result.Fields[i].Accepted || x.Value != before.Result.Fields[i].Value {
+					t.Errorf("%s was %+v and is %+v", x.Name, before.Result.Fields[i], x)
+				}
+			}
+			left, err := s.Departures(t.Context(), before.ID, 100)
+			if err != nil {
+				t.Fatal(err)
+			}
+			want := 1
+			if slices.Contains(twice, f) {
+				want = 2
+			}
+			if len(left) != want || len(s.standin.Requests()) != want {
+				t.Errorf("%d questions stand in the ledger, %d arrived, want %d", len(left), len(s.standin.Requests()), want)
+			}
+			for _, d := range left {
+				if d.Outcome == nil {
+					t.Fatalf("%s has no outcome", d.ID)
+				}
+				if paid := d.Outcome.Cost.Micros > 0; paid == slices.Contains(free, f) || d.Outcome.Cost.Micros > d.Most.Micros {
+					t.Errorf("status %d, %q: it cost %d of %d", d.Outcome.Status, d.Outcome.Error, d.Outcome.Cost.Micros, d.Most.Micros)
+				}
+			}
+		})
+	}
+}

@@ -1,0 +1,75 @@
+package service
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/llm/egress"
+	"github.com/recto-edge/recto/node/llm/fill"
+)
+
+// A model that was unreachable or missing is probed while idle, so that its error clears once the problem is over.
+// A model that was reachable but did not respond gets the test request, which contains no document data. Key and
+// account errors are left for an administrator to fix.
+
+const (
+	minRecheckInterval = 15 * time.Second // the interval grows with the duration of the error
+	maxRecheckInterval = 5 * time.Minute
+)
+
+// recheckFailingModels probes the enabled models that have a transient error, and clears the error of each model
+// that works again.
+func (s *Service) recheckFailingModels(ctx context.Context) {
+	settings, err := s.Settings().Get()
+	if err != nil || s.Settings().Stopped() != nil {
+		return
+	}
+	for _, p := range settings.Providers {
+		t, ok := s.models.Trouble(p)
+		absent := slices.Contains([]string{"model_away", "model_unknown", "model_strange"}, t.Cause.Code)
+		mute := slices.Contains([]string{"model_busy", "model_failed", "model_slow"}, t.Cause.Code)
+		if !p.On || !ok || !absent && (!mute || s.models.latency.hasInFlight(p)) {
+			continue
+		}
+		pause := min(max(time.Since(t.Since)/10, minRecheckInterval), maxRecheckInterval)
+		if time.Since(s.lastProbe[p.Name]) < pause {
+			continue
+		}
+		s.lastProbe[p.Name] = time.Now()
+		if mute {
+			s.work.Go(func(ctx context.Context) { // may take as long as any request
+				ctx, cancel := context.WithTimeout(ctx, fill.RequestTimeout(p))
+				defer cancel()
+				_, _ = s.models.Test(ctx, p, egress.ConnectionTestRequest()) // the outcome is recorded like that of any request
+			})
+			continue
+		}
+		raw, err := s.Look(ctx, p, http.MethodGet, "/models", nil, "does it answer again?")
+		if err == nil && listsModel(raw, p) {
+			s.models.ClearOutage(ctx, p)
+		}
+	}
+}
+
+// listsModel reports whether raw is a model list that contains the model of p. For Azure, where the listed names
+// differ from those used in requests, any model counts.
+func listsModel(raw []byte, p doc.Provider) bool {
+	var got struct {
+		Data []struct {
+			ID string `json:"id"`
+		} `json:"data"`
+	}
+	if json.Unmarshal(raw, &got) != nil {
+		return false
+	}
+	for _, m := range got.Data {
+		if m.ID == p.Model || m.ID == p.Model+":latest" || p.Kind == doc.ProviderAzure {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,194 @@
+// Package service coordinates a node's use of language models: the egress gate, providers and budgets, the filling
+// of unverified fields, the evaluation of models before they are enabled, and documents whose LLM requests are
+// deferred.
+//
+// It guarantees that a deferred document continues at its deadline, whatever the provider does, and that the
+// results of an evaluation count only after a user has approved the model.
+package service
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/llm/budget"
+	"github.com/recto-edge/recto/node/llm/egress"
+	"github.com/recto-edge/recto/node/llm/fill"
+	"github.com/recto-edge/recto/node/llm/provider"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// Documents is the node's document store.
+type Documents interface {
+	Get(ctx context.Context, id doc.ID) (doc.Record, error)
+	// List returns a page of the documents that match q. Filtering by state alone adds no cost.
+	List(ctx context.Context, q doc.Query) (doc.List, error)
+	// Select returns up to limit documents that match q and follow the ID after, in ID order, and the last ID
+	// scanned, which is "" at the end.
+	Select(ctx context.Context, q doc.Query, after doc.ID, limit int) ([]doc.Record, doc.ID, error)
+	// Append stores the next revision of a document. It returns Conflict if another writer stored it first.
+	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
+}
+
+// Reader runs OCR, extraction and page rendering on stored documents.
+type Reader interface {
+	Words(ctx context.Context, r doc.Record) (doc.Reading, error)
+	// AnswerAs extracts a document as type t, which need not be a stored type.
+	AnswerAs(ctx context.Context, r doc.Record, t doc.Type) (doc.Result, error)
+	// Answers extracts the words of a document as r.Type, once with each element of known.
+	Answers(ctx context.Context, r doc.Record, words doc.Reading, known []lesson.Knowledge) ([]doc.Result, error)
+	// Picture returns an upright page as JPEG. A width of 0 keeps the size at which the page was processed.
+	Picture(ctx context.Context, r doc.Record, page, width int) ([]byte, error)
+}
+
+// Types is the store of document types.
+type Types interface {
+	Get(ctx context.Context, name string) (doc.Type, error)
+	List(ctx context.Context) ([]doc.Type, error)
+}
+
+// Learner provides what has been learned from human reviews.
+type Learner interface {
+	fill.Reviews
+	// With returns the learned knowledge for extracting a type with the given extraction model, including supplier
+	// memory if remember is set.
+	With(ctx context.Context, typeName, model string, remember bool) (lesson.Knowledge, error)
+}
+
+// Config holds the dependencies of a Service.
+type Config struct {
+	Gate      egress.Config // New sets Purse, Ask and Trouble
+	Answers   fill.ResponseCache
+	Documents Documents
+	Reader    Reader
+	Types     Types
+	Learner   Learner
+	Logger    *slog.Logger
+}
+
+// Service coordinates all LLM requests of a node. It is safe for concurrent use.
+type Service struct {
+	*egress.Gate
+	cfg           Config
+	models        timedClient
+	doors         reachability
+	filler        *fill.Filler
+	previewFiller *fill.Filler // builds the requests for previews
+	batchAPI      provider.Batches
+	batchPoll     time.Duration // interval between status checks of a batch
+	releasePoll   time.Duration // interval between checks whether released documents are processed
+	work          *background.Group
+
+	mu              sync.Mutex
+	trials          map[string]context.CancelFunc // evaluations running on this node, by provider
+	approved        map[string]approvedEvaluation // results of approved evaluations, by provider
+	waiting         map[string]float64            // number of deferred documents, by reason
+	released        map[doc.ID]uint64             // released documents and the revision that released them
+	retrying        bool                          // unanswered documents are being retried
+	unansweredCount cachedCount
+
+	deferredScan heldScan             // used only by the leader task
+	lastProbe    map[string]time.Time // last probe of each failing model, by name
+}
+
+// New returns a Service. No data leaves the network until an administrator allows it.
+func New(c Config) *Service {
+	s := &Service{cfg: c, work: background.New(), trials: map[string]context.CancelFunc{}, approved: map[string]approvedEvaluation{}, released: map[doc.ID]uint64{}, batchPoll: batchPollInterval, releasePoll: releasePollInterval, deferredScan: newHeldScan(), lastProbe: map[string]time.Time{}}
+	c.Gate.Purse = budget.New(budget.Config{Member: c.Gate.Member, State: c.Gate.State})
+	c.Gate.Ask, c.Gate.Trouble = s.preview, s.errorSummary
+	s.Gate = egress.Open(c.Gate)
+	s.batchAPI = provider.NewBatches(s.Gate)
+	s.models = timedClient{provider.New(s.Gate, modelErrorStore{c.Gate.State, c.Logger}, c.Logger.With("component", "llm")), newLatencyTracker()}
+	asks := fill.Config{Settings: s.effectiveSettings, Model: s.models, Answers: c.Answers, Reviews: combinedReviews{c.Learner, s}, Logger: c.Logger}
+	s.filler = fill.New(asks)
+	asks.Model, asks.Logger = previewClient{s.models.Client}, slog.New(slog.DiscardHandler)
+	s.previewFiller = fill.New(asks)
+	return s
+}
+
+// Close stops all background work and closes the egress gate.
+func (s *Service) Close() {
+	s.work.Stop()
+	s.Gate.Close()
+}
+
+// Complete implements worker.Asker.
+func (s *Service) Complete(ctx context.Context, r doc.Record, read doc.Result, words func(context.Context) (doc.Reading, error), rest func()) (out doc.Result, wait *doc.Error) {
+	t, err := s.cfg.Types.Get(ctx, read.Type)
+	if err != nil {
+		return read, nil // the type has been deleted
+	}
+	out = s.classifyAndFill(ctx, s.filler, fill.Document{Record: r, Type: t, Result: read, Words: words, Picture: s.pageRenderer(r), Rest: rest, Waits: func(why *doc.Error) { wait = why }})
+	if out.Unanswered != "" && wait == nil {
+		s.recordOutage(ctx)
+	}
+	return out, wait
+}
+
+// preview builds the LLM requests that document id would cause now, bypassing the response cache, so that the
+// egress gate can show them.
+func (s *Service) preview(ctx context.Context, id doc.ID) error {
+	p, err := s.loadDocument(ctx, id)
+	if err == nil {
+		p.Fresh = true
+		s.classifyAndFill(ctx, s.previewFiller, p)
+	}
+	return err
+}
+
+// loadDocument returns document id with its type and extraction result, ready for a Filler. It returns Conflict if
+// the document has not been extracted yet.
+func (s *Service) loadDocument(ctx context.Context, id doc.ID) (fill.Document, error) {
+	r, err := s.cfg.Documents.Get(ctx, id)
+	if err != nil {
+		return fill.Document{}, err
+	}
+	if r.Result == nil {
+		return fill.Document{}, doc.Errorf(doc.Conflict, "document %s has not been read yet", id)
+	}
+	t, err := s.cfg.Types.Get(ctx, r.Result.Type)
+	return fill.Document{
+		Record: r, Type: t, Result: *r.Result, Picture: s.pageRenderer(r), Words: func(ctx context.Context) (doc.Reading, error) { return s.cfg.Reader.Words(ctx, r) },
+	}, err
+}
+
+// pageRenderer returns a function that renders a page of r as JPEG.
+func (s *Service) pageRenderer(r doc.Record) func(context.Context, int) ([]byte, error) {
+	return func(ctx context.Context, page int) ([]byte, error) { return s.cfg.Reader.Picture(ctx, r, page, 0) }
+}
+
+// Status returns the status of the egress gate together with the evaluations, the health of each model and the
+// number of unanswered documents.
+func (s *Service) Status() (doc.CloudStatus, error) {
+	out, err := s.Gate.Status()
+	if err != nil {
+		return out, err
+	}
+	if out.Trials, err = s.Trials(); err != nil {
+		return out, err
+	}
+	out.Models, out.Unanswered = s.Now(context.Background()), s.countUnanswered(context.Background())
+	return out, nil
+}
+
+// errDropped indicates that the shared state entry to be updated has been deleted.
+var errDropped = errors.New("it was dropped meanwhile")
+
+// updateState replaces a shared state entry with fn(old), retrying on version conflicts. The old value is nil if
+// the entry does not exist.
+func updateState(ctx context.Context, state egress.State, kind, key string, fn func(old []byte) ([]byte, error)) error {
+	for {
+		old, version, _ := state.Get(kind, key)
+		next, err := fn(old)
+		if err != nil {
+			return err
+		}
+		if err = state.Put(ctx, kind, key, next, version); doc.CodeOf(err) != doc.Conflict || ctx.Err() != nil {
+			return err
+		}
+	}
+}

@@ -1,0 +1,66 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+const (
+	sharePageSize     = 500
+	shareMaxDocuments = 200_000
+	shareTimeout      = 20 * time.Second
+	daysPerWeek       = 7
+)
+
+// Share returns, per document type and for each of the last weeks, the number of documents processed and the
+// number that needed an LLM request. The share falls as extraction learns from reviews.
+func (s *Service) Share(ctx context.Context, weeks int) (doc.AskedShare, error) {
+	now := time.Now().UTC()
+	today := now.Truncate(24 * time.Hour)
+	from := today.AddDate(0, 0, -(int(now.Weekday())+daysPerWeek-1)%daysPerWeek-daysPerWeek*(weeks-1)) // a Monday
+	out := doc.AskedShare{Types: []doc.AskedType{}}
+	for n := range weeks {
+		out.Weeks = append(out.Weeks, from.AddDate(0, 0, daysPerWeek*n).Format(time.DateOnly))
+	}
+	ctx, cancel := context.WithTimeout(ctx, shareTimeout)
+	defer cancel()
+	by := map[string]*doc.AskedType{}
+	seen := 0
+	for q := (doc.Query{Since: from, Limit: sharePageSize}); ; {
+		list, err := s.cfg.Documents.List(ctx, q)
+		if err != nil && ctx.Err() == nil {
+			return out, err
+		}
+		for _, d := range list.Documents {
+			n := int(d.ReceivedAt.Sub(from).Hours()) / 24 / daysPerWeek
+			if d.Type == "" || d.Facts == nil || n < 0 || n >= weeks { // an archive file, or never extracted
+				continue
+			}
+			t := by[d.Type]
+			if t == nil {
+				t = &doc.AskedType{Type: d.Type, Read: make([]int, weeks), Asked: make([]int, weeks)}
+				by[d.Type] = t
+			}
+			t.Read[n]++
+			if d.Questions > 0 {
+				t.Asked[n]++
+			}
+		}
+		seen += len(list.Documents)
+		if q.Cursor = list.Next; q.Cursor == "" || seen >= shareMaxDocuments || ctx.Err() != nil {
+			out.Cut = q.Cursor != "" || ctx.Err() != nil
+			break
+		}
+	}
+	for _, t := range by {
+		if slices.ContainsFunc(t.Asked, func(n int) bool { return n > 0 }) {
+			out.Types = append(out.Types, *t)
+		}
+	}
+	slices.SortFunc(out.Types, func(a, b doc.AskedType) int { return cmp.Compare(a.Type, b.Type) })
+	return out, nil
+}

@@ -1,0 +1,306 @@
+package service
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"image"
+	"image/color"
+	"image/draw"
+	"image/jpeg"
+	"log/slog"
+	"maps"
+	"net/http/httptest"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/fields"
+	"github.com/recto-edge/recto/node/extract/lesson"
+	"github.com/recto-edge/recto/node/extract/trust"
+	"github.com/recto-edge/recto/node/extract/types"
+	"github.com/recto-edge/recto/node/llm/egress"
+	"github.com/recto-edge/recto/node/llm/llmtest"
+	"github.com/recto-edge/recto/node/store/blob"
+)
+
+// shared is the state of all members, as one that is always up to date sees it.
+type shared struct {
+	mu      sync.Mutex
+	version uint64
+	values  map[string][]byte
+	at      map[string]uint64
+}
+
+func (s *shared) Get(kind, key string) ([]byte, uint64, bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	v, ok := s.values[kind+" "+key]
+	return v, s.at[kind+" "+key], ok
+}
+
+func (s *shared) List(kind string) map[string][]byte {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	out := map[string][]byte{}
+	for k, v := range s.values {
+		if key, ok := strings.CutPrefix(k, kind+" "); ok {
+			out[key] = v
+		}
+	}
+	return out
+}
+
+func (s *shared) Put(_ context.Context, kind, key string, value []byte, expect uint64) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.at[kind+" "+key] != expect {
+		return doc.Errorf(doc.Conflict, "somebody was faster")
+	}
+	s.version++
+	s.values[kind+" "+key], s.at[kind+" "+key] = value, s.version
+	return nil
+}
+
+func (s *shared) Delete(_ context.Context, kind, key string) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.values, kind+" "+key)
+	delete(s.at, kind+" "+key)
+	return nil
+}
+
+func (s *shared) Watch(string) (<-chan struct{}, func()) { return make(chan struct{}), func() {} }
+
+// site is a member with documents in memory and a stand-in for a provider outside.
+type site struct {
+	*Service
+	t       *testing.T
+	state   *shared
+	store   blob.Store
+	server  *httptest.Server
+	standin *llmtest.Server
+
+	mu    sync.Mutex
+	docs  map[doc.ID]doc.Record
+	words map[doc.ID]doc.Reading
+	kept  map[string][]byte
+}
+
+var receipt = func() doc.Type {
+	all := types.Shipped()
+	return all[slices.IndexFunc(all, func(t doc.Type) bool { return t.Name == "receipt" })]
+}()
+
+func newSite(t *testing.T, cfg llmtest.Config) *site {
+	t.Helper()
+	s := &site{
+		t: t, state: &shared{values: map[string][]byte{}, at: map[string]uint64{}}, standin: llmtest.New(cfg),
+		docs: map[doc.ID]doc.Record{}, words: map[doc.ID]doc.Reading{}, kept: map[string][]byte{},
+	}
+	s.server = httptest.NewServer(s.standin)
+	t.Cleanup(s.server.Close)
+	var err error
+	if s.store, err = blob.OpenFiles(filepath.Join(t.TempDir(), "blobs")); err != nil {
+		t.Fatal(err)
+	}
+	s.start("n1")
+	s.change(func(c *doc.CloudSettings) {
+		c.Providers = []doc.Provider{{
+			Name: "far", Kind: doc.ProviderOpenAI, URL: s.server.URL + "/v1", Model: "gpt-4o", On: true,
+			Abilities: doc.Abilities{Schema: true, Batch: true}, Prices: &doc.Prices{In: 1_000_000, Out: 4_000_000, Batch: 50},
+		}}
+		c.Policy.Rules = []doc.CloudRule{{Allow: doc.CloudText}}
+		c.Caps = doc.CloudCaps{{Per: doc.CapMonth, Micros: 100_000_000}}
+		c.TeachPerVendor = 0
+	})
+	return s
+}
+
+// start makes the member's service anew, as a restart does.
+func (s *site) start(member string) {
+	quiet := slog.New(slog.DiscardHandler)
+	s.Service = New(Config{
+		Gate: egress.Config{
+			Member: member, Dir: filepath.Join(s.t.TempDir(), "egress"), State: s.state, Secrets: s.state, Store: s.store,
+			Silence: func() time.Duration { return 0 }, Key: func(string) string { return "" }, Logger: quiet,
+		},
+		Answers: s, Documents: documents{s}, Reader: s, Types: catalogue{}, Learner: learner{}, Logger: quiet,
+	})
+	s.batchPoll = 0
+	s.t.Cleanup(s.Service.Close)
+}
+
+func (s *site) change(fn func(*doc.CloudSettings)) {
+	s.t.Helper()
+	if _, err := s.Settings().Change(s.t.Context(), 0, func(c *doc.CloudSettings) error { fn(c); return nil }); err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+// add puts a receipt of a vendor on the site, read as one that nobody has looked at.
+func (s *site) add(n int, total string) doc.Record {
+	s.t.Helper()
+	id := doc.ID(fmt.Sprintf("%026d", n))
+	p := doc.Page{Number: 1, Width: 1000, Height: 400, Source: doc.FromOCR}
+	for i, l := range []string{fmt.Sprintf("Muster%c Studio", 'A'+n%26), "Musterweg 7, 10115 Berlin", "Datum 05.03.2026", "Kaffee 9,00 EUR", "Gesamt " + strings.Replace(total, ".", ",", 1) + " EUR"} {
+		x := 20
+		for _, w := range strings.Fields(l) {
+			p.Words = append(p.Words, doc.Word{Text: w, Line: i, Confidence: 0.95, Box: doc.Box{x, 40 * i, x + 12*len([]rune(w)), 40*i + 24}})
+			x += 12*len([]rune(w)) + 10
+		}
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.words[id] = doc.Reading{Pages: []doc.Page{p}}
+	r := doc.First(doc.Arrival{ID: id, Name: "r.jpg", Channel: "http", Priority: doc.Normal, ReceivedAt: time.Now()})
+	r.State = doc.StateReview
+	r.Result = &doc.Result{Type: "receipt", TypeConfidence: 1, Route: doc.RouteReview, Fields: fields.Pick(s.words[id], receipt)}
+	s.docs[id] = r
+	return r
+}
+
+// review has a person say what is right on a receipt.
+func (s *site) review(r doc.Record, total string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	r.State, r.Review = doc.StateDone, &doc.Review{Type: "receipt", Vendor: string(r.ID), Labels: map[string]string{"date": "2026-03-05", "total": total, "currency": "EUR"}}
+	s.docs[r.ID] = r
+}
+
+func (s *site) document(id doc.ID) doc.Record {
+	r, err := documents{s}.Get(s.t.Context(), id)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	return r
+}
+
+// documents are those of the site.
+type documents struct{ *site }
+
+func (s documents) Get(_ context.Context, id doc.ID) (doc.Record, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	r, ok := s.docs[id]
+	if !ok {
+		return r, doc.Errorf(doc.NotFound, "there is no document %s", id)
+	}
+	return r, nil
+}
+
+func (s documents) Select(_ context.Context, q doc.Query, after doc.ID, limit int) ([]doc.Record, doc.ID, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	var out []doc.Record
+	for _, id := range slices.Sorted(maps.Keys(s.docs)) {
+		r := s.docs[id]
+		if id <= after || q.Reviewed && r.Review == nil || q.State != "" && r.State != q.State || q.Type != "" && (r.Result == nil || r.Result.Type != q.Type) {
+			continue
+		}
+		if len(out) == limit {
+			return out, out[limit-1].ID, nil
+		}
+		out = append(out, r)
+	}
+	return out, "", nil
+}
+
+func (s documents) List(_ context.Context, q doc.Query) (out doc.List, err error) {
+	all, _, err := s.Select(context.Background(), q, "", 1000)
+	for _, r := range all {
+		out.Documents = append(out.Documents, doc.Summary{ID: r.ID, State: r.State})
+	}
+	return out, err
+}
+
+func (s documents) Append(_ context.Context, r doc.Record) (uint64, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if r.Revision != s.docs[r.ID].Revision+1 {
+		return 0, doc.Errorf(doc.Conflict, "somebody was faster")
+	}
+	s.docs[r.ID] = r
+	return r.Revision, nil
+}
+
+func (s *site) Words(_ context.Context, r doc.Record) (doc.Reading, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.words[r.ID], nil
+}
+
+func (s *site) AnswerAs(_ context.Context, r doc.Record, t doc.Type) (doc.Result, error) {
+	return doc.Result{Type: t.Name, TypeConfidence: 1, Route: doc.RouteReview, Fields: fields.Pick(s.words[r.ID], t)}, nil
+}
+
+func (s *site) Answers(_ context.Context, _ doc.Record, words doc.Reading, _ []lesson.Knowledge) ([]doc.Result, error) {
+	return []doc.Result{{Type: "receipt", TypeConfidence: 1, Route: doc.RouteReview, Fields: fields.Pick(words, receipt)}}, nil
+}
+
+func (s *site) Picture(context.Context, doc.Record, int, int) ([]byte, error) {
+	img := image.NewGray(image.Rect(0, 0, 1000, 400))
+	draw.Draw(img, img.Bounds(), image.NewUniform(color.White), image.Point{}, draw.Src)
+	var b bytes.Buffer
+	err := jpeg.Encode(&b, img, nil)
+	return b.Bytes(), err
+}
+
+func (s *site) Get(_ context.Context, key string) ([]byte, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if b, ok := s.kept[key]; ok {
+		return b, nil
+	}
+	return nil, doc.Errorf(doc.NotFound, "it was not asked yet")
+}
+
+func (s *site) Put(_ context.Context, key string, body []byte) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.kept[key] = body
+	return nil
+}
+
+// catalogue has one type.
+type catalogue struct{}
+
+func (catalogue) Get(context.Context, string) (doc.Type, error) { return receipt, nil }
+func (catalogue) List(context.Context) ([]doc.Type, error)      { return []doc.Type{receipt}, nil }
+
+// learner is a site on which people have said nothing but what trials show.
+type learner struct{}
+
+func (learner) ReviewSamples(string, string) ([]trust.Sample, doc.Targets) {
+	return nil, doc.Targets{Default: doc.Target{Precision: 0.96, Delta: 0.1, Apart: true}}
+}
+func (learner) Said(string, string) []doc.Said      { return nil }
+func (learner) Confirmed(doc.Type, doc.Reading) int { return 9 }
+func (learner) With(context.Context, string, string, bool) (lesson.Knowledge, error) {
+	return lesson.Knowledge{}, nil
+}
+
+// read reads a document as a worker does, and gives what became of it.
+func (s *site) read(id doc.ID) doc.Record {
+	s.t.Helper()
+	r := s.document(id)
+	words := s.words[id]
+	result := doc.Result{Type: "receipt", TypeConfidence: 1, Route: doc.RouteReview, Fields: fields.Pick(words, receipt)}
+	out, wait := s.Complete(s.t.Context(), r, result, func(context.Context) (doc.Reading, error) { return words, nil }, func() {})
+	r.Revision++
+	r.Result, r.State, r.Reason = &out, doc.StateDone, nil
+	if out.Route == doc.RouteReview {
+		r.State = doc.StateReview
+	}
+	if wait != nil {
+		r.State, r.Reason = doc.StateHeld, wait
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.docs[id] = r
+	return r
+}

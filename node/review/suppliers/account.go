@@ -1,0 +1,405 @@
+package suppliers
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/extract/site"
+)
+
+// accountWarningPrefix starts the extraction warning about a bank account that is not known for the supplier.
+const accountWarningPrefix = "the account is not one that "
+
+// Fields that hold the account to pay. Only e-invoices have the second.
+const (
+	accountField  = "iban"
+	domesticField = "account_number"
+)
+
+// SupplierReasons returns the reasons for review that follow from what is known about a document's supplier.
+// It changes nothing. An account reason is returned exactly when Account returns an open question.
+func (b *Service) SupplierReasons(r doc.Record) []doc.ReviewReason {
+	var out []doc.ReviewReason
+	q, blocked := b.assessSupplier(r)
+	if q != nil {
+		reason := doc.ReviewReason{Code: doc.ReasonNewAccount, Value: q.Account}
+		if q.Expired {
+			reason.Code = doc.ReasonExpiredAccount
+		}
+		for _, name := range []string{domesticField, accountField} {
+			if f := r.Result.Field(name); f != nil && site.SameAccount(f.Value, q.Account) {
+				reason.Field = name
+			}
+		}
+		out = append(out, reason)
+	}
+	if blocked != "" {
+		out = append(out, doc.ReviewReason{Code: doc.ReasonBlockedSupplier, Value: blocked})
+	}
+	return out
+}
+
+// Account returns the open question about a document's bank account: the account is new for its supplier, or expired.
+// It returns nil if there is no such account or a person has answered.
+func (b *Service) Account(r doc.Record) *doc.AccountQuestion {
+	q, _ := b.assessSupplier(r)
+	return q
+}
+
+// assessSupplier returns a document's open bank account question, if any, and the name of its supplier if that
+// supplier is blocked.
+func (b *Service) assessSupplier(r doc.Record) (q *doc.AccountQuestion, blocked string) {
+	if r.Result == nil {
+		return nil, ""
+	}
+	o, invoice := observe(r), r.Result.Type == doc.TypeBooked
+	if !invoice && o.iban == "" {
+		return nil, ""
+	}
+	var candidates []candidate
+	var own *profile
+	b.read(b.known.Load(), func(d *directory) {
+		d.exclude(r, o)
+		own = d.profileOf(o)
+		candidates = d.candidates(own)
+	})
+	for _, c := range candidates {
+		if invoice && c.IsBlocked() && blocked == "" {
+			blocked = c.Name
+		}
+		if q == nil {
+			q = c.accountQuestion(own, r.Paid, invoice)
+		}
+	}
+	f := r.Result.Field(accountField)
+	flagged := o.iban != "" && slices.Contains(f.FailedChecks, site.AccountChanged) && !isAnswered(r.Paid, o.iban)
+	if q == nil && flagged && (len(candidates) == 0 || accountIndex(own.supplier.Accounts, o.iban) < 0) {
+		// Extraction recognised the supplier by something that is in no field, or the account is the organisation's own.
+		q = &doc.AccountQuestion{Supplier: o.name, Account: o.iban, Known: []doc.KnownAccount{}}
+	}
+	return q, blocked
+}
+
+// isAnswered reports whether a reviewer has accepted one of the accounts for this document, that is, answered with
+// anything but fraud.
+func isAnswered(paid *doc.AccountSaid, accounts ...string) bool {
+	return paid != nil && paid.Answer != doc.AccountFraud && slices.Contains(accounts, paid.Account)
+}
+
+// exclude keeps a document from vouching for its own account. If the document is already finished with that account,
+// later invoices are left out too, so that reprocessing compares it with what was known when it arrived.
+func (d *directory) exclude(r doc.Record, o observation) {
+	before := d.history.byDoc[r.ID]
+	if before == nil {
+		return
+	}
+	unchanged := before.iban == o.iban && (o.iban != "" || before.others == o.others || !before.scanned)
+	received := before.invoices[r.ID].received
+	d.counts = func(p *profile) bool {
+		for id, other := range p.invoices {
+			if id != r.ID && (!unchanged || other.received <= received) {
+				return true
+			}
+		}
+		return false
+	}
+}
+
+// candidate combines the suppliers to which one key of a document leads.
+type candidate struct {
+	site.Supplier
+	invoiced bool // there are finished invoices
+	scanned  bool // all accounts on at least one of them were recorded
+}
+
+// candidates returns a candidate for each VAT ID, company number and name of a document that is known. The account has
+// to suit all of them: a forged invoice may keep the name and change the VAT ID, or the other way round. If none
+// is known, the document's accounts identify the supplier.
+func (d *directory) candidates(p *profile) []candidate {
+	var out []candidate
+	var seen [][]string
+	add := func(ids []string) {
+		slices.Sort(ids)
+		if ids = slices.Compact(ids); len(ids) > 0 && !slices.ContainsFunc(seen, func(o []string) bool { return slices.Equal(o, ids) }) {
+			seen, out = append(seen, ids), append(out, d.mergeCandidate(ids, p))
+		}
+	}
+	if e := d.numbered(p.number); e != nil {
+		ids := []string{e.id}
+		for _, o := range d.withKey(namedKey + site.NameKey(e.Name)) { // a list may have a supplier twice
+			if !differentVAT(e.Identity, o.Identity) {
+				ids = append(ids, o.id)
+			}
+		}
+		add(ids)
+	}
+	for _, key := range p.keys {
+		if !strings.HasPrefix(key, accountKey) {
+			add(d.suppliersWith(key, p))
+		}
+	}
+	for _, a := range p.supplier.Accounts {
+		if len(out) == 0 {
+			add(d.suppliersWith(keyOfAccount(a.Number), p))
+		}
+	}
+	return out
+}
+
+// suppliersWith returns the IDs of the suppliers to which one key of p leads.
+func (d *directory) suppliersWith(key string, p *profile) []string {
+	leads := func(s site.Supplier) bool {
+		return strings.HasPrefix(key, namedKey) || matches(key, p.supplier, s)
+	}
+	var ids []string
+	for _, e := range d.withKey(key) {
+		if leads(e.Supplier) {
+			ids = append(ids, e.id)
+		}
+	}
+	for _, o := range d.profiles(key) {
+		if leads(o.supplier) {
+			ids = append(ids, d.owner(o))
+		}
+	}
+	return ids
+}
+
+// mergeCandidate combines the suppliers with the given IDs into one candidate for the document with profile p,
+// merging their accounts and deciding whether a block applies.
+func (d *directory) mergeCandidate(ids []string, p *profile) candidate {
+	var c candidate
+	var blocked []*entry
+	cleared := false
+	for _, id := range ids {
+		profiles := d.owned(id)
+		e := d.combine(id, profiles)
+		if e == nil {
+			continue
+		}
+		if c.Name == "" || len(c.Phones) == 0 && len(e.Phones) > 0 {
+			c.Identity = e.Identity
+		}
+		c.Accounts = append(c.Accounts, e.Accounts...)
+		if e.IsBlocked() {
+			blocked = append(blocked, e)
+		} else {
+			cleared = cleared || isExactly(e, p)
+		}
+		c.invoiced = c.invoiced || len(profiles) > 0
+		c.scanned = c.scanned || slices.ContainsFunc(profiles, func(o *profile) bool { return o.scanned })
+	}
+	// Of several suppliers with one name, the block applies unless the document is clearly from another of them.
+	if len(blocked) > 0 && (!cleared || slices.ContainsFunc(blocked, func(e *entry) bool { return isExactly(e, p) })) {
+		c.Blocked = blocked[0].Blocked
+	}
+	return c
+}
+
+// isExactly reports whether a registered supplier has the VAT ID or an account of p, and no other VAT ID.
+func isExactly(e *entry, p *profile) bool {
+	return !e.learned && !differentVAT(e.Identity, p.supplier.Identity) && (len(e.VAT) > 0 && len(p.supplier.VAT) > 0 ||
+		slices.ContainsFunc(p.supplier.Accounts, func(a site.Account) bool { return accountIndex(e.Accounts, a.Number) >= 0 }))
+}
+
+// checkPayees returns the account to question among those that a document offers, and its standing. One valid
+// account is enough.
+func checkPayees(s *site.Supplier, payees []string, date string) (account string, standing site.Standing) {
+	for i, a := range payees {
+		got := s.Check(a, date)
+		if got == site.Trusted || got == site.Seen {
+			return a, got
+		}
+		if i == 0 {
+			account, standing = a, got
+		}
+	}
+	return account, standing
+}
+
+// accountQuestion returns the question that a reviewer must answer about new or expired bank accounts on a
+// document from this supplier, or nil if there is none.
+func (c candidate) accountQuestion(p *profile, paid *doc.AccountSaid, invoice bool) *doc.AccountQuestion {
+	account, standing := checkPayees(&c.Supplier, p.payees(), site.Today())
+	// A supplier that has never named an account now does. Earlier releases recorded only IBANs.
+	firstEver := standing == site.NoAccounts && account != "" && invoice && (c.scanned || c.invoiced && p.iban != "")
+	open := (standing == site.Unknown || standing == site.Expired || firstEver) && !isAnswered(paid, p.payees()...)
+	var others []string
+	for _, a := range p.supplier.Accounts {
+		if a.Number != account && (open || c.scanned && !p.answered) && accountIndex(c.Accounts, a.Number) < 0 {
+			others = append(others, a.Number)
+		}
+	}
+	if !open {
+		if len(others) == 0 {
+			return nil
+		}
+		account, others = others[0], others[1:]
+	}
+	q := &doc.AccountQuestion{Supplier: c.Name, Account: account, Known: []doc.KnownAccount{}, Phone: first(c.Phones), Expired: open && standing == site.Expired}
+	if len(others) > 0 {
+		q.Others = others
+	}
+	var countries []string
+	for i, a := range c.Accounts {
+		if !site.SameAccount(a.Number, account) && accountIndex(c.Accounts, a.Number) == i {
+			q.Known = append(q.Known, knownAccount(a))
+			if site.LikeIBAN(a.Number) {
+				countries = append(countries, a.Number[:2])
+			}
+		}
+	}
+	if len(countries) > 0 && site.LikeIBAN(account) && !slices.Contains(countries, account[:2]) {
+		q.Country = account[:2]
+	}
+	return q
+}
+
+// checkAccounts marks a document's iban field while its account is in question, whatever it was read from, and
+// removes the mark otherwise. It reports whether a question about any account is open.
+func (b *Service) checkAccounts(r *doc.Record) bool {
+	q := b.Account(*r)
+	result := *r.Result
+	result.Fields = slices.Clone(result.Fields)
+	switch f := result.Field(accountField); {
+	case f == nil:
+	case q != nil && q.Account == f.Value:
+		f.Accepted = false
+		if !slices.Contains(f.FailedChecks, site.AccountChanged) {
+			f.FailedChecks = append(slices.Clone(f.FailedChecks), site.AccountChanged)
+		}
+	case slices.Contains(f.FailedChecks, site.AccountChanged):
+		f.FailedChecks = slices.DeleteFunc(slices.Clone(f.FailedChecks), func(s string) bool { return s == site.AccountChanged })
+		f.Accepted = len(f.FailedChecks) == 0
+	}
+	result.Warnings = slices.DeleteFunc(slices.Clone(result.Warnings), func(w string) bool {
+		return q == nil && strings.HasPrefix(w, accountWarningPrefix) || strings.HasSuffix(w, site.BlockedWarning) // SupplierReasons reports a block
+	})
+	r.Result = &result
+	return q != nil
+}
+
+// AnswerAccount records a reviewer's decision about an unknown or expired bank account on a document: confirm it
+// for the supplier, accept it for this document only, or reject the document as fraud. Errors: NotFound, Conflict,
+// Invalid, Forbidden, Unavailable.
+func (b *Service) AnswerAccount(ctx context.Context, id doc.ID, a doc.AccountReply, by string) (doc.Record, error) {
+	r, first, err := b.loadForUpdate(ctx, id, a.Revision, a.Once)
+	if err != nil || first {
+		return r, err
+	}
+	q := b.Account(r)
+	if q == nil {
+		return r, doc.Errorf(doc.Conflict, "the account on document %s is not in question", id)
+	}
+	if a.Asked = strings.TrimSpace(a.Asked); len(a.Asked) > 200 {
+		return r, doc.Errorf(doc.Invalid, "the name of who was asked is longer than 200 bytes")
+	}
+	next, err := r.Next(doc.StateReview, by, now())
+	if err != nil {
+		return r, err
+	}
+	next.Once = a.Once
+	next.Paid = &doc.AccountSaid{Account: q.Account, Answer: a.Answer, Asked: a.Asked, By: by, At: now()}
+	switch a.Answer {
+	case doc.AccountRight:
+		if a.Asked == "" {
+			return r, doc.Errorf(doc.Invalid, "say who at %s confirmed the account", q.Supplier)
+		}
+		if !sight.Of(ctx).Covers(doc.TypeBooked) {
+			return r, doc.Errorf(doc.Forbidden, "confirming an account changes the supplier, which needs access to all invoices: accept the account for this invoice only, or ask a colleague")
+		}
+		if err := b.confirmAccount(ctx, observe(r), q.Account); err != nil {
+			return r, err
+		}
+		if next, err = b.appendAnswer(ctx, next); err != nil { // a refused answer changes nothing
+			if undo := b.setAccountConfirmed(context.WithoutCancel(ctx), r.Result.Facts(), q.Account, false); undo != nil {
+				b.log.Warn("cannot take back the confirmation of an account; check the supplier", "id", id, "error", undo)
+			}
+		}
+		return next, err
+	case doc.AccountOnce:
+	case doc.AccountFraud:
+		next.State, next.Assigned = doc.StateFailed, nil
+		next.Reason = fraudRejection(next)
+	default:
+		return r, doc.Errorf(doc.Invalid, "answer %q: use right, once or fraud", a.Answer)
+	}
+	return b.appendAnswer(ctx, next)
+}
+
+// fraudRejection returns the rejection reason for a document whose bank account a reviewer marked as fraudulent,
+// or nil if no account now on the document is marked so.
+func fraudRejection(r doc.Record) *doc.Error {
+	if r.Paid == nil || r.Paid.Answer != doc.AccountFraud || !slices.Contains(observe(r).accounts(), r.Paid.Account) {
+		return nil
+	}
+	return rejectionf("the account %s is not the supplier's: do not pay it", r.Paid.Account)
+}
+
+// setAccountConfirmed records that a reviewer confirmed an account of a document's supplier or, if trusted is
+// false, withdraws the confirmation.
+func (b *Service) setAccountConfirmed(ctx context.Context, who doc.Facts, account string, trusted bool) error {
+	o := observation{number: who.Supplier, name: clip(who.Vendor), vat: clip(who.TaxID)}
+	if trusted {
+		return b.confirmAccount(ctx, o, account)
+	}
+	return b.updateEdits(ctx, func(k *supplierSnapshot, e *supplierEdits) error {
+		found := []*entry{k.numbered(o.number)}
+		for _, key := range keysOf(site.Identity{Name: o.name, VAT: []string{o.vat}, Numbers: []string{o.vat}}) {
+			found = append(found, k.withKey(key)...)
+		}
+		for _, x := range found {
+			if x == nil {
+				continue
+			}
+			s := clone(x.Supplier)
+			switch at := accountIndex(s.Accounts, account); {
+			case at < 0:
+			case s.Accounts[at].Confirmed && (s.Accounts[at].Former || s.Accounts[at].ValidUntil != ""):
+				s.Accounts[at].Confirmed = false // expired again
+				e.Changed[x.id] = s
+			case s.Accounts[at].From == site.FromPerson:
+				s.Accounts = slices.Delete(s.Accounts, at, at+1)
+				e.Changed[x.id] = s
+			}
+		}
+		return nil
+	})
+}
+
+// confirmAccount stores an account with the supplier of a document. A supplier that was only learned is registered.
+func (b *Service) confirmAccount(ctx context.Context, o observation, account string) error {
+	return b.updateEdits(ctx, func(k *supplierSnapshot, e *supplierEdits) error {
+		b.read(k, func(d *directory) {
+			p := d.profileOf(o)
+			id := d.owner(p)
+			if id == "" {
+				return // the document names no supplier: the answer holds for this document alone
+			}
+			s := site.Supplier{Identity: p.supplier.Identity}
+			if x := d.registered(id); x != nil {
+				s = clone(x.Supplier)
+			} else if x := d.combine(id, d.owned(id)); x != nil {
+				s.Identity, s.Also = x.Identity, nil
+			}
+			s.Name = cmp.Or(s.Name, first(s.VAT))
+			if d.numbered(o.number) == nil { // so that an undo finds the supplier by the document's name
+				merge(&s, site.Supplier{Identity: site.Identity{Name: p.supplier.Name, VAT: p.supplier.VAT}})
+			}
+			switch at := accountIndex(s.Accounts, account); {
+			case at < 0:
+				s.Accounts = append(s.Accounts, site.Account{Number: account, From: site.FromPerson, Trusted: true, Confirmed: true})
+			case !s.Accounts[at].Trusted:
+				s.Accounts[at].From, s.Accounts[at].Trusted, s.Accounts[at].Confirmed = site.FromPerson, true, true
+			case s.Accounts[at].ExpiredOn(site.Today()):
+				s.Accounts[at].Confirmed = true
+			}
+			e.Changed[id] = s
+		})
+		return nil
+	})
+}

@@ -1,0 +1,182 @@
+package suppliers
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/locale"
+	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// The invoice fields that identify the addressee.
+const (
+	fieldBuyerName = "buyer_name"
+	fieldBuyerVAT  = "buyer_vat_id"
+)
+
+// maxNameWords bounds the words of a buyer name that are compared.
+const maxNameWords = 24
+
+// AddresseeReasons returns a ReasonOtherCompany if r is an invoice whose buyer is none of the organisation's
+// companies. It returns nothing if no company is configured or the invoice names no buyer.
+func (b *Service) AddresseeReasons(r doc.Record) []doc.ReviewReason {
+	companies := b.Companies()
+	if len(companies) == 0 || r.Result == nil || r.Result.Type != doc.TypeBooked {
+		return nil
+	}
+	f := foreignAddressee(r.Result, companies)
+	if f == nil {
+		return nil
+	}
+	return []doc.ReviewReason{{Code: doc.ReasonOtherCompany, Field: f.Name, Value: f.Value}}
+}
+
+// foreignAddressee returns the field that shows a buyer other than the given companies, or nil.
+func foreignAddressee(res *doc.Result, companies []site.Company) *doc.Field {
+	name, vat := buyerField(res, fieldBuyerName, "seller_name"), buyerField(res, fieldBuyerVAT, "seller_vat_id")
+	if name != nil && !isExact(*name) && !isPlausibleBuyer(res, name.Value) {
+		name = nil
+	}
+	ownVAT := vat != nil && slices.ContainsFunc(companies, func(c site.Company) bool { return hasVATID(c, *vat) })
+	named := slices.DeleteFunc(slices.Clone(companies), func(c site.Company) bool { return name == nil || !namesCompany(name.Value, c) })
+	switch {
+	case name != nil && len(named) == 0 && !isExact(*name) && extractedForOwn(res, companies):
+		// The page shows one of the companies as the buyer, and extraction took other text for the buyer's name.
+	case name != nil && len(named) == 0:
+		// With our VAT ID, a name without a legal form is a brand, a department or an employee. A name with a
+		// legal form is another company: members of a VAT group share one ID.
+		if !ownVAT || locale.Has("legal forms", name.Value) {
+			return name
+		}
+	case vat == nil || ownVAT:
+	case name == nil:
+		if slices.ContainsFunc(companies, func(c site.Company) bool { return contradictsVATID(c, vat.Value) }) {
+			return vat
+		}
+	case !slices.ContainsFunc(named, func(c site.Company) bool { return !contradictsVATID(c, vat.Value) }):
+		return vat
+	}
+	return nil
+}
+
+// isPlausibleBuyer reports whether an extracted buyer name has a legal form, an address or a VAT ID, or belongs to an
+// invoice whose seller is accepted. A ticket names no buyer, and extraction then offers some other text.
+func isPlausibleBuyer(res *doc.Result, name string) bool {
+	return locale.Has("legal forms", name) || slices.ContainsFunc(res.Fields, func(f doc.Field) bool {
+		return f.Name == "seller_name" && f.Accepted || slices.Contains([]string{"buyer_street", "buyer_postcode", fieldBuyerVAT}, f.Name)
+	})
+}
+
+// extractedForOwn reports whether extraction found one of the companies on the page in a role other than the seller's.
+func extractedForOwn(res *doc.Result, companies []site.Company) bool {
+	return slices.ContainsFunc(companies, func(c site.Company) bool { return c.Name == res.Company && !c.Called(res.Facts().Vendor) })
+}
+
+// buyerField returns a field of the buyer. It returns nil if the field is empty, or if extraction took the seller's
+// value for the buyer's as well.
+func buyerField(res *doc.Result, name, sellerField string) *doc.Field {
+	f, seller := res.Field(name), res.Field(sellerField)
+	if f == nil || f.Value == "" || seller != nil && !isExact(*f) && value.Squash(seller.Value) == value.Squash(f.Value) {
+		return nil
+	}
+	return f
+}
+
+// isExact reports whether a value comes from an e-invoice or a reviewer, and so cannot be an extraction error.
+func isExact(f doc.Field) bool { return f.Source == doc.FromXML || f.Source == doc.FromPerson }
+
+// hasVATID reports whether f is one of the company's VAT IDs. OCR may have misread one character.
+func hasVATID(c site.Company, f doc.Field) bool {
+	tolerance := 0
+	if f.Source == doc.FromOCR {
+		tolerance = 1
+	}
+	return slices.ContainsFunc(c.VAT, func(own string) bool {
+		return value.Distance(vatNumber(own), vatNumber(f.Value), tolerance) <= tolerance
+	})
+}
+
+// vatNumber returns a VAT ID without its country prefix and without a suffix such as the Swiss MWST.
+func vatNumber(id string) string {
+	return strings.TrimFunc(value.Compact(id), func(r rune) bool { return !value.IsDigit(r) })
+}
+
+// contradictsVATID reports whether a VAT ID that is not the company's rules the company out. An ID of another
+// country does not: the company may be registered there too.
+func contradictsVATID(c site.Company, id string) bool {
+	return slices.ContainsFunc(c.VAT, func(own string) bool { return value.VATCountry(own) == value.VATCountry(id) })
+}
+
+// namesCompany reports whether a printed buyer name is the company's name or one of its aliases. The name may be
+// misspelt, cut short by a line break, or accompanied by a department or a contact.
+func namesCompany(printed string, c site.Company) bool {
+	if c.Called(printed) {
+		return true
+	}
+	return slices.ContainsFunc(append([]string{c.Name}, c.Also...), func(own string) bool {
+		return startsName(printed, own) || slices.ContainsFunc(nameParts(printed), func(part string) bool { return containsName(part, own) })
+	})
+}
+
+// nameParts splits an address line at the separators between a company, a department and a contact.
+func nameParts(line string) []string {
+	line = strings.NewReplacer(" - ", ";", " – ", ";", " / ", ";", "c/o", ";c/o").Replace(line)
+	var parts []string
+	for _, part := range strings.FieldsFunc(line, func(r rune) bool { return strings.ContainsRune(",;:|()·•", r) }) {
+		if len(parts) > 0 && locale.Is("legal forms", part) { // "Example, Inc."
+			parts[len(parts)-1] += " " + part
+		} else {
+			parts = append(parts, part)
+		}
+	}
+	// "Other Ltd, c/o Our Ltd" is addressed to the first company.
+	if i := slices.IndexFunc(parts, func(part string) bool { return locale.Has("legal forms", part) }); i >= 0 {
+		parts = parts[:i+1]
+	}
+	return parts
+}
+
+// containsName reports whether text is the name own, optionally after a salutation and before words that do not
+// make it another company's name: "Harbour Ltd Purchasing" contains "Harbour Ltd", but "Harbour South Ltd" does not.
+func containsName(text, own string) bool {
+	words := strings.Fields(text)
+	words = words[:min(len(words), maxNameWords)]
+	id, bare := site.Identity{Name: own}, value.Squash(withoutLegalForm(own))
+	for from := range words {
+		if before := strings.Join(words[:from], " "); from > 0 && !isAddressPrefix(before) {
+			continue
+		}
+		for to := len(words); to > from; to-- {
+			run := strings.Join(words[from:to], " ")
+			if id.Called(run) || bare != "" && value.Squash(withoutLegalForm(run)) == bare {
+				return !locale.Has("legal forms", strings.Join(words[to:], " "))
+			}
+		}
+	}
+	return false
+}
+
+// isAddressPrefix reports whether text may precede a company name in an address: a label, a salutation or a department.
+func isAddressPrefix(text string) bool {
+	return slices.ContainsFunc([]locale.Kind{"buyers", "address heads", "salutations", "attention", "departments"}, func(k locale.Kind) bool {
+		return locale.Begins(k, text)
+	})
+}
+
+// startsName reports whether printed is the first two or more words of the name own, without a legal form.
+func startsName(printed, own string) bool {
+	return len(strings.Fields(printed)) > 1 && !locale.Has("legal forms", printed) && strings.HasPrefix(value.Squash(own), value.Squash(printed))
+}
+
+// withoutLegalForm returns a company name without the legal forms at its end.
+func withoutLegalForm(name string) string {
+	words := strings.Fields(name)
+	for i := 1; i < len(words); i++ {
+		if locale.Is("legal forms", strings.Join(words[i:], " ")) {
+			return strings.Join(words[:i], " ")
+		}
+	}
+	return name
+}

@@ -1,0 +1,117 @@
+package suppliers
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/recto-edge/recto/node/doc"
+)
+
+func invoiceTo(name, vat string, source doc.Source) doc.Record {
+	return doc.Record{Result: &doc.Result{Type: doc.TypeBooked, Fields: []doc.Field{
+		{Name: "seller_name", Value: "Nordhafen Bürobedarf GmbH", Source: source},
+		{Name: "seller_vat_id", Value: "DE999900024", Source: source},
+		{Name: fieldBuyerName, Value: name, Source: source},
+		{Name: fieldBuyerVAT, Value: vat, Source: source},
+		{Name: "buyer_postcode", Value: "24103", Source: source},
+	}}}
+}
+
+func TestAddresseeReasons(t *testing.T) {
+	const ownVAT, otherVAT = "DE999900016", "DE999121210"
+	b, err := New(Config{Ours: []doc.Company{
+		{Name: "Klinikum Seeblick gGmbH", Also: []string{"Seeklinik"}, VAT: []string{ownVAT}},
+		{Name: "Hafenbau GmbH"},
+		{Name: "KWS AG"},
+		{Name: "Müller Söhne Logistik GmbH & Co. KG"},
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, tc := range []struct {
+		name, vat string
+		source    doc.Source
+		field     string // of the expected reason; empty for none
+	}{
+		{"Klinikum Seeblick gGmbH", ownVAT, doc.FromXML, ""},
+		{"KLINIKUM SEEBLICK", "", doc.FromText, ""},
+		{"Klinikum Seeblick GmbH", "", doc.FromText, ""},
+		{"Klinikurn Seeb1ick gGmbH", "", doc.FromOCR, ""},
+		{"Klinikum Seeblick gGmbH, Abt. Einkauf", "", doc.FromText, ""},
+		{"Klinikum Seeblick Zentralapotheke", "", doc.FromText, ""},
+		{"Einkauf - Klinikum Seeblick", "", doc.FromText, ""},
+		{"Firma Hafenbau GmbH", "", doc.FromText, ""},
+		{"Seeklinik", "", doc.FromText, ""},
+		{"KWS", "", doc.FromText, ""},
+		{"Mueller Soehne Logistik", "", doc.FromText, ""},
+		{"Müller Söhne", "", doc.FromText, ""},
+		{"Station 4", ownVAT, doc.FromXML, ""},
+		{"Klinikum Seeblick", "DE999900076", doc.FromOCR, ""},
+		{"Klinikum Seeblick", "ATU99999999", doc.FromXML, ""},
+		{"Hafenbau GmbH", otherVAT, doc.FromXML, ""},
+		{"", "", doc.FromOCR, ""},
+		{"Nordhafen Bürobedarf GmbH", "DE999900024", doc.FromText, ""},
+
+		{"Tischlerei Beispiel GmbH", "", doc.FromText, fieldBuyerName},
+		{"Tischlerei Beispiel GmbH", otherVAT, doc.FromXML, fieldBuyerName},
+		{"Tischlerei Beispiel GmbH", ownVAT, doc.FromXML, fieldBuyerName},
+		{"Erika Mustermann", "", doc.FromPerson, fieldBuyerName},
+		{"Hafenbau Süd GmbH", "", doc.FromText, fieldBuyerName},
+		{"Neue Hafenbau GmbH", "", doc.FromText, fieldBuyerName},
+		{"Klinikum Seeblick Service GmbH", "", doc.FromText, fieldBuyerName},
+		{"Klinikum Bergblick gGmbH", "", doc.FromText, fieldBuyerName},
+		{"Tischlerei Beispiel GmbH c/o Hafenbau GmbH", "", doc.FromText, fieldBuyerName},
+		{"Klinikum Seeblick gGmbH", otherVAT, doc.FromXML, fieldBuyerVAT},
+		{"", otherVAT, doc.FromText, fieldBuyerVAT},
+	} {
+		r := invoiceTo(tc.name, tc.vat, tc.source)
+		var want []doc.ReviewReason
+		if tc.field != "" {
+			want = []doc.ReviewReason{{Code: doc.ReasonOtherCompany, Field: tc.field, Value: r.Result.Field(tc.field).Value}}
+		}
+		if diff := cmp.Diff(want, b.AddresseeReasons(r)); diff != "" {
+			t.Errorf("buyer %q, VAT ID %q (-want +got):\n%s", tc.name, tc.vat, diff)
+		}
+	}
+
+	order := invoiceTo("Tischlerei Beispiel GmbH", "", doc.FromText)
+	order.Result.Type = "order"
+	if got := b.AddresseeReasons(order); got != nil {
+		t.Errorf("a customer's order has the reasons %v", got)
+	}
+}
+
+func TestAddresseeReasonsWithoutCompany(t *testing.T) {
+	b, err := New(Config{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := b.AddresseeReasons(invoiceTo("Tischlerei Beispiel GmbH", "", doc.FromText)); got != nil {
+		t.Errorf("got %v, want no reason", got)
+	}
+}
+
+func TestAddresseeReasonsWithMisreadBuyer(t *testing.T) {
+	const own = "Hafenbau Nord AG"
+	b, err := New(Config{Ours: []doc.Company{{Name: own}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, tc := range map[string]struct {
+		change func(*doc.Result)
+		held   bool
+	}{
+		"the page shows our company":  {func(r *doc.Result) { r.Company = own }, false},
+		"the text has no address":     {func(r *doc.Result) { r.Fields = r.Fields[:3] }, false},
+		"no address, accepted seller": {func(r *doc.Result) { r.Fields, r.Fields[0].Accepted = r.Fields[:3], true }, true},
+		"a reviewer entered the name": {func(r *doc.Result) { r.Company, r.Field(fieldBuyerName).Source = own, doc.FromPerson }, true},
+		"our own outgoing invoice":    {func(r *doc.Result) { r.Company, r.Field("seller_name").Value = own, own }, true},
+	} {
+		r := invoiceTo("Stadtwerke Kiel", "", doc.FromText)
+		tc.change(r.Result)
+		if got := b.AddresseeReasons(r); (len(got) > 0) != tc.held {
+			t.Errorf("%s: got %v, want a reason: %v", name, got, tc.held)
+		}
+	}
+}

@@ -1,0 +1,194 @@
+package suppliers
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/binary"
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// Slots is a set of small cluster-wide values that are updated by compare-and-swap. They hold the claims that
+// prevent concurrent duplicates.
+//
+// The index lags behind the log, and one e-mail often contains an invoice twice, so two nodes may process both
+// copies at the same time without seeing each other. A document therefore claims its number, and its date and
+// total, before it is finished. A claim is removed once the next writer's index contains the document's outcome;
+// the slot then records the log position that an index must reach to contain it too.
+type Slots interface {
+	// Slot returns the value of slot n and its version, which is 0 for an empty slot.
+	Slot(ctx context.Context, n int) (value []byte, version uint64, err error)
+	// SetSlot replaces the value of slot n if it still has the given version, and returns Conflict otherwise.
+	SetSlot(ctx context.Context, n int, value []byte, version uint64) error
+}
+
+const (
+	slotCount           = 1024
+	maxCASAttempts      = 25 // compare-and-swap attempts under contention
+	indexCatchUpTimeout = 5 * time.Second
+)
+
+// slotValue is the JSON content of a slot.
+type slotValue struct {
+	Known  uint64  `json:"known,omitempty"` // log position that the reader's index must have reached
+	Claims []claim `json:"claims,omitempty"`
+}
+
+// claim reserves the identifying values of an invoice that is about to be finished. The values are stored only as
+// hashes, because a claim can outlive an erased document.
+type claim struct {
+	ID       doc.ID `json:"id"`
+	Revision uint64 `json:"rev"` // the revision that will finish the document
+	Number   string `json:"n,omitempty"`
+	Sum      string `json:"s,omitempty"`
+	Seller   string `json:"v,omitempty"` // supplier name
+	Tax      string `json:"t,omitempty"` // supplier tax ID
+	Credit   bool   `json:"c,omitempty"`
+}
+
+// newClaim returns the claim for r, with its number, total and supplier hashed.
+func newClaim(r doc.Record) claim {
+	f := r.Result.Facts()
+	return claim{
+		ID: r.ID, Revision: r.Revision, Number: shortHash(doc.NumberKey(f.Number)), Sum: shortHash(f.SumKey()),
+		Seller: shortHash(nameKey(f.Vendor)), Tax: shortHash(value.Compact(f.TaxID)), Credit: f.Credit,
+	}
+}
+
+// shortHash returns a truncated, base64-encoded SHA-256 hash of s, or "" if s is empty.
+func shortHash(s string) string {
+	if s == "" {
+		return ""
+	}
+	sum := sha256.Sum256([]byte(s))
+	return base64.RawStdEncoding.EncodeToString(sum[:9])
+}
+
+// slotIndex returns the number of the slot that holds the claims for a hash.
+func slotIndex(hash string) int {
+	sum := sha256.Sum256([]byte(hash))
+	return int(binary.BigEndian.Uint16(sum[:])) % slotCount
+}
+
+// duplicateSigns returns the matching attributes that suggest that c and o claim the same invoice, or nil if the
+// evidence is too weak to ask a reviewer.
+func (c claim) duplicateSigns(o claim) []string {
+	number, sum := c.Number != "" && c.Number == o.Number, c.Sum != "" && c.Sum == o.Sum
+	seller, others := c.Seller != "" && c.Seller == o.Seller, c.Tax != "" && o.Tax != "" && c.Tax != o.Tax
+	var signs []string
+	switch {
+	case c.Credit != o.Credit || others:
+	case number && sum:
+		signs = []string{signNumber, signDate, signTotal}
+	case number && seller:
+		signs = []string{signNumber}
+	case sum && seller && (c.Number == "" || o.Number == ""):
+		signs = []string{signDate, signTotal}
+	}
+	if signs != nil && seller {
+		signs = append(signs, signSeller)
+	}
+	return signs
+}
+
+// claimInvoice claims the number and total of r before it is finished. It returns the suspected duplicates:
+// documents that claimed the same values first or have been finished in the meantime.
+func (b *Service) claimInvoice(ctx context.Context, r doc.Record) ([]doc.Twin, error) {
+	own := newClaim(r)
+	for _, hash := range []string{own.Number, own.Sum} {
+		if hash == "" {
+			continue
+		}
+		twins, err := b.claimSlot(ctx, slotIndex(hash), own, r)
+		if len(twins) > 0 || err != nil {
+			return twins, err
+		}
+	}
+	// The index now contains the outcome of every claim that was removed or is no longer pending.
+	others, err := b.findDuplicates(ctx, r)
+	return openDuplicateQuestions(r, others), err
+}
+
+// claimSlot adds the claim own to slot n, retrying on conflicts. If the slot has pending claims that match, it
+// adds nothing and returns them as suspected duplicates.
+func (b *Service) claimSlot(ctx context.Context, n int, own claim, r doc.Record) ([]doc.Twin, error) {
+	for range maxCASAttempts {
+		raw, version, err := b.cfg.Slots.Slot(ctx, n)
+		if err != nil {
+			return nil, fmt.Errorf("claim an invoice: %w", err)
+		}
+		var s slotValue
+		if version > 0 && json.Unmarshal(raw, &s) != nil {
+			s = slotValue{} // newer format or corrupt; the index still has the finished invoices
+		}
+		var twins []doc.Twin
+		for _, c := range s.Claims {
+			if c.ID != r.ID && duplicateAnswer(r, c.ID) == "" {
+				if signs := own.duplicateSigns(c); signs != nil && b.isClaimPending(ctx, c) {
+					twins = append(twins, doc.Twin{ID: c.ID, Signs: signs})
+				}
+			}
+		}
+		if len(twins) > 0 {
+			return twins, nil
+		}
+		if err := b.waitForIndex(ctx, s.Known); err != nil {
+			return nil, err
+		}
+		s = b.pruneClaims(ctx, s, r.ID)
+		s.Claims = append(s.Claims, own)
+		if raw, err = json.Marshal(s); err != nil {
+			return nil, fmt.Errorf("claim an invoice: %w", err)
+		}
+		if err = b.cfg.Slots.SetSlot(ctx, n, raw, version); err == nil {
+			return nil, nil
+		}
+		if doc.CodeOf(err) != doc.Conflict {
+			return nil, fmt.Errorf("claim an invoice: %w", err)
+		}
+	}
+	return nil, doc.Errorf(doc.Unavailable, "too many invoices are recorded at this moment: try again")
+}
+
+// waitForIndex waits until this node has applied the log up to the position known, and so has the outcome of all
+// removed claims. Errors: Unavailable.
+func (b *Service) waitForIndex(ctx context.Context, known uint64) error {
+	if b.cfg.Records.Applied() >= known {
+		return nil
+	}
+	wait, cancel := context.WithTimeout(ctx, indexCatchUpTimeout)
+	defer cancel()
+	if err := b.cfg.Records.Wait(wait, known); err != nil {
+		return doc.Errorf(doc.Unavailable, "this member does not know yet which invoices are done: try again")
+	}
+	return nil
+}
+
+// isClaimPending reports whether this node's index does not yet contain the revision that c announces. Once it
+// does, the documents are compared through the index, with all their values.
+func (b *Service) isClaimPending(ctx context.Context, c claim) bool {
+	now, err := b.cfg.Records.Get(ctx, c.ID)
+	return err != nil || now.Revision < c.Revision
+}
+
+// pruneClaims returns s without the claims of document id and without the claims whose outcome is in the index,
+// advancing Known accordingly.
+func (b *Service) pruneClaims(ctx context.Context, s slotValue, id doc.ID) slotValue {
+	out := slotValue{Known: s.Known}
+	for _, c := range s.Claims {
+		now, err := b.cfg.Records.Get(ctx, c.ID)
+		switch {
+		case c.ID == id:
+		case err == nil && now.Revision >= c.Revision:
+			out.Known = max(out.Known, b.cfg.Records.Applied())
+		default:
+			out.Claims = append(out.Claims, c)
+		}
+	}
+	return out
+}

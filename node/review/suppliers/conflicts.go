@@ -1,0 +1,169 @@
+package suppliers
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// maxConflicts bounds the conflicts that are listed one by one.
+const maxConflicts = 500
+
+// overview is the sorted list of all suppliers. It is cached until the suppliers, the history or the date change.
+type overview struct {
+	known    *supplierSnapshot
+	version  uint64
+	date     string
+	entries  []*entry
+	unproven int
+	suspects []suspect
+}
+
+// suspect is a profile that contradicts a registered supplier today.
+type suspect struct {
+	*profile
+	listed site.Supplier
+}
+
+// overview returns the current overview.
+func (b *Service) overview() *overview {
+	k := b.known.Load()
+	version, _ := b.history.status()
+	if v := b.cached.Load(); v != nil && v.known == k && v.version == version && v.date == site.Today() {
+		return v
+	}
+	v := &overview{known: k, version: version, date: site.Today(), suspects: b.suspects(k)}
+	owned := map[string][]*profile{}
+	readEach(b, k, b.history.snapshot(), func(d *directory, p *profile) {
+		if p.id != "" {
+			id := d.owner(p)
+			owned[id] = append(owned[id], p)
+		}
+	})
+	readEach(b, k, slices.Collect(maps.Keys(owned)), func(d *directory, id string) {
+		sortProfiles(owned[id])
+		if e := d.visible(id, owned[id]); e != nil {
+			if e.learned {
+				e.sortKey = value.Squash(e.Name)
+			}
+			v.entries = append(v.entries, e)
+		}
+	})
+	for _, x := range []*index{k.edited, k.listed} {
+		for at := range x.entries {
+			if e := &x.entries[at]; owned[e.id] == nil && (x == k.edited || !k.hidden[at]) {
+				v.entries = append(v.entries, e)
+			}
+		}
+	}
+	for _, e := range v.entries {
+		if hasUnconfirmedAccount(e.Supplier) {
+			v.unproven++
+		}
+	}
+	slices.SortFunc(v.entries, func(a, b *entry) int {
+		return cmp.Or(strings.Compare(a.sortKey, b.sortKey), strings.Compare(a.id, b.id))
+	})
+	b.cached.Store(v)
+	return v
+}
+
+// suspects returns the profiles whose supplier is blocked, or whose account the registered suppliers contradict.
+func (b *Service) suspects(k *supplierSnapshot) []suspect {
+	if len(k.listed.entries)+len(k.edited.entries) == 0 {
+		return nil
+	}
+	var out []suspect
+	today := site.Today()
+	readEach(b, k, b.history.snapshot(), func(d *directory, p *profile) {
+		if k.agreesWith(p) {
+			return
+		}
+		d.counts = func(*profile) bool { return false } // registered suppliers only
+		var found *suspect
+		for _, c := range d.candidates(p) {
+			s := suspect{p, c.Supplier}
+			s.listed.Accounts = slices.Concat(c.Accounts, p.supplier.Accounts) // seen, unless the list says otherwise
+			if reason, account := s.conflict(today); account != "" || reason != "" && found == nil {
+				found = &s
+			}
+		}
+		if found != nil {
+			out = append(out, *found)
+		}
+	})
+	return out
+}
+
+// agreesWith is a quick test that rules out most profiles: every registered supplier to which p leads is unblocked,
+// and has the IBAN of p without an expiry.
+func (k *supplierSnapshot) agreesWith(p *profile) bool {
+	objects := func(e *entry) bool {
+		return e != nil && (e.IsBlocked() || p.iban+p.others != "" && !slices.ContainsFunc(e.Accounts, func(a site.Account) bool {
+			return a.Number == p.iban && a.Trusted && !a.Former && a.ValidUntil == ""
+		}))
+	}
+	return !objects(k.numbered(p.number)) && !slices.ContainsFunc(p.keys, func(key string) bool { return slices.ContainsFunc(k.withKey(key), objects) })
+}
+
+// conflict returns what contradicts the list on an invoice with the given date, if anything.
+func (s suspect) conflict(date string) (reason doc.ReasonCode, account string) {
+	if !s.answered {
+		switch account, standing := checkPayees(&s.listed, s.payees(), date); standing {
+		case site.Unknown:
+			return doc.ReasonNewAccount, account
+		case site.Expired:
+			return doc.ReasonExpiredAccount, account
+		default:
+		}
+	}
+	if s.listed.IsBlocked() {
+		return doc.ReasonBlockedSupplier, ""
+	}
+	return "", ""
+}
+
+// conflictsOf lists the invoices of suspects. An invoice from before its account expired is no conflict.
+func (b *Service) conflicts(suspects []suspect) *doc.SupplierConflicts {
+	type ranked struct {
+		doc.SupplierConflict
+		blocked  int
+		received int64
+	}
+	var all []ranked
+	today := site.Today()
+	readEach(b, nil, suspects, func(_ *directory, s suspect) {
+		reasonToday, accountToday := s.conflict(today)
+		for id, invoice := range s.invoices {
+			reason, account := reasonToday, accountToday
+			if reason == doc.ReasonExpiredAccount && invoice.issued != "" {
+				reason, account = s.conflict(invoice.issued)
+			}
+			c := ranked{received: invoice.received, SupplierConflict: doc.SupplierConflict{
+				Document: id, Number: invoice.number, Issued: invoice.issued, Supplier: s.listed.Name, Reason: reason, Account: account,
+			}}
+			if reason == doc.ReasonBlockedSupplier {
+				c.blocked = 1
+			}
+			if reason != "" {
+				all = append(all, c)
+			}
+		}
+	})
+	if len(all) == 0 {
+		return nil
+	}
+	slices.SortFunc(all, func(a, b ranked) int {
+		return cmp.Or(a.blocked-b.blocked, cmp.Compare(b.received, a.received), cmp.Compare(a.Document, b.Document))
+	})
+	out := &doc.SupplierConflicts{Total: len(all)}
+	for _, c := range all[:min(len(all), maxConflicts)] {
+		out.Invoices = append(out.Invoices, c.SupplierConflict)
+	}
+	return out
+}

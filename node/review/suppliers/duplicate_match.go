@@ -1,0 +1,211 @@
+package suppliers
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// Names of the matching attributes that suggest that two documents are duplicates.
+const (
+	signNumber = "number"
+	signSeller = "seller"
+	signDate   = "day"
+	signTotal  = "sum"
+)
+
+// numberReusePeriod is the time after which a supplier may reuse an invoice number. Many suppliers restart their
+// numbering each year.
+const numberReusePeriod = 300 * 24 * time.Hour
+
+// invoiceFacts holds the values of a document that duplicate detection compares.
+type invoiceFacts struct {
+	doc.Facts
+	numberAccepted bool
+	numberFromOCR  bool // characters of the number may be misread
+}
+
+// invoiceFactsOf returns the values of r that duplicate detection compares.
+func invoiceFactsOf(r doc.Record) invoiceFacts {
+	p := invoiceFacts{Facts: r.Result.Facts()}
+	if f := r.Result.Field("invoice_number"); f != nil && f.Value != "" {
+		p.numberAccepted, p.numberFromOCR = f.Accepted, f.Source == doc.FromOCR
+	}
+	return p
+}
+
+// mayBeDuplicate is a cheap pre-filter. It reports whether both documents are credit notes or neither is, and they
+// share a normalised number or a total.
+func (p invoiceFacts) mayBeDuplicate(o invoiceFacts) bool {
+	return p.Credit == o.Credit && (doc.NumberKey(p.Number) != "" && doc.NumberKey(p.Number) == doc.NumberKey(o.Number) || p.sameTotal(o))
+}
+
+// duplicateSigns returns the matching attributes that suggest that p and o are the same invoice, or nil if the
+// evidence is too weak to ask a reviewer.
+func (p invoiceFacts) duplicateSigns(o invoiceFacts) []string {
+	if !p.mayBeDuplicate(o) {
+		return nil
+	}
+	sum, number := p.sameTotal(o), p.sameNumber(o)
+	sumAlone := sum && (!p.numberAccepted || !o.numberAccepted || p.numberMayBeMisread(o))
+	if !number && !sumAlone {
+		return nil // skip the slow name comparison: hundreds of invoices a day may share an amount
+	}
+	seller := p.compareSupplier(o)
+	switch {
+	case number && seller == supplierSame && (sum || p.closeInTime(o)), number && sum && seller != supplierDifferent:
+	case sumAlone && seller == supplierSame:
+	default:
+		return nil
+	}
+	var signs []string
+	for _, s := range []struct {
+		holds bool
+		name  string
+	}{{number, signNumber}, {seller == supplierSame, signSeller}, {p.Issued != "" && p.Issued == o.Issued, signDate}, {sum, signTotal}} {
+		if s.holds {
+			signs = append(signs, s.name)
+		}
+	}
+	return signs
+}
+
+// sameNumber reports whether p and o have the same invoice number. If either number comes from OCR, letters that
+// resemble digits count as equal.
+func (p invoiceFacts) sameNumber(o invoiceFacts) bool {
+	a, b := doc.NumberKey(p.Number), doc.NumberKey(o.Number)
+	if a == "" || a != b {
+		return false
+	}
+	return p.numberFromOCR || o.numberFromOCR || stripNumber(p.Number) == stripNumber(o.Number)
+}
+
+// stripNumber returns an invoice number in upper case, without separators and leading zeros.
+func stripNumber(number string) string {
+	return strings.TrimLeft(strings.Map(func(r rune) rune {
+		if value.IsAlnum(r) {
+			return r
+		}
+		return -1
+	}, strings.ToUpper(number)), "0")
+}
+
+// ocrConfusions lists pairs of characters that OCR confuses, in addition to those that NumberKey merges. Adjacent
+// digits such as 5 and 6 are excluded, because consecutive invoice numbers differ in them.
+var ocrConfusions = []string{"17", "38", "08", "5S", "8B", "2Z", "6G", "06", "4A", "39", "0D", "0Q", "UV", "1T", "7T"}
+
+// numberMayBeMisread reports whether the invoice numbers of p and o could be the same number, truncated or with up
+// to two OCR errors.
+func (p invoiceFacts) numberMayBeMisread(o invoiceFacts) bool {
+	a, b := doc.NumberKey(p.Number), doc.NumberKey(o.Number)
+	if a == b {
+		return true
+	}
+	if len(a) > len(b) {
+		a, b = b, a
+	}
+	if len(a) >= 4 && strings.HasSuffix(b, a) {
+		return true // the longer number includes a prefix or year
+	}
+	if !p.numberFromOCR && !o.numberFromOCR || len(a) != len(b) || len(a) < 4 {
+		return false
+	}
+	wrong := 0
+	for i := range len(a) {
+		if a[i] != b[i] {
+			if wrong++; !slices.ContainsFunc(ocrConfusions, func(c string) bool { return c == a[i:i+1]+b[i:i+1] || c == b[i:i+1]+a[i:i+1] }) {
+				return false
+			}
+		}
+	}
+	return wrong <= 2
+}
+
+// sameTotal reports whether p and o have the same total and no conflicting currencies.
+func (p invoiceFacts) sameTotal(o invoiceFacts) bool {
+	return p.SumKey() != "" && p.SumKey() == o.SumKey() && (p.Currency == o.Currency || p.Currency == "" || o.Currency == "")
+}
+
+// closeInTime reports whether p and o were issued less than numberReusePeriod apart, or either date is unknown.
+func (p invoiceFacts) closeInTime(o invoiceFacts) bool {
+	a, err := time.Parse(time.DateOnly, p.Issued)
+	b, err2 := time.Parse(time.DateOnly, o.Issued)
+	return err != nil || err2 != nil || a.Sub(b).Abs() < numberReusePeriod
+}
+
+// supplierMatch is the result of comparing the suppliers of two documents.
+type supplierMatch int
+
+const (
+	supplierUnclear supplierMatch = iota
+	supplierSame
+	supplierDifferent
+)
+
+// compareSupplier determines whether p and o come from the same supplier, by supplier number, then tax ID, then
+// name. Different names alone never prove different suppliers, because a name may be misread or be a brand.
+func (p invoiceFacts) compareSupplier(o invoiceFacts) supplierMatch {
+	if p.Supplier != "" && o.Supplier != "" { // both are in the organisation's supplier list
+		if p.Supplier == o.Supplier {
+			return supplierSame
+		}
+		return supplierDifferent
+	}
+	if p.TaxID != "" && o.TaxID != "" {
+		if value.Compact(p.TaxID) == value.Compact(o.TaxID) {
+			return supplierSame
+		}
+		if value.VATFormed(p.TaxID) && value.VATFormed(o.TaxID) && editDistance(p.TaxID, o.TaxID) > 1 {
+			return supplierDifferent
+		}
+	}
+	if sameName(p.Vendor, o.Vendor) {
+		return supplierSame
+	}
+	return supplierUnclear
+}
+
+// sameName reports whether two company names match, ignoring legal forms, punctuation and a few misread letters.
+func sameName(a, b string) bool {
+	a, b = nameKey(a), nameKey(b)
+	if a == "" || b == "" {
+		return false
+	}
+	if len(a) > len(b) {
+		a, b = b, a
+	}
+	return a == b || len(a) >= 5 && strings.Contains(b, a) || editDistance(a, b) <= len(a)/6
+}
+
+// nameKey normalises a company name for comparison, removing its legal form unless nothing else would remain.
+func nameKey(name string) string {
+	if short := value.Squash(value.LegalForm.ReplaceAllString(name, "")); short != "" {
+		return short
+	}
+	return value.Squash(name)
+}
+
+// editDistance returns the Levenshtein distance between a and b.
+func editDistance(a, b string) int {
+	x, y := []rune(a), []rune(b)
+	row := make([]int, len(y)+1)
+	for j := range row {
+		row[j] = j
+	}
+	for i := range x {
+		last := row[0]
+		row[0] = i + 1
+		for j := range y {
+			cost := last
+			if x[i] != y[j] {
+				cost++
+			}
+			last = row[j+1]
+			row[j+1] = min(cost, last+1, row[j]+1)
+		}
+	}
+	return row[len(y)]
+}

@@ -1,0 +1,221 @@
+package suppliers
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/review/decision"
+)
+
+// duplicateRejection returns the rejection reason for a document that is a duplicate of other.
+func duplicateRejection(other doc.Record) *doc.Error {
+	return rejectionf("it was delivered before: document %s", other.ID)
+}
+
+// replacedPrefix starts the rejection reason of a document that was replaced by a correction.
+const replacedPrefix = "it was replaced by a correction: document "
+
+// replacedRejection returns the rejection reason for a document that the correction id replaced.
+func replacedRejection(id doc.ID) *doc.Error { return rejectionf(replacedPrefix+"%s", id) }
+
+// rejectionf returns an Invalid error with DetailRejected and a formatted message, for use as a document's
+// rejection reason.
+func rejectionf(format string, args ...any) *doc.Error {
+	return &doc.Error{Code: doc.Invalid, Detail: doc.DetailRejected, Message: fmt.Sprintf(format, args...)}
+}
+
+// Answer records a reviewer's decision about a suspected duplicate: a duplicate is rejected, a correction replaces
+// the earlier invoice, and a different invoice is processed on its own. Errors: NotFound, Conflict, Invalid.
+func (b *Service) Answer(ctx context.Context, id doc.ID, a doc.TwinSaid, by string) (doc.Record, error) {
+	r, first, err := b.loadForUpdate(ctx, id, a.Revision, a.Once)
+	if err != nil || first {
+		return r, err
+	}
+	if r.Result.Type == doc.TypeNotice {
+		return b.answerNotice(ctx, r, a, by)
+	}
+	of := a.Of
+	if i := slices.IndexFunc(r.Twins, func(t doc.Twin) bool { return t.Answer == "" }); of == "" && i >= 0 {
+		of = r.Twins[i].ID
+	}
+	if of == "" || of == id {
+		return r, doc.Errorf(doc.Conflict, "nobody asks whether document %s came before: name the other document with \"of\"", id)
+	}
+	other, err := b.cfg.Records.Get(ctx, of)
+	if err != nil {
+		return r, err
+	}
+	if gone := other.State == doc.StateFailed || other.State == doc.StateErased; gone && a.Answer == doc.TwinSame {
+		return r, doc.Errorf(doc.Conflict, "document %s is not posted: one of the two must be", of)
+	}
+	next, err := r.Next(doc.StateReview, by, now())
+	if err != nil {
+		return r, err
+	}
+	next.Once = a.Once
+	switch a.Answer {
+	case doc.TwinSame:
+		next.State, next.Reason, next.Assigned = doc.StateFailed, duplicateRejection(other), nil
+	case doc.TwinCorrection:
+		if err := b.markReplaced(ctx, other, id, by); err != nil {
+			return r, err
+		}
+	case doc.TwinAnother:
+	default:
+		return r, doc.Errorf(doc.Invalid, "answer %q: use same, correction or another", a.Answer)
+	}
+	next.Twins = withDuplicateAnswer(next.Twins, of, a.Answer, by)
+	next, err = b.appendAnswer(ctx, next)
+	if a.Answer == doc.TwinCorrection && err != nil {
+		b.undoReplacement(ctx, of, id, by)
+	}
+	return next, err
+}
+
+// undoReplacement restores a replaced invoice if the answer that replaced it was not stored.
+func (b *Service) undoReplacement(ctx context.Context, replaced, correction doc.ID, by string) {
+	ctx, cancel := context.WithTimeout(sight.Whole(context.WithoutCancel(ctx)), restoreTimeout)
+	defer cancel()
+	r, err := b.cfg.Records.Get(ctx, correction)
+	if err == nil && duplicateAnswer(r, replaced) != doc.TwinCorrection {
+		err = b.restoreRejected(ctx, replaced, correction, by, decision.Request{})
+	}
+	if err != nil {
+		b.log.Warn("cannot restore an invoice after its correction was refused; reprocess the invoice", "id", replaced, "error", err)
+	}
+}
+
+// withDuplicateAnswer returns a copy of all with the reviewer's answer recorded for the document of, which is
+// added if it is missing. The answer TwinAnother also applies to all other unanswered suspected duplicates.
+func withDuplicateAnswer(all []doc.Twin, of doc.ID, a doc.TwinAnswer, by string) []doc.Twin {
+	at, out, found := now(), slices.Clone(all), false
+	for i := range out {
+		if found = found || out[i].ID == of; out[i].ID == of || out[i].Answer == "" && a == doc.TwinAnother {
+			out[i].Answer, out[i].By, out[i].At = a, by, &at
+		}
+	}
+	if !found {
+		out = append(out, doc.Twin{ID: of, Signs: []string{}, Answer: a, By: by, At: &at})
+	}
+	return out
+}
+
+// appendAnswer appends a revision that records a reviewer's answer. The document is done if no other review reason
+// remains.
+func (b *Service) appendAnswer(ctx context.Context, next doc.Record) (doc.Record, error) {
+	return b.decideAndAppend(ctx, next, decision.Request{})
+}
+
+// decideAndAppend lets the Decider set the state of next, appends next and waits until it is visible. The values
+// in next must be those of the previous revision.
+func (b *Service) decideAndAppend(ctx context.Context, next doc.Record, req decision.Request) (doc.Record, error) {
+	if next.State != doc.StateReview {
+		next.ReviewReasons = nil
+	}
+	if err := b.cfg.Decider.Decide(ctx, next, &next, req); err != nil {
+		return next, err
+	}
+	seq, err := b.cfg.Records.Append(ctx, next)
+	if err != nil {
+		return next, err
+	}
+	return next, b.cfg.Records.Wait(ctx, seq)
+}
+
+// markReplaced rejects the invoice old as replaced by the correction with the ID by. It is idempotent.
+func (b *Service) markReplaced(ctx context.Context, old doc.Record, by doc.ID, who string) error {
+	if old.State == doc.StateFailed && old.Reason != nil && old.Reason.Message == replacedRejection(by).Message {
+		return nil
+	}
+	next, err := old.Next(doc.StateFailed, who, now())
+	if err != nil {
+		return err
+	}
+	next.Reason = replacedRejection(by)
+	seq, err := b.cfg.Records.Append(ctx, next)
+	if err != nil {
+		return err
+	}
+	return b.cfg.Records.Wait(ctx, seq)
+}
+
+// TakenBack undoes the side effects of reviewer answers that are in the revision before but not in the next
+// revision, now: it restores invoices that a correction replaced and withdraws the confirmation of a bank account.
+func (b *Service) TakenBack(ctx context.Context, before, now doc.Record) error {
+	ctx = sight.Whole(ctx)
+	var errs []error
+	if p := before.Paid; p != nil && p.Answer == doc.AccountRight && (now.Paid == nil || now.Paid.Answer != doc.AccountRight) {
+		errs = append(errs, b.setAccountConfirmed(ctx, before.Result.Facts(), p.Account, false))
+	}
+	for _, t := range before.Twins {
+		if t.Answer == doc.TwinCorrection && duplicateAnswer(now, t.ID) != doc.TwinCorrection {
+			errs = append(errs, b.restoreRejected(ctx, t.ID, before.ID, now.By, decision.Request{}))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// restoreRejected reopens document id if it was rejected as a duplicate of, or as replaced by, the document by.
+// Otherwise it does nothing.
+func (b *Service) restoreRejected(ctx context.Context, id, by doc.ID, who string, req decision.Request) error {
+	r, err := b.cfg.Records.Get(ctx, id)
+	if doc.CodeOf(err) == doc.NotFound || err == nil && (r.State != doc.StateFailed || r.Reason == nil || !strings.Contains(r.Reason.Message, string(by))) {
+		return nil // no longer rejected because of that document
+	}
+	if err != nil {
+		return err
+	}
+	next, err := r.Next(doc.StateReview, who, now())
+	if err != nil {
+		return err
+	}
+	next.Twins = slices.DeleteFunc(slices.Clone(next.Twins), func(t doc.Twin) bool { return t.ID == by })
+	_, err = b.decideAndAppend(ctx, next, req)
+	return err
+}
+
+// Erased handles the erasure of a document: it updates the supplier history and returns the documents that were
+// rejected as its duplicates to review, because they may be the only copies left.
+func (b *Service) Erased(before doc.Record) {
+	b.Changed(doc.Record{Arrival: doc.Arrival{ID: before.ID}, State: doc.StateErased})
+	if before.Result == nil || before.State != doc.StateDone {
+		return
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), restoreTimeout)
+	defer cancel()
+	near, err := b.cfg.Records.Alike(before.Result.Facts())
+	for _, s := range near {
+		if s.State == doc.StateFailed && s.ID != before.ID {
+			err = errors.Join(err, b.restoreRejected(ctx, s.ID, before.ID, before.By, decision.Request{Reopen: true}))
+		}
+	}
+	if err != nil {
+		b.log.Warn("cannot ask again about copies of an erased invoice: open them by hand", "id", before.ID, "error", err)
+	}
+}
+
+// restoreTimeout limits how long restoring rejected documents may delay the caller, for example after an erasure.
+const restoreTimeout = 20 * time.Second
+
+// loadForUpdate returns the latest revision of an extracted document. The result first is true if the request with
+// idempotency key once has already created that revision. It returns Conflict if seen is neither zero nor the
+// latest revision, or if the document has no result yet.
+func (b *Service) loadForUpdate(ctx context.Context, id doc.ID, seen uint64, once string) (r doc.Record, first bool, err error) {
+	r, err = b.cfg.Records.Get(ctx, id)
+	switch {
+	case err != nil:
+	case once != "" && r.Once == once:
+		return r, true, nil
+	case seen != 0 && seen != r.Revision:
+		err = doc.Errorf(doc.Conflict, "document %s has since been changed by %s (it is at revision %d now): reload it", id, r.By, r.Revision)
+	case r.Result == nil:
+		err = doc.Errorf(doc.Conflict, "document %s has not been read yet", id)
+	}
+	return r, false, err
+}

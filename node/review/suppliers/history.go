@@ -1,0 +1,307 @@
+package suppliers
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// observation is what one document shows about its supplier.
+type observation struct {
+	number            string // of the supplier in the accounting program
+	name, vat         string
+	taxNo, registerNo string
+	currency          string
+	iban              string // the account in the iban field
+	others            string // the other accounts, one per line
+	scanned           bool   // others is complete; earlier releases did not record other accounts
+	nameChecked       bool   // a person confirmed the name
+	vatChecked        bool   // the VAT ID is accepted or confirmed
+	answered          bool   // a person answered the account question
+}
+
+// observe returns what a document with a result shows about its supplier.
+func observe(r doc.Record) observation {
+	get := func(name string) string {
+		if f := r.Result.Field(name); f != nil {
+			return clip(f.Value)
+		}
+		return ""
+	}
+	facts := r.Result.Facts()
+	o := observation{
+		number: facts.Supplier, name: clip(facts.Vendor), currency: clip(facts.Currency),
+		taxNo: get("seller_tax_no"), registerNo: get("seller_register_id"), scanned: r.Result.OtherAccounts != nil,
+	}
+	var labels map[string]string
+	if r.Review != nil {
+		labels = r.Review.Labels
+	}
+	o.nameChecked = labels["seller_name"] != ""
+	if name := r.Result.FactField("vendor_tax_id"); name != "" && name != "seller_tax_no" {
+		o.vat, o.vatChecked = get(name), r.Result.Field(name).Accepted || labels[name] != ""
+	}
+	if buyer := get("buyer_vat_id"); buyer != "" { // the buyer's numbers, taken for the seller's
+		for _, number := range []*string{&o.vat, &o.taxNo} {
+			if isSameNumber(buyer, *number) {
+				*number = ""
+			}
+		}
+	}
+	// An IBAN with wrong check digits was misread, not changed.
+	if account := get(accountField); account != get("debited_iban") && value.HasDigit(account) && (doc.ValidIBAN(account) || !site.LikeIBAN(account)) {
+		o.iban = account
+	}
+	others := r.Result.OtherAccounts
+	if !o.scanned && get(domesticField) != "" {
+		others = []string{get(domesticField)}
+	}
+	o.others = strings.Join(slices.DeleteFunc(slices.Clone(others), func(a string) bool { return site.SameAccount(a, o.iban) }), "\n")
+	o.answered = r.Paid != nil && r.Paid.Answer != doc.AccountFraud && slices.Contains(o.accounts(), r.Paid.Account)
+	return o
+}
+
+func clip(text string) string {
+	if len(text) > site.MaxText {
+		runes := []rune(text)
+		return string(runes[:min(len(runes), site.MaxText)])
+	}
+	return text
+}
+
+// isSameNumber reports whether number is a VAT ID, with or without its country prefix.
+func isSameNumber(vat, number string) bool {
+	vat, number = value.Compact(vat), value.Compact(number)
+	return number != "" && (vat == number || len(vat) > 2 && vat[2:] == number)
+}
+
+// accounts returns all accounts, the one in the iban field first.
+func (o observation) accounts() []string {
+	return strings.FieldsFunc(o.iban+"\n"+o.others, func(r rune) bool { return r == '\n' })
+}
+
+// payees returns the accounts of which the document asks to pay one.
+func (o observation) payees() []string {
+	if o.iban != "" {
+		return []string{o.iban}
+	}
+	return o.accounts()
+}
+
+// profile is an observation and the finished invoices that share it.
+type profile struct {
+	observation
+	supplier site.Supplier // the observation without what belongs to the organisation itself
+	id       string        // of supplier; empty if the observation identifies no supplier
+	keys     []string
+	invoices map[doc.ID]finished
+}
+
+// finished is what is listed about a finished invoice.
+type finished struct {
+	received       int64 // Unix time in nanoseconds
+	number, issued string
+}
+
+// identify derives the supplier and its keys from the observation.
+func (p *profile) identify(ours *site.Site) {
+	p.supplier, p.id, p.keys = site.Supplier{}, "", nil
+	s := site.Supplier{Identity: site.Identity{Name: p.name, Currency: p.currency}}
+	if slices.ContainsFunc(ours.Companies(), func(c site.Company) bool { return hasName(c.Identity, p.name) }) {
+		s.Name = ""
+	}
+	isOwn := func(kind site.Kind, number string) bool {
+		return ours.Ours(site.Mark{Kind: kind, Value: number}) != nil || slices.ContainsFunc(ours.Companies(), func(c site.Company) bool {
+			return slices.ContainsFunc(c.VAT, func(vat string) bool { return isSameNumber(vat, number) })
+		})
+	}
+	if p.vat != "" && !isOwn(site.ByVAT, p.vat) {
+		s.VAT, s.Country = []string{p.vat}, value.VATCountry(p.vat)
+	}
+	for _, n := range []string{p.taxNo, p.registerNo} {
+		if n != "" && !isOwn(site.ByNumber, n) {
+			s.Numbers = append(s.Numbers, n)
+		}
+	}
+	for _, a := range p.accounts() {
+		if !ours.OwnsAccount(a) {
+			s.Accounts = append(s.Accounts, site.Account{Number: a, From: site.FromPaper})
+		}
+	}
+	p.supplier, p.keys = s, keysOf(s.Identity)
+	if len(s.Accounts) > 0 {
+		p.keys = append(p.keys, keyOfAccount(s.Accounts[0].Number))
+	}
+	if s.Name != "" || len(s.VAT) > 0 {
+		p.id = idOf(s)
+	}
+}
+
+// history records the supplier and the accounts of every finished invoice. It is derived: each node builds it from
+// the index at start and then follows the log, so undo, rejection and erasure remove what an invoice contributed.
+type history struct {
+	mu       sync.RWMutex
+	ours     *site.Site
+	byDoc    map[doc.ID]*profile
+	profiles map[observation]*profile
+	checked  map[*profile]bool // those with a name that a person confirmed
+	byKey    map[string][]*profile
+	version  uint64          // counts changes to the set of profiles
+	followed map[doc.ID]bool // documents that the log reported during the initial scan; nil afterwards
+}
+
+func newHistory() *history {
+	return &history{
+		byDoc: map[doc.ID]*profile{}, profiles: map[observation]*profile{}, checked: map[*profile]bool{},
+		byKey: map[string][]*profile{}, followed: map[doc.ID]bool{},
+	}
+}
+
+// follow applies the newest revision of a document, and reports whether the set of profiles changed.
+func (h *history) follow(r doc.Record) bool {
+	if r.State == doc.StateQueued || r.State == doc.StateReading {
+		return false // a finished invoice still counts while it is reprocessed
+	}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.followed != nil {
+		h.followed[r.ID] = true
+	}
+	before := h.version
+	h.set(r)
+	return h.version != before
+}
+
+// restore adds records from the initial scan, unless the log has reported a newer revision since.
+func (h *history) restore(all []doc.Record) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, r := range all {
+		if !h.followed[r.ID] {
+			h.set(r)
+		}
+	}
+}
+
+// finishScan marks the end of the initial scan.
+func (h *history) finishScan() {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.followed = nil
+}
+
+// status returns the version, and whether the initial scan has ended.
+func (h *history) status() (version uint64, complete bool) {
+	h.mu.RLock()
+	defer h.mu.RUnlock()
+	return h.version, h.followed == nil
+}
+
+// snapshot returns the profiles. Lock the history to read them.
+func (h *history) snapshot() []*profile {
+	h.mu.RLock()
+	defer h.mu.RUnlock()
+	return slices.Collect(maps.Values(h.profiles))
+}
+
+func (h *history) set(r doc.Record) {
+	var p *profile
+	if r.State == doc.StateDone && r.Result != nil && r.Result.Type == doc.TypeBooked {
+		o := observe(r)
+		if o.answered && r.Paid.Answer == doc.AccountOnce {
+			o.iban, o.others = "", "" // right for this invoice only
+		}
+		if p = h.profiles[o]; p == nil {
+			p = &profile{observation: o, invoices: map[doc.ID]finished{}}
+			h.add(p)
+		}
+		facts := r.Result.Facts()
+		p.invoices[r.ID] = finished{unixNano(r.ReceivedAt), clip(facts.Number), clip(facts.Issued)}
+	}
+	if old := h.byDoc[r.ID]; old != nil && old != p {
+		delete(h.byDoc, r.ID)
+		if delete(old.invoices, r.ID); len(old.invoices) == 0 {
+			h.remove(old)
+		}
+	}
+	if p != nil {
+		h.byDoc[r.ID] = p
+	}
+}
+
+func unixNano(t time.Time) int64 {
+	if t.IsZero() {
+		return 0
+	}
+	return t.UnixNano()
+}
+
+func (h *history) add(p *profile) {
+	h.version++
+	h.profiles[p.observation] = p
+	if p.identify(h.ours); p.id == "" {
+		return
+	}
+	if p.nameChecked {
+		h.checked[p] = true
+	}
+	for _, key := range p.indexKeys() {
+		h.byKey[key] = append(h.byKey[key], p)
+	}
+}
+
+func (h *history) remove(p *profile) {
+	h.version++
+	delete(h.profiles, p.observation)
+	delete(h.checked, p)
+	for _, key := range p.indexKeys() {
+		if h.byKey[key] = slices.DeleteFunc(h.byKey[key], func(o *profile) bool { return o == p }); len(h.byKey[key]) == 0 {
+			delete(h.byKey, key)
+		}
+	}
+}
+
+// indexKeys returns the keys of a profile and the IDs of the suppliers to which it may belong.
+func (p *profile) indexKeys() []string {
+	keys := append(slices.Clip(p.keys), idKey+p.id)
+	if p.number != "" {
+		keys = append(keys, idKey+idOf(site.Supplier{Number: p.number}))
+	}
+	return keys
+}
+
+// setCompanies identifies all profiles again, after the organisation's own companies have changed.
+func (h *history) setCompanies(all []site.Company) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.ours = site.New(all, nil)
+	clear(h.byKey)
+	clear(h.checked)
+	for _, p := range h.profiles {
+		h.add(p)
+	}
+}
+
+// sortProfiles puts the most reliable profiles first, in the same order on every node.
+func sortProfiles(all []*profile) {
+	rank := func(p *profile) int {
+		switch {
+		case p.supplier.Name == "":
+			return 2
+		case !p.nameChecked:
+			return 1
+		}
+		return 0
+	}
+	slices.SortFunc(all, func(a, b *profile) int {
+		return cmp.Or(rank(a)-rank(b), len(b.invoices)-len(a.invoices), cmp.Compare(a.name, b.name), cmp.Compare(b.vat, a.vat),
+			cmp.Compare(a.iban, b.iban), cmp.Compare(a.others, b.others), cmp.Compare(a.taxNo, b.taxNo), cmp.Compare(a.currency, b.currency))
+	})
+}

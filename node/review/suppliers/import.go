@@ -1,0 +1,182 @@
+package suppliers
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/extract/site/list"
+)
+
+const (
+	previewRows       = 5  // rows shown in an import preview
+	maxAccountChanges = 50 // changed accounts listed individually
+	maxImportNotes    = 50 // problematic values and rows listed
+)
+
+// Import parses a supplier list exported from accounting software and returns a preview of the changes. It stages
+// the list but changes no supplier; Use applies it. Errors: Invalid, TooLarge.
+func (b *Service) Import(ctx context.Context, name string, raw []byte) (doc.SupplierImport, error) {
+	k := b.known.Load()
+	report, err := list.Read(name, raw, list.Options{Ours: k.companies})
+	if err != nil {
+		return doc.SupplierImport{}, err
+	}
+	if len(report.Suppliers) == 0 {
+		return doc.SupplierImport{}, doc.Errorf(doc.Invalid, "%s has no suppliers: export the list of suppliers, with their names and numbers", name)
+	}
+	report.Suppliers = slices.DeleteFunc(report.Suppliers, k.isDeleted)
+	out := b.diffImport(k, report.Suppliers)
+	out.Conflicts = b.conflictsWith(k, report.Suppliers)
+	out.Name, out.Rows, out.Count, out.Left = name, report.Rows, len(report.Suppliers), map[string]int{}
+	for _, c := range report.Columns {
+		out.Columns = append(out.Columns, doc.ImportedColumn{Heading: c.Heading, Field: string(c.Field), Example: c.Example})
+	}
+	for _, s := range report.Skipped {
+		out.Left[string(s.Reason)]++
+	}
+	out.Notes = importNotes(report)
+	for _, s := range report.Suppliers[:min(previewRows, len(report.Suppliers))] {
+		out.First = append(out.First, supplierLine(&entry{id: idOf(s), Supplier: s}))
+	}
+	if err := b.deleteStagedLists(ctx); err != nil {
+		return out, err
+	}
+	out.Digest, err = b.storeObjectAt(ctx, stagedPrefix, report.Suppliers)
+	return out, err
+}
+
+// importNotes returns up to maxImportNotes notes about the suspicious values and skipped rows of a parsed supplier
+// list.
+func importNotes(r list.Report) []doc.ImportNote {
+	out := []doc.ImportNote{}
+	for i, all := range [][]list.Skip{r.Doubts, r.Skipped} {
+		for _, s := range all[:min(len(all), maxImportNotes-len(out))] {
+			out = append(out, doc.ImportNote{Sheet: s.Sheet, Line: s.Line, Value: s.Value, Reason: string(s.Reason), Row: i == 1})
+		}
+	}
+	return out
+}
+
+// deleteStagedLists deletes all supplier lists that were staged for preview.
+func (b *Service) deleteStagedLists(ctx context.Context) error {
+	keys, err := b.cfg.Objects.Keys(ctx, stagedPrefix)
+	for _, k := range keys {
+		err = errors.Join(err, b.cfg.Objects.Delete(ctx, k))
+	}
+	return err
+}
+
+// diffImport compares the imported suppliers in all with snapshot k. It returns the numbers of new, changed and
+// missing suppliers and the changed bank accounts.
+func (b *Service) diffImport(k *supplierSnapshot, all []site.Supplier) doc.SupplierImport {
+	out := doc.SupplierImport{Accounts: []doc.AccountChange{}, First: []doc.SupplierLine{}, Columns: []doc.ImportedColumn{}}
+	listed := map[int]bool{}
+	readEach(b, k, all, func(d *directory, s site.Supplier) {
+		at, inList := k.listed.same(s)
+		var current *entry
+		if inList {
+			listed[at], current = true, k.registered(k.listed.entries[at].id)
+		} else {
+			current = d.lookup(s)
+		}
+		if current == nil {
+			out.New++
+			return
+		}
+		old := current.Supplier
+		if inList {
+			old = k.listed.entries[at].Supplier
+		}
+		fillMissingDetails(&s, old)
+		if !sameSupplier(old, s) {
+			out.Changed++
+		}
+		if len(old.Accounts) > 0 && hasNewAccount(s, current.Supplier) && len(out.Accounts) < maxAccountChanges {
+			out.Accounts = append(out.Accounts, doc.AccountChange{Supplier: s.Name, Before: accountNumbers(old.Accounts), Now: accountNumbers(s.Accounts)})
+		}
+	})
+	out.Missing = len(k.listed.entries) - len(listed)
+	return out
+}
+
+// hasNewAccount reports whether s has a valid account that is not valid for the supplier as it is known now.
+func hasNewAccount(s, current site.Supplier) bool {
+	today := site.Today()
+	return slices.ContainsFunc(s.Accounts, func(a site.Account) bool {
+		standing := current.Check(a.Number, today)
+		return !a.ExpiredOn(today) && standing != site.Trusted && standing != site.Seen
+	})
+}
+
+// conflictsWith returns the finished invoices that would contradict the suppliers if a list were used.
+func (b *Service) conflictsWith(k *supplierSnapshot, all []site.Supplier) *doc.SupplierConflicts {
+	next := supplierSnapshot{companies: k.companies, manifest: k.manifest, edits: k.edits, list: mergeWithEarlier(slices.Clone(all), k.list)}
+	next.edits.Changed = maps.Clone(k.edits.Changed)
+	next.edits.applyListChanges(k.list, next.list)
+	next.indexList()
+	next.indexEdits()
+	return b.conflicts(b.suspects(&next))
+}
+
+// sameSupplier reports whether a and b have the same name, number, VAT IDs, address, phone numbers, block status
+// and bank accounts.
+func sameSupplier(a, b site.Supplier) bool {
+	return a.Name == b.Name && a.Number == b.Number && slices.Equal(a.VAT, b.VAT) && a.Street == b.Street && a.Postcode == b.Postcode && a.Town == b.Town && slices.Equal(a.Phones, b.Phones) &&
+		a.IsBlocked() == b.IsBlocked() && sameAccounts(a, b)
+}
+
+// sameAccounts reports whether a and b have the same bank accounts with the same validity.
+func sameAccounts(a, b site.Supplier) bool {
+	return len(a.Accounts) == len(b.Accounts) && !slices.ContainsFunc(a.Accounts, func(x site.Account) bool {
+		at := accountIndex(b.Accounts, x.Number)
+		return at < 0 || x.Former != b.Accounts[at].Former || x.ValidUntil != b.Accounts[at].ValidUntil
+	})
+}
+
+// Use activates the supplier list with the given digest: a list that Import staged, or an earlier list to roll
+// back to. A new list keeps the existing suppliers that it does not contain. Errors: Invalid, NotFound.
+func (b *Service) Use(ctx context.Context, digest, name, by string) error {
+	var all []site.Supplier
+	k := b.known.Load()
+	earlier := slices.ContainsFunc(k.manifest.Kept, func(l doc.SupplierList) bool { return l.Digest == digest })
+	at := stagedPrefix + digest
+	if earlier {
+		at = objectsPrefix + digest
+	}
+	if _, err := hex.DecodeString(digest); err != nil || len(digest) != 2*sha256.Size {
+		return doc.Errorf(doc.Invalid, "%q names no list: use the digest that the import gave", digest)
+	}
+	if err := b.loadObjectAt(ctx, at, &all); err != nil {
+		return &doc.Error{Code: doc.NotFound, Message: "this list is not kept any more: import the file again", Err: err}
+	}
+	if !earlier { // an earlier list is restored unchanged
+		all = mergeWithEarlier(all, k.list)
+		whole, err := b.storeObject(ctx, all)
+		if err = errors.Join(err, b.deleteStagedLists(ctx)); err != nil {
+			return err
+		}
+		digest = whole
+	}
+	return b.updateManifest(ctx, func(k *supplierSnapshot, h *supplierManifest, e *supplierEdits) error {
+		e.applyListChanges(k.list, all)
+		l := doc.SupplierList{Digest: digest, Name: cmp.Or(clip(name), "suppliers"), At: now(), By: by, Count: len(all), Used: true}
+		for i := range h.Kept {
+			if h.Kept[i].Digest == digest {
+				l = h.Kept[i]
+				l.Used = true
+			}
+			h.Kept[i].Used = false
+		}
+		h.Kept = slices.DeleteFunc(h.Kept, func(x doc.SupplierList) bool { return x.Digest == digest })
+		h.Kept = append([]doc.SupplierList{l}, h.Kept...)
+		h.Kept = h.Kept[:min(len(h.Kept), maxKeptLists)]
+		return nil
+	})
+}

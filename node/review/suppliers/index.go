@@ -1,0 +1,276 @@
+package suppliers
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/extract/value"
+)
+
+// Prefixes of the keys by which suppliers and invoices are looked up.
+const (
+	vatKey     = "vat "
+	numberKey  = "number " // a company or tax number
+	namedKey   = "name "
+	accountKey = "account "
+	idKey      = "id "
+)
+
+// keysOf returns the lookup keys of an identity, the most reliable first.
+func keysOf(id site.Identity) []string {
+	var out []string
+	add := func(prefix, key string) {
+		if key != "" && !slices.Contains(out, prefix+key) {
+			out = append(out, prefix+key)
+		}
+	}
+	for _, v := range id.VAT {
+		add(vatKey, site.VATKey(v))
+	}
+	for _, n := range id.Numbers {
+		if digits, _ := value.Counts(n); digits >= site.LeastDigits {
+			add(numberKey, value.Squash(n))
+		}
+	}
+	add(namedKey, site.NameKey(id.Name))
+	for _, name := range id.Also {
+		add(namedKey, site.NameKey(name))
+	}
+	return out
+}
+
+func keyOfAccount(account string) string { return accountKey + site.AccountKey(account) }
+
+// differentVAT reports whether both identities have VAT IDs and share none.
+func differentVAT(a, b site.Identity) bool {
+	return len(a.VAT) > 0 && len(b.VAT) > 0 && !slices.ContainsFunc(a.VAT, func(x string) bool {
+		return slices.ContainsFunc(b.VAT, func(y string) bool { return x == y || site.VATKey(x) == site.VATKey(y) })
+	})
+}
+
+// entry is a supplier with an ID that survives edits.
+type entry struct {
+	id string
+	site.Supplier
+	learned bool     // known from invoices alone
+	sortKey string   // of its name
+	keys    []string // of its identity and its accounts
+}
+
+// index holds suppliers for lookup by ID and by key.
+type index struct {
+	entries []entry
+	byID    map[string]int
+	byKey   map[string][]int
+}
+
+// newIndex indexes entries, which it keeps. Of several with one ID, byID has the first.
+func newIndex(entries []entry) *index {
+	x := &index{entries: entries, byID: make(map[string]int, len(entries)), byKey: make(map[string][]int, 3*len(entries))}
+	for at := range entries {
+		e := &entries[at]
+		e.sortKey = value.Squash(e.Name)
+		if _, ok := x.byID[e.id]; !ok {
+			x.byID[e.id] = at
+		}
+		keys := keysOf(e.Identity)
+		for _, a := range e.Accounts {
+			if key := keyOfAccount(a.Number); !a.Shared && !slices.Contains(keys, key) {
+				keys = append(keys, key)
+			}
+		}
+		e.keys = keys
+		for _, key := range keys {
+			x.byKey[key] = append(x.byKey[key], at)
+		}
+	}
+	return x
+}
+
+// indexed indexes the suppliers of a list at their positions in the list.
+func indexed(all []site.Supplier) *index {
+	entries := make([]entry, len(all))
+	for i, s := range all {
+		entries[i] = entry{id: idOf(s), Supplier: s}
+	}
+	return newIndex(entries)
+}
+
+// same returns the position of s: by its ID or, where another program numbers the suppliers, by its identity.
+func (x *index) same(s site.Supplier) (int, bool) {
+	if at, ok := x.byID[idOf(s)]; ok || len(x.entries) == 0 {
+		return at, ok
+	}
+	return x.find(s.Identity)
+}
+
+// find returns the position of the only supplier with a VAT ID or the name of id.
+func (x *index) find(id site.Identity) (int, bool) {
+	for _, key := range keysOf(id) {
+		if at := x.byKey[key]; len(at) == 1 && !strings.HasPrefix(key, numberKey) && !differentVAT(id, x.entries[at[0]].Identity) {
+			return at[0], true
+		}
+	}
+	return 0, false
+}
+
+// indexList indexes the list in use. This is the only step whose cost grows with the list, so edits and
+// invoices do not repeat it.
+func (k *supplierSnapshot) indexList() {
+	ours := site.New(k.companies, nil)
+	var all entrySet
+	for _, s := range k.list {
+		if !ours.IsOurs(s) && !k.isDeleted(s) { // some lists have the organisation among its suppliers
+			all.add(idOf(s), s)
+		}
+	}
+	k.listed = newIndex(all.entries)
+}
+
+// indexEdits lays what people changed over the list.
+func (k *supplierSnapshot) indexEdits() {
+	k.hidden, k.aliases, k.merged = map[int]bool{}, map[string]string{}, map[string][]string{}
+	for from, to := range k.edits.Same {
+		for range len(k.edits.Same) { // follow merges of merged suppliers
+			next, ok := k.edits.Same[to]
+			if !ok {
+				break
+			}
+			to = next
+		}
+		k.aliases[from], k.merged[to] = to, append(k.merged[to], from)
+	}
+	var all entrySet
+	for _, id := range slices.Sorted(maps.Keys(k.edits.Changed)) {
+		if at, ok := k.listed.byID[id]; ok {
+			k.hidden[at] = true
+		}
+		if s := k.edits.Changed[id]; !k.isDeleted(s) {
+			all.add(k.resolve(id), s)
+		}
+	}
+	for _, from := range slices.Sorted(maps.Keys(k.aliases)) {
+		if at, ok := k.listed.byID[from]; ok && !k.hidden[at] {
+			k.hidden[at] = true
+			all.add(k.aliases[from], k.listed.entries[at].Supplier)
+		}
+	}
+	k.edited = newIndex(all.entries)
+	for i, e := range k.edited.entries { // an edited supplier that a list has since given a number
+		if e.Number == "" {
+			continue
+		}
+		id := idOf(e.Supplier)
+		if at, ok := k.listed.byID[id]; ok && !k.hidden[at] {
+			if found, ok := k.edited.find(k.listed.entries[at].Identity); ok && found == i {
+				k.hidden[at], k.aliases[id] = true, e.id
+			}
+		}
+	}
+}
+
+// entrySet collects entries, and merges those with the same ID.
+type entrySet struct {
+	entries []entry
+	byID    map[string]int
+}
+
+func (set *entrySet) add(id string, s site.Supplier) {
+	if at, ok := set.byID[id]; ok {
+		merged := clone(set.entries[at].Supplier)
+		merge(&merged, s)
+		set.entries[at].Supplier = merged
+		return
+	}
+	if set.byID == nil {
+		set.byID = map[string]int{}
+	}
+	set.byID[id] = len(set.entries)
+	set.entries = append(set.entries, entry{id: id, Supplier: s})
+}
+
+// resolve returns the ID of the supplier into which id was merged, or else id.
+func (k *supplierSnapshot) resolve(id string) string {
+	if to, ok := k.aliases[id]; ok {
+		return to
+	}
+	return id
+}
+
+// registered returns the listed or edited supplier with an ID, or nil.
+func (k *supplierSnapshot) registered(id string) *entry {
+	id = k.resolve(id)
+	if at, ok := k.edited.byID[id]; ok {
+		return &k.edited.entries[at]
+	}
+	if at, ok := k.listed.byID[id]; ok && !k.hidden[at] {
+		return &k.listed.entries[at]
+	}
+	return nil
+}
+
+// numbered returns the registered supplier with a number in the accounting program, or nil.
+func (k *supplierSnapshot) numbered(number string) *entry {
+	if number == "" {
+		return nil
+	}
+	return k.registered(idOf(site.Supplier{Number: number}))
+}
+
+// withKey returns the registered suppliers that have a key.
+func (k *supplierSnapshot) withKey(key string) []*entry {
+	var out []*entry
+	for _, at := range k.edited.byKey[key] {
+		out = append(out, &k.edited.entries[at])
+	}
+	for _, at := range k.listed.byKey[key] {
+		if !k.hidden[at] {
+			out = append(out, &k.listed.entries[at])
+		}
+	}
+	return out
+}
+
+// clone returns a copy that merge may change.
+func clone(s site.Supplier) site.Supplier {
+	s.Accounts, s.Also, s.VAT, s.Numbers = slices.Clone(s.Accounts), slices.Clone(s.Also), slices.Clone(s.VAT), slices.Clone(s.Numbers)
+	return s
+}
+
+// merge adds the names, numbers, accounts and block of s to a supplier.
+func merge(to *site.Supplier, s site.Supplier) {
+	for _, name := range append([]string{s.Name}, s.Also...) {
+		if name != "" && !hasName(to.Identity, name) {
+			to.Also = append(to.Also, name)
+		}
+	}
+	to.VAT, to.Numbers = applySetDiff(to.VAT, nil, s.VAT), applySetDiff(to.Numbers, nil, s.Numbers)
+	for _, a := range s.Accounts {
+		if at := accountIndex(to.Accounts, a.Number); at < 0 {
+			to.Accounts = append(to.Accounts, a)
+		} else if a.Trusted && !to.Accounts[at].Trusted {
+			to.Accounts[at] = a
+		}
+	}
+	if s.IsBlocked() {
+		to.Blocked = s.Blocked
+	}
+}
+
+func hasName(id site.Identity, name string) bool {
+	if name == id.Name || slices.Contains(id.Also, name) {
+		return true
+	}
+	key := site.NameKey(name)
+	return site.NameKey(id.Name) == key || slices.ContainsFunc(id.Also, func(a string) bool { return site.NameKey(a) == key })
+}
+
+// accountIndex returns the position of an account, in any notation, or -1.
+func accountIndex(all []site.Account, number string) int {
+	if at := slices.IndexFunc(all, func(a site.Account) bool { return a.Number == number }); at >= 0 {
+		return at
+	}
+	return slices.IndexFunc(all, func(a site.Account) bool { return site.SameAccount(a.Number, number) })
+}

@@ -1,0 +1,135 @@
+package suppliers
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/recto-edge/recto/node/extract/site"
+)
+
+// mergeWithEarlier adds to a newly imported list the suppliers and details that only the earlier list has. It may
+// modify all.
+//
+// A new list is rarely complete: one program exports no accounts, another numbers the same companies differently,
+// and users have corrected some suppliers. A list therefore extends its predecessor, and overrides manual edits
+// only where it differs from that predecessor.
+func mergeWithEarlier(all, earlier []site.Supplier) []site.Supplier {
+	if len(earlier) == 0 {
+		return all
+	}
+	now := indexed(all)
+	for _, old := range earlier {
+		if at, ok := now.same(old); ok {
+			fillMissingDetails(&all[at], old)
+		} else {
+			all = append(all, old)
+		}
+	}
+	return all
+}
+
+// fillMissingDetails copies into s the details that s lacks and old has. Known accounts are kept if s lists none,
+// because the next invoice could otherwise name any account.
+func fillMissingDetails(s *site.Supplier, old site.Supplier) {
+	for _, f := range []struct{ to, from *[]string }{{&s.VAT, &old.VAT}, {&s.Numbers, &old.Numbers}, {&s.Domains, &old.Domains}, {&s.Phones, &old.Phones}, {&s.Also, &old.Also}} {
+		if len(*f.to) == 0 {
+			*f.to = *f.from
+		}
+	}
+	if s.Street+s.Postcode+s.Town == "" {
+		s.Street, s.Postcode, s.Town = old.Street, old.Postcode, old.Town
+	}
+	for _, f := range []struct {
+		to   *string
+		from string
+	}{{&s.Country, old.Country}, {&s.Currency, old.Currency}} {
+		if *f.to == "" {
+			*f.to = f.from
+		}
+	}
+	if len(s.Accounts) == 0 {
+		s.Accounts = old.Accounts
+	}
+	if s.DaysToPay == 0 {
+		s.DaysToPay = old.DaysToPay
+	}
+	s.Blocked = cmp.Or(s.Blocked, old.Blocked)
+}
+
+// applyListChanges applies the differences between the supplier lists before and after to the manually edited
+// suppliers.
+func (e *supplierEdits) applyListChanges(before, after []site.Supplier) {
+	if len(e.Changed) == 0 {
+		return
+	}
+	old, now := indexed(before), indexed(after)
+	for id, x := range e.Changed {
+		i, listed := old.byID[id]
+		if !listed && x.Number != "" { // entered manually and numbered by an earlier list
+			i, listed = old.byID[idOf(x)]
+		}
+		if k, ok := now.same(x); ok && !listed { // entered manually before the list contained it
+			if after[k].IsBlocked() {
+				x.Blocked = after[k].Blocked
+			}
+			x.Number = cmp.Or(x.Number, after[k].Number)
+			fillMissingDetails(&x, after[k])
+			x.Accounts = changedAccounts(x.Accounts, nil, after[k].Accounts)
+			e.Changed[id] = x
+		}
+		if !listed {
+			continue
+		}
+		k, stays := now.same(before[i])
+		if !stays {
+			continue
+		}
+		x, was, is := clone(x), before[i], after[k]
+		for _, f := range []struct {
+			to      *string
+			was, is string
+		}{
+			{&x.Number, was.Number, is.Number}, {&x.Name, was.Name, is.Name}, {&x.Street, was.Street, is.Street}, {&x.Postcode, was.Postcode, is.Postcode},
+			{&x.Town, was.Town, is.Town}, {&x.Country, was.Country, is.Country}, {&x.Currency, was.Currency, is.Currency},
+		} {
+			if f.was != f.is {
+				*f.to = f.is
+			}
+		}
+		x.VAT, x.Phones, x.Domains, x.Numbers = applySetDiff(x.VAT, was.VAT, is.VAT), applySetDiff(x.Phones, was.Phones, is.Phones), applySetDiff(x.Domains, was.Domains, is.Domains), applySetDiff(x.Numbers, was.Numbers, is.Numbers)
+		x.Accounts = changedAccounts(x.Accounts, was.Accounts, is.Accounts)
+		if was.DaysToPay != is.DaysToPay {
+			x.DaysToPay = is.DaysToPay
+		}
+		if was.IsBlocked() != is.IsBlocked() {
+			x.Blocked = is.Blocked
+		}
+		e.Changed[id] = x
+	}
+}
+
+// applySetDiff returns a copy of all without the elements that were removed between was and is, and with those
+// that were added.
+func applySetDiff[T comparable](all, was, is []T) []T {
+	all = slices.DeleteFunc(slices.Clone(all), func(v T) bool { return slices.Contains(was, v) && !slices.Contains(is, v) })
+	for _, v := range is {
+		if !slices.Contains(was, v) && !slices.Contains(all, v) {
+			all = append(all, v)
+		}
+	}
+	return all
+}
+
+// changedAccounts applies a list's changes to accounts. An account that the list adds, or whose validity it changes,
+// replaces what people said about the account.
+func changedAccounts(all, was, is []site.Account) []site.Account {
+	all = slices.DeleteFunc(slices.Clone(all), func(a site.Account) bool {
+		return accountIndex(was, a.Number) >= 0 && accountIndex(is, a.Number) < 0
+	})
+	for _, a := range is {
+		if !slices.Contains(was, a) {
+			all = append(slices.DeleteFunc(all, func(o site.Account) bool { return site.SameAccount(o.Number, a.Number) }), a)
+		}
+	}
+	return all
+}

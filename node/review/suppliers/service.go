@@ -1,0 +1,303 @@
+// Package suppliers manages the organisation's own companies, its suppliers and duplicate invoice detection.
+//
+// It guarantees that an invoice is finished only once, however many files it arrived in and however many nodes
+// process them concurrently; that a bank account which differs from the supplier's is never approved without a
+// reviewer's confirmation; and that reviewers' answers survive reprocessing, undo and erasure. The package does
+// not extract documents: it supplies the data that extraction needs.
+package suppliers
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/sight"
+	"github.com/recto-edge/recto/node/extract/site"
+	"github.com/recto-edge/recto/node/review/decision"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// Records is the store of document records.
+type Records interface {
+	// Get returns the latest revision of a document. Errors: NotFound, Unavailable.
+	Get(ctx context.Context, id doc.ID) (doc.Record, error)
+	// Append stores r as the latest revision of its document and returns its log sequence number.
+	Append(ctx context.Context, r doc.Record) (seq uint64, err error)
+	// Wait blocks until this node has applied the log up to seq.
+	Wait(ctx context.Context, seq uint64) error
+	// Applied returns the last log sequence number that this node has applied.
+	Applied() uint64
+	// Alike returns the documents that have the same invoice number as f, or the same date and total.
+	Alike(f doc.Facts) ([]doc.Summary, error)
+}
+
+// Decider decides whether a revision is done or waits for review.
+type Decider interface {
+	// Decide sets the state and the review reasons of next, the revision that follows prev.
+	Decide(ctx context.Context, prev doc.Record, next *doc.Record, req decision.Request) error
+}
+
+// List queries the document index.
+type List interface {
+	// List returns a page of the documents that match q, newest first.
+	List(ctx context.Context, q doc.Query) (doc.List, error)
+	// Select returns up to limit documents that match q and follow the ID after, in ID order, and the last ID
+	// scanned.
+	Select(ctx context.Context, q doc.Query, after doc.ID, limit int) (found []doc.Record, last doc.ID, err error)
+}
+
+// Config holds the dependencies of a Service.
+type Config struct {
+	Records Records
+	List    List
+	Slots   Slots
+	Decider Decider
+	State   State
+	Objects Objects
+	Ours    []doc.Company // the organisation's companies, until they are set in the UI
+	Logger  *slog.Logger
+	// Latest returns a document's newest revision and its position from the log itself, not from the index.
+	Latest func(ctx context.Context, id doc.ID) (doc.Record, uint64, error)
+	// OnLoaded, if set, is called once the suppliers and the history of invoices are loaded.
+	OnLoaded func()
+}
+
+// Service maintains the suppliers and the history of finished invoices, and checks documents for duplicates and
+// changed bank accounts. It is safe for concurrent use.
+type Service struct {
+	cfg            Config
+	ours           []site.Company // as configured
+	log            *slog.Logger
+	known          atomic.Pointer[supplierSnapshot]
+	loading        sync.Mutex  // serialises rebuilds of the snapshot
+	loaded         atomic.Bool // the suppliers are loaded; until then a changed account would go unnoticed
+	history        *history
+	cached         atomic.Pointer[overview]
+	historyChanged chan struct{} // signals that the invoice history changed
+	invoiceArrived chan struct{} // signals a new invoice, which a reminder may be waiting for
+	work           *background.Group
+}
+
+// New returns a Service with no suppliers loaded; Start loads them. Errors: Invalid, for a malformed company in
+// the configuration.
+func New(cfg Config) (*Service, error) {
+	var ours []site.Company
+	for _, c := range cfg.Ours {
+		clean, err := companyFromConfig(c).Clean()
+		if err != nil {
+			return nil, fmt.Errorf("configuration, [site]: %w", err)
+		}
+		ours = append(ours, clean)
+	}
+	b := &Service{cfg: cfg, ours: ours, log: cfg.Logger, history: newHistory(), historyChanged: make(chan struct{}, 1), invoiceArrived: make(chan struct{}, 1), work: background.New()}
+	b.publish(supplierSnapshot{companies: ours}, &supplierSnapshot{})
+	return b, nil
+}
+
+// maxSuspectedDuplicates is the maximum number of suspected duplicates that are listed for one document at a time.
+const maxSuspectedDuplicates = 3
+
+// Refresh updates the questions on r about duplicates and bank accounts. It returns a rejection if a
+// reviewer's earlier answer rules the document out. Errors: Unavailable.
+func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Error, err error) {
+	if b.cfg.State != nil && !b.loaded.Load() {
+		return nil, doc.Errorf(doc.Unavailable, "the list of suppliers is not loaded yet: try again in a moment")
+	}
+	r.Twins = answeredDuplicates(r.Twins)
+	if why := fraudRejection(*r); why != nil {
+		return why, nil
+	}
+	b.checkAccounts(r)
+	if r.Result.Type == doc.TypeNotice {
+		return nil, b.linkNotice(r)
+	}
+	if r.Result.Type != doc.TypeBooked {
+		return nil, nil
+	}
+	others, err := b.findDuplicates(ctx, *r)
+	if err != nil {
+		return nil, err
+	}
+	if why := earlierRejection(*r, others); why != nil {
+		return why, nil
+	}
+	r.Twins = append(r.Twins, openDuplicateQuestions(*r, others)...)
+	return nil, nil
+}
+
+// Findings returns the reasons for review that the supplier, the bank account and the addressee of r give.
+func (b *Service) Findings(r doc.Record) []doc.ReviewReason {
+	return slices.Concat(b.SupplierReasons(r), b.AddresseeReasons(r))
+}
+
+// Reserve claims the number of an invoice that is about to be done. If another invoice has claimed the
+// number in the meantime, Reserve adds a duplicate question to r. An invoice of the same supplier that was
+// finished in the meantime may raise the account question. Errors: Unavailable.
+func (b *Service) Reserve(ctx context.Context, r *doc.Record) error {
+	if r.Result.Type != doc.TypeBooked {
+		return nil
+	}
+	if err := b.awaitSupplier(ctx, *r); err != nil || b.checkAccounts(r) {
+		return err
+	}
+	twins, err := b.claimInvoice(ctx, *r)
+	r.Twins = append(r.Twins, twins...)
+	return err
+}
+
+// findDuplicates returns the finished documents that appear to be the same invoice as r.
+func (b *Service) findDuplicates(ctx context.Context, r doc.Record) ([]duplicateMatch, error) {
+	facts := r.Result.Facts()
+	near, err := b.cfg.Records.Alike(facts)
+	if err != nil {
+		return nil, fmt.Errorf("look for the same invoice: %w", err)
+	}
+	own := invoiceFactsOf(r)
+	var out []duplicateMatch
+	for _, s := range near {
+		if s.ID == r.ID || s.State != doc.StateDone || s.Facts == nil {
+			continue
+		}
+		// A finished document's number counts as accepted. The indexed facts rule out most candidates.
+		if own.duplicateSigns(invoiceFacts{Facts: *s.Facts, numberAccepted: s.Facts.Number != "", numberFromOCR: true}) == nil {
+			continue
+		}
+		other, err := b.cfg.Records.Get(ctx, s.ID)
+		if doc.CodeOf(err) == doc.NotFound {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		if other.State != doc.StateDone {
+			continue
+		}
+		p := invoiceFactsOf(other)
+		p.numberAccepted = p.Number != ""
+		if signs := own.duplicateSigns(p); signs != nil {
+			out = append(out, duplicateMatch{other, signs})
+		}
+	}
+	return dropReusedNumbers(own, out), nil
+}
+
+// duplicateMatch is a suspected duplicate together with the attributes that match.
+type duplicateMatch struct {
+	doc.Record
+	signs []string
+}
+
+// numberReuseThreshold is how many same-numbered documents must be marked as different invoices before the
+// supplier is assumed to reuse numbers, for example by printing a contract number instead.
+const numberReuseThreshold = 2
+
+// dropReusedNumbers removes the matches with a different issue date if reviewers have marked enough of them as
+// different invoices, which shows that the number alone is no evidence.
+func dropReusedNumbers(own invoiceFacts, all []duplicateMatch) []duplicateMatch {
+	said := 0
+	for _, f := range all {
+		for _, t := range f.Twins {
+			if t.Answer == doc.TwinAnother {
+				said++
+				break
+			}
+		}
+	}
+	if said < numberReuseThreshold {
+		return all
+	}
+	var out []duplicateMatch
+	for _, f := range all {
+		if f.Result.Facts().Issued == own.Issued {
+			out = append(out, f)
+		}
+	}
+	return out
+}
+
+// openDuplicateQuestions returns up to maxSuspectedDuplicates of the matches in others that no reviewer has
+// resolved yet.
+func openDuplicateQuestions(r doc.Record, others []duplicateMatch) []doc.Twin {
+	var out []doc.Twin
+	for _, o := range others {
+		if len(out) < maxSuspectedDuplicates && duplicateAnswer(r, o.ID) == "" && duplicateAnswer(o.Record, r.ID) != doc.TwinAnother {
+			out = append(out, doc.Twin{ID: o.ID, Signs: o.signs})
+		}
+	}
+	return out
+}
+
+// earlierRejection returns the rejection reason for r if a reviewer already marked it as a duplicate of one of
+// others, or marked one of others as its correction. Otherwise it returns nil.
+func earlierRejection(r doc.Record, others []duplicateMatch) *doc.Error {
+	for _, o := range others {
+		switch {
+		case duplicateAnswer(r, o.ID) == doc.TwinSame:
+			return duplicateRejection(o.Record)
+		case duplicateAnswer(o.Record, r.ID) == doc.TwinCorrection:
+			return replacedRejection(o.ID)
+		}
+	}
+	return nil
+}
+
+// duplicateAnswer returns the reviewer's answer on r about the suspected duplicate with the given ID, or "" if
+// there is none.
+func duplicateAnswer(r doc.Record, of doc.ID) doc.TwinAnswer {
+	for _, t := range r.Twins {
+		if t.ID == of {
+			return t.Answer
+		}
+	}
+	return ""
+}
+
+// answeredDuplicates returns the suspected duplicates that a reviewer has answered. Callers recompute the
+// unanswered ones.
+func answeredDuplicates(all []doc.Twin) []doc.Twin {
+	var out []doc.Twin
+	for _, t := range all {
+		if t.Answer != "" {
+			out = append(out, t)
+		}
+	}
+	return out
+}
+
+// now returns the current time in UTC.
+func now() time.Time { return time.Now().UTC() }
+
+// Questions returns the currently open duplicate questions for r: the suspected duplicates that a reviewer must
+// still resolve. For a notice, it returns the stored unanswered questions.
+func (b *Service) Questions(ctx context.Context, r doc.Record) ([]doc.Twin, error) {
+	ctx = sight.Whole(ctx)
+	if r.Result != nil && r.Result.Type == doc.TypeNotice {
+		return slices.DeleteFunc(slices.Clone(r.Twins), func(t doc.Twin) bool { return t.Answer != "" }), nil
+	}
+	if r.Result == nil || r.Result.Type != doc.TypeBooked {
+		return nil, nil
+	}
+	others, err := b.findDuplicates(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	twins := openDuplicateQuestions(r, others)
+	for _, t := range r.Twins { // keep duplicates found by a claim whose document is not finished yet
+		if t.Answer == "" && !containsDuplicate(twins, t.ID) {
+			if other, err := b.cfg.Records.Get(ctx, t.ID); err == nil && !other.State.Settled() {
+				twins = append(twins, t)
+			}
+		}
+	}
+	return twins, nil
+}
+
+// containsDuplicate reports whether twins has an entry for the document with the given ID.
+func containsDuplicate(twins []doc.Twin, of doc.ID) bool {
+	return slices.ContainsFunc(twins, func(t doc.Twin) bool { return t.ID == of })
+}

@@ -1,0 +1,256 @@
+package suppliers
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/site"
+)
+
+// State is the replicated control state.
+type State interface {
+	Get(kind, key string) (value []byte, version uint64, ok bool)
+	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
+	Watch(kind string) (changed <-chan struct{}, stop func())
+}
+
+// Objects is the object store for supplier lists and edits.
+type Objects interface {
+	Put(ctx context.Context, key string, body []byte) error
+	Get(ctx context.Context, key string) ([]byte, error)
+	Delete(ctx context.Context, key string) error
+	// Keys returns the keys that start with prefix.
+	Keys(ctx context.Context, prefix string) ([]string, error)
+}
+
+// The organisation's companies and its suppliers are two entries of the control state. Supplier lists take
+// megabytes, so they are stored as objects to which the second entry refers.
+const (
+	stateKind    = "site"
+	keyCompanies = "companies"
+	keySuppliers = "suppliers"
+
+	maxKeptLists = 5
+)
+
+// supplierManifest is the control state entry that refers to the stored supplier lists and manual edits.
+type supplierManifest struct {
+	Kept  []doc.SupplierList `json:"kept,omitempty"`  // newest first
+	Edits string             `json:"edits,omitempty"` // digest of the object with the manual edits
+	Salt  string             `json:"salt,omitempty"`  // for the hashes of deleted suppliers
+}
+
+// activeDigest returns the digest of the active supplier list, or "" if there is none.
+func (h supplierManifest) activeDigest() string {
+	for _, l := range h.Kept {
+		if l.Used {
+			return l.Digest
+		}
+	}
+	return ""
+}
+
+// supplierEdits holds the manual changes to imported and learned suppliers, by supplier ID.
+type supplierEdits struct {
+	Changed   map[string]site.Supplier `json:"changed,omitempty"`
+	Same      map[string]string        `json:"same,omitempty"`      // ID of a merged supplier to the ID it was merged into
+	Forgotten []string                 `json:"forgotten,omitempty"` // hashes of deleted suppliers
+	NotOurs   []string                 `json:"not_ours,omitempty"`  // names not to be proposed as own companies again
+}
+
+// supplierSnapshot is an immutable view of the organisation's companies and its registered suppliers.
+type supplierSnapshot struct {
+	companies []site.Company
+	list      []site.Supplier // as it was imported
+	edits     supplierEdits
+	manifest  supplierManifest
+	source    snapshotVersions
+
+	listed   *index     // list, without the organisation itself and deleted suppliers
+	listSite *site.Site // of listed, at the same positions
+	edited   *index
+	hidden   map[int]bool        // positions in listed that edited replaces
+	aliases  map[string]string   // IDs of merged suppliers to the ID that remains
+	merged   map[string][]string // the reverse
+	site     *site.Site          // for extraction
+}
+
+// snapshotVersions identifies the versions of the data from which a supplierSnapshot was built.
+type snapshotVersions struct {
+	companies, suppliers uint64 // versions of the entries in the control state
+	history              uint64
+}
+
+// idOf derives the ID of a supplier from a hash of its number or else its first VAT ID or else its name.
+func idOf(s site.Supplier) string {
+	var key string
+	switch {
+	case s.Number != "":
+		key = "number " + s.Number
+	case len(s.VAT) > 0:
+		key = "vat " + s.VAT[0]
+	default:
+		key = "name " + nameKey(s.Name)
+	}
+	sum := sha256.Sum256([]byte(key))
+	return hex.EncodeToString(sum[:10])
+}
+
+// Site returns this node's current view of the organisation's companies and suppliers, for use in extraction.
+func (b *Service) Site() *site.Site { return b.known.Load().site }
+
+// Companies returns the organisation's own companies.
+func (b *Service) Companies() []site.Company { return b.known.Load().companies }
+
+// Names returns the names of the organisation's own companies.
+func (b *Service) Names() (out []string) {
+	for _, c := range b.Companies() {
+		out = append(out, c.Name)
+	}
+	return out
+}
+
+// reloadSuppliers rebuilds the snapshot if the control state or the invoice history has changed.
+func (b *Service) reloadSuppliers(ctx context.Context) error {
+	b.loading.Lock()
+	defer b.loading.Unlock()
+	old := b.known.Load()
+	next := supplierSnapshot{companies: b.ours, list: old.list, edits: old.edits}
+	var complete bool
+	next.source.history, complete = b.history.status()
+	if raw, version, ok := b.cfg.State.Get(stateKind, keyCompanies); ok {
+		next.companies, next.source.companies = nil, version
+		if err := json.Unmarshal(raw, &next.companies); err != nil {
+			return fmt.Errorf("read who the site is: %w", err)
+		}
+	}
+	var err error
+	if next.manifest, next.source.suppliers, err = b.loadManifest(); err != nil {
+		return err
+	}
+	if used := next.manifest.activeDigest(); used != old.manifest.activeDigest() {
+		next.list = nil
+		if err := b.loadObject(ctx, used, &next.list); err != nil {
+			return err
+		}
+	}
+	if next.manifest.Edits != old.manifest.Edits {
+		next.edits = supplierEdits{}
+		if err := b.loadObject(ctx, next.manifest.Edits, &next.edits); err != nil {
+			return err
+		}
+	}
+	if next.source != old.source {
+		b.publish(next, old)
+	}
+	if (complete || b.cfg.List == nil) && !b.loaded.Swap(true) && b.cfg.OnLoaded != nil {
+		b.cfg.OnLoaded()
+	}
+	return nil
+}
+
+// publish indexes k and makes it current. It reuses the indexes of old that are still valid.
+func (b *Service) publish(k supplierSnapshot, old *supplierSnapshot) {
+	newCompanies := old.listed == nil || k.source.companies != old.source.companies
+	if newCompanies {
+		b.history.setCompanies(k.companies)
+	}
+	k.listed, k.listSite = old.listed, old.listSite
+	if newCompanies || k.manifest.activeDigest() != old.manifest.activeDigest() || !slices.Equal(k.edits.Forgotten, old.edits.Forgotten) {
+		k.indexList()
+		plain := make([]site.Supplier, len(k.listed.entries))
+		for i, e := range k.listed.entries {
+			plain[i] = e.Supplier
+		}
+		k.listSite = site.New(k.companies, plain)
+	}
+	k.indexEdits()
+	b.read(&k, func(d *directory) { k.site = d.siteForReading() })
+	b.known.Store(&k)
+}
+
+// loadManifest returns the supplier manifest from the control state, with its version. The manifest is empty if
+// none is stored.
+func (b *Service) loadManifest() (h supplierManifest, version uint64, err error) {
+	raw, version, ok := b.cfg.State.Get(stateKind, keySuppliers)
+	if ok {
+		if err := json.Unmarshal(raw, &h); err != nil {
+			return h, version, fmt.Errorf("read which suppliers there are: %w", err)
+		}
+	}
+	return h, version, nil
+}
+
+// isDeleted reports whether a user has permanently deleted supplier s.
+func (k *supplierSnapshot) isDeleted(s site.Supplier) bool {
+	return len(k.edits.Forgotten) > 0 && slices.Contains(k.edits.Forgotten, k.manifest.tombstoneHash(s))
+}
+
+// Key prefixes of supplier objects: lists and edits in use, and lists staged for preview.
+const (
+	objectsPrefix = "suppliers/"
+	stagedPrefix  = "suppliers-read/"
+)
+
+// loadObject decodes the supplier object with the given digest into the value into. An empty digest leaves into
+// unchanged.
+func (b *Service) loadObject(ctx context.Context, digest string, into any) error {
+	if digest == "" {
+		return nil
+	}
+	return b.loadObjectAt(ctx, objectsPrefix+digest, into)
+}
+
+// loadObjectAt decodes the gzipped JSON object at key into the value into.
+func (b *Service) loadObjectAt(ctx context.Context, key string, into any) error {
+	raw, err := b.cfg.Objects.Get(ctx, key)
+	if err != nil {
+		return fmt.Errorf("read the suppliers: %w", err)
+	}
+	z, err := gzip.NewReader(bytes.NewReader(raw))
+	if err == nil {
+		raw, err = io.ReadAll(z)
+	}
+	if err == nil {
+		err = json.Unmarshal(raw, into)
+	}
+	if err != nil {
+		return fmt.Errorf("read the suppliers in %s: %w", key, err)
+	}
+	return nil
+}
+
+// storeObject stores v as a supplier object and returns its digest.
+func (b *Service) storeObject(ctx context.Context, v any) (string, error) {
+	return b.storeObjectAt(ctx, objectsPrefix, v)
+}
+
+// storeObjectAt stores v as gzipped JSON under prefix followed by its digest, and returns the digest.
+func (b *Service) storeObjectAt(ctx context.Context, prefix string, v any) (string, error) {
+	raw, err := json.Marshal(v)
+	if err != nil {
+		return "", fmt.Errorf("write the suppliers: %w", err)
+	}
+	var out bytes.Buffer
+	z := gzip.NewWriter(&out)
+	if _, err := z.Write(raw); err != nil {
+		return "", err
+	}
+	if err := z.Close(); err != nil {
+		return "", err
+	}
+	sum := sha256.Sum256(out.Bytes())
+	digest := hex.EncodeToString(sum[:])
+	if err := b.cfg.Objects.Put(ctx, prefix+digest, out.Bytes()); err != nil {
+		return "", fmt.Errorf("write the suppliers: %w", err)
+	}
+	return digest, nil
+}

@@ -1,0 +1,120 @@
+package suppliers
+
+import (
+	"context"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// debounceDelay is how long changes are collected before they are processed together. It is also the delay before
+// a retry.
+const debounceDelay = 2 * time.Second
+
+// historyScanBatch is the number of records read at a time when the history is loaded.
+const historyScanBatch = 500
+
+// Start loads the suppliers and the invoice history in the background and keeps them up to date until Close.
+func (b *Service) Start() {
+	b.work.Go(b.watchReminders)
+	b.work.Retry(b.loadHistory, func(err error) { b.log.Warn("cannot load the suppliers of finished invoices yet", "error", err) })
+	changed, cancel := b.cfg.State.Watch(stateKind)
+	b.work.Go(func(ctx context.Context) {
+		defer cancel()
+		again := time.NewTimer(0) // fires immediately, then after changes and failures
+		defer again.Stop()
+		pending := true
+		for {
+			select {
+			case <-changed:
+			case <-b.historyChanged:
+				if !pending { // a stream of new suppliers must not put the update off
+					pending = true
+					again.Reset(debounceDelay)
+				}
+				continue
+			case <-again.C:
+				pending = false
+			case <-ctx.Done():
+				return
+			}
+			if err := b.reloadSuppliers(ctx); err != nil {
+				b.log.Warn("cannot take up the list of suppliers; trying again", "error", err)
+				again.Reset(debounceDelay)
+			}
+		}
+	})
+}
+
+// Close stops the background tasks and waits for them.
+func (b *Service) Close() { b.work.Stop() }
+
+// watchReminders links waiting reminders to their invoices whenever new invoices arrive, until ctx is cancelled.
+func (b *Service) watchReminders(ctx context.Context) {
+	for {
+		err := b.linkWaitingReminders(ctx)
+		if doc.CodeOf(err) == doc.Unavailable && background.Pause(ctx, debounceDelay) {
+			continue // the suppliers are not loaded yet, or the log is unavailable
+		}
+		if err != nil && ctx.Err() == nil {
+			b.log.Warn("cannot look for the invoices of reminders; trying again with the next one", "error", err)
+		}
+		select {
+		case <-b.invoiceArrived:
+		case <-ctx.Done():
+			return
+		}
+		if !background.Pause(ctx, debounceDelay) { // invoices arrive in bursts
+			return
+		}
+	}
+}
+
+// loadHistory fills the history from all finished invoices in the index.
+func (b *Service) loadHistory(ctx context.Context) error {
+	for after, more := doc.ID(""), true; more; more = after != "" {
+		found, last, err := b.cfg.List.Select(ctx, doc.Query{Type: doc.TypeBooked, State: doc.StateDone}, after, historyScanBatch)
+		if err != nil {
+			return err
+		}
+		b.history.restore(found)
+		if after = last; ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+	}
+	b.history.finishScan()
+	return b.reloadSuppliers(ctx)
+}
+
+// loadTimeout is how long a request waits for the suppliers after a start.
+const loadTimeout = 10 * time.Second
+
+// WaitLoaded waits briefly for the suppliers and the history of invoices. Errors: Unavailable.
+func (b *Service) WaitLoaded(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
+	defer cancel()
+	for !b.loaded.Load() {
+		if !background.Pause(ctx, 20*time.Millisecond) {
+			return doc.Errorf(doc.Unavailable, "the list of suppliers is not loaded yet: try again in a moment")
+		}
+	}
+	return nil
+}
+
+// Changed applies a revision from the log. Call it before the index shows the revision: an invoice that anybody
+// sees as finished is then already in the history.
+func (b *Service) Changed(now doc.Record) {
+	if b.history.follow(now) {
+		b.signalHistoryChanged()
+	}
+	b.signalInvoiceArrived(now)
+}
+
+// signalHistoryChanged schedules a reload of the suppliers, without blocking.
+func (b *Service) signalHistoryChanged() {
+	select {
+	case b.historyChanged <- struct{}{}:
+	default: // a reload is already pending
+	}
+}

@@ -1,0 +1,287 @@
+package suppliers
+
+import (
+	"cmp"
+	"context"
+	"crypto/hmac"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract/site"
+)
+
+const pageSize = 50
+
+// Suppliers returns a page of suppliers, sorted by name, whose names, numbers, town, VAT IDs or accounts contain
+// every word of text.
+func (b *Service) Suppliers(text, cursor string) (doc.SupplierPage, error) {
+	from, err := strconv.Atoi(cmp.Or(cursor, "0"))
+	if err != nil || from < 0 {
+		return doc.SupplierPage{}, doc.Errorf(doc.Invalid, "not a cursor of this list: %q", cursor)
+	}
+	v := b.overview()
+	out := doc.SupplierPage{Suppliers: []doc.SupplierLine{}, Total: len(v.entries), Unproven: v.unproven, Lists: slices.Clone(v.known.manifest.Kept)}
+	if from == 0 {
+		out.Conflicts = b.conflicts(v.suspects)
+	}
+	found := v.entries
+	if words := strings.Fields(strings.ToLower(text)); len(words) > 0 {
+		found = slices.DeleteFunc(slices.Clone(found), func(e *entry) bool {
+			all := strings.ToLower(strings.Join(slices.Concat([]string{e.Name, e.Number, e.Town}, e.Also, e.VAT, e.Numbers, accountNumbers(e.Accounts)), "\n"))
+			return slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(all, w) })
+		})
+	}
+	out.Matched = len(found)
+	to := min(len(found), from+pageSize)
+	for _, e := range found[min(from, to):to] {
+		out.Suppliers = append(out.Suppliers, supplierLine(e))
+	}
+	if to < len(found) {
+		out.Next = strconv.Itoa(to)
+	}
+	return out, nil
+}
+
+// hasUnconfirmedAccount reports whether s has an unconfirmed bank account alongside a trusted account.
+func hasUnconfirmedAccount(s site.Supplier) bool {
+	return slices.ContainsFunc(s.Accounts, func(a site.Account) bool { return !a.Trusted && s.Check(a.Number, "") == site.Unknown })
+}
+
+func accountNumbers(all []site.Account) []string {
+	out := make([]string, len(all))
+	for i, a := range all {
+		out[i] = a.Number
+	}
+	return out
+}
+
+// supplierLine converts e to its row in the supplier list.
+func supplierLine(e *entry) doc.SupplierLine {
+	l := doc.SupplierLine{ID: e.id, Number: e.Number, Name: e.Name, Also: e.Also, VAT: e.VAT, Country: e.Country, Learned: e.learned, Blocked: e.IsBlocked()}
+	for _, a := range e.Accounts {
+		l.Accounts = append(l.Accounts, knownAccount(a))
+	}
+	return l
+}
+
+// knownAccount converts a to its API representation, with its expiry evaluated for today.
+func knownAccount(a site.Account) doc.KnownAccount {
+	return doc.KnownAccount{Account: a.Number, Trusted: a.Trusted, Expired: a.ExpiredOn(site.Today())}
+}
+
+// Supplier returns one supplier and its finished invoices. Errors: NotFound.
+func (b *Service) Supplier(id string) (site.Supplier, []doc.ID, error) {
+	e, invoices, err := b.supplier(b.known.Load(), id)
+	if err != nil {
+		return site.Supplier{}, nil, err
+	}
+	return clone(e.Supplier), invoices, nil
+}
+
+// SetSupplier changes a supplier, or adds one if id is empty, and returns its ID. A block, and the expiry of an
+// account, stay unless s states them. Errors: Invalid, NotFound, Conflict.
+func (b *Service) SetSupplier(ctx context.Context, id string, s site.Supplier) (string, error) {
+	s, err := s.Clean()
+	if err != nil {
+		return "", err
+	}
+	return cmp.Or(id, idOf(s)), b.updateEdits(ctx, func(k *supplierSnapshot, e *supplierEdits) error {
+		old := &entry{id: idOf(s)}
+		if id != "" {
+			if old, _, err = b.supplier(k, id); err != nil {
+				return err
+			}
+		} else if other := k.registered(old.id); other != nil {
+			return doc.Errorf(doc.Conflict, "there is a supplier with this number already: %s", other.Name)
+		}
+		e.Changed[old.id] = applyManualEdit(old.Supplier, s)
+		return nil
+	})
+}
+
+// applyManualEdit returns the supplier to store when a user changes old to s. New accounts become trusted; the
+// block and account expiries are kept unless s sets them.
+func applyManualEdit(old, s site.Supplier) site.Supplier {
+	s = clone(s)
+	s.Blocked = cmp.Or(s.Blocked, old.Blocked)
+	for i := range s.Accounts {
+		a := &s.Accounts[i]
+		at := accountIndex(old.Accounts, a.Number)
+		if at < 0 { // an account entered by a user is trusted
+			a.From, a.Trusted = site.FromPerson, true
+			continue
+		}
+		was := old.Accounts[at]
+		if !a.Former && a.ValidUntil == "" {
+			a.Former, a.ValidUntil = was.Former, was.ValidUntil
+		}
+		sameExpiry := a.Former == was.Former && a.ValidUntil == was.ValidUntil
+		a.From, a.Confirmed = cmp.Or(a.From, was.From), was.Confirmed && a.Trusted && sameExpiry
+	}
+	return withoutSeenAccounts(s)
+}
+
+// withoutSeenAccounts drops the accounts that only invoices show. Stored with an edit, they would outlast these invoices.
+func withoutSeenAccounts(s site.Supplier) site.Supplier {
+	s.Accounts = slices.DeleteFunc(slices.Clone(s.Accounts), func(a site.Account) bool {
+		return a.From == site.FromPaper && !a.Trusted && !a.Former && a.ValidUntil == ""
+	})
+	return s
+}
+
+// SameSupplier merges the supplier id into the supplier as. Errors: Invalid, NotFound.
+func (b *Service) SameSupplier(ctx context.Context, id, as string) error {
+	return b.updateEdits(ctx, func(k *supplierSnapshot, e *supplierEdits) error {
+		from, _, err := b.supplier(k, id)
+		to, _, err2 := b.supplier(k, as)
+		if err != nil || err2 != nil || from.id == to.id {
+			return doc.Errorf(doc.NotFound, "name two suppliers that there are")
+		}
+		s := clone(to.Supplier)
+		merge(&s, from.Supplier)
+		e.Changed[to.id], e.Same[from.id] = withoutSeenAccounts(s), to.id
+		delete(e.Changed, from.id)
+		return nil
+	})
+}
+
+// Forget permanently deletes a supplier from all stored lists and edits, and prevents later imports and invoices
+// from recreating it. The supplier's documents are kept.
+func (b *Service) Forget(ctx context.Context, id string) error {
+	k := b.known.Load()
+	found, _, err := b.supplier(k, id)
+	if err != nil {
+		return err
+	}
+	id, who := found.id, found.Supplier
+	isHim := func(s site.Supplier) bool {
+		return k.resolve(idOf(s)) == id || site.NameKey(s.Name) == site.NameKey(who.Name) && !differentVAT(s.Identity, who.Identity)
+	}
+	h, _, err := b.loadManifest()
+	if err = errors.Join(err, b.deleteStagedLists(ctx)); err != nil {
+		return err
+	}
+	type rest struct {
+		digest string
+		count  int
+	}
+	without := map[string]rest{} // from a list's digest to that list without the supplier
+	for _, l := range h.Kept {
+		var all []site.Supplier
+		if err := b.loadObject(ctx, l.Digest, &all); err != nil {
+			return err
+		}
+		if left := slices.DeleteFunc(all, isHim); len(left) < l.Count {
+			digest, err := b.storeObject(ctx, left)
+			if err != nil {
+				return err
+			}
+			without[l.Digest] = rest{digest, len(left)}
+		}
+	}
+	return b.updateManifest(ctx, func(k *supplierSnapshot, h *supplierManifest, e *supplierEdits) error {
+		for i := range h.Kept {
+			if r, ok := without[h.Kept[i].Digest]; ok {
+				h.Kept[i].Digest, h.Kept[i].Count = r.digest, r.count
+			}
+		}
+		if h.Salt == "" {
+			h.Salt = rand.Text()
+		}
+		delete(e.Changed, id)
+		maps.DeleteFunc(e.Same, func(from, to string) bool { return from == id || to == id })
+		e.Forgotten = append(e.Forgotten, h.tombstoneHash(who))
+		return nil
+	})
+}
+
+// tombstoneHash returns the salted hash by which a deleted supplier is recognised. It reveals nothing without the
+// salt in the control state.
+func (h supplierManifest) tombstoneHash(s site.Supplier) string {
+	key := "vat " + first(s.VAT)
+	if len(s.VAT) == 0 {
+		key = "name " + nameKey(s.Name)
+	}
+	m := hmac.New(sha256.New, []byte(h.Salt))
+	m.Write([]byte(key))
+	return base64.RawStdEncoding.EncodeToString(m.Sum(nil)[:12])
+}
+
+// updateEdits applies fn to the manual supplier edits and stores the result. It calls fn again after a concurrent
+// update.
+func (b *Service) updateEdits(ctx context.Context, fn func(k *supplierSnapshot, e *supplierEdits) error) error {
+	return b.updateManifest(ctx, func(k *supplierSnapshot, _ *supplierManifest, e *supplierEdits) error { return fn(k, e) })
+}
+
+// updateManifest applies fn to copies of the supplier manifest and the manual edits and stores both, retrying
+// after a concurrent update. It then deletes unreferenced objects and reloads the suppliers.
+func (b *Service) updateManifest(ctx context.Context, fn func(k *supplierSnapshot, h *supplierManifest, e *supplierEdits) error) error {
+	for range maxCASAttempts {
+		if err := b.reloadSuppliers(ctx); err != nil {
+			return err
+		}
+		k := b.known.Load()
+		h, version := k.manifest, k.source.suppliers
+		e := supplierEdits{Changed: maps.Clone(k.edits.Changed), Same: maps.Clone(k.edits.Same), Forgotten: slices.Clone(k.edits.Forgotten), NotOurs: slices.Clone(k.edits.NotOurs)}
+		if e.Changed == nil {
+			e.Changed = map[string]site.Supplier{}
+		}
+		if e.Same == nil {
+			e.Same = map[string]string{}
+		}
+		before := h
+		h.Kept = slices.Clone(h.Kept)
+		if err := fn(k, &h, &e); err != nil {
+			return err
+		}
+		var err error
+		if h.Edits, err = b.storeObject(ctx, e); err != nil {
+			return err
+		}
+		err = b.saveManifest(ctx, h, version)
+		if doc.CodeOf(err) == doc.Conflict {
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		return errors.Join(b.deleteUnreferenced(ctx, before, h), b.reloadSuppliers(ctx))
+	}
+	return doc.Errorf(doc.Unavailable, "too many people change suppliers at this moment: try again")
+}
+
+// saveManifest writes h to the control state if the stored version still equals version.
+func (b *Service) saveManifest(ctx context.Context, h supplierManifest, version uint64) error {
+	raw, err := json.Marshal(h)
+	if err != nil {
+		return fmt.Errorf("write which suppliers there are: %w", err)
+	}
+	return b.cfg.State.Put(ctx, stateKind, keySuppliers, raw, version)
+}
+
+// deleteUnreferenced deletes the objects that the manifest before refers to and the manifest now does not.
+func (b *Service) deleteUnreferenced(ctx context.Context, before, now supplierManifest) error {
+	names := func(h supplierManifest) []string {
+		out := []string{h.Edits}
+		for _, l := range h.Kept {
+			out = append(out, l.Digest)
+		}
+		return out
+	}
+	var errs []error
+	for _, d := range names(before) {
+		if d != "" && !slices.Contains(names(now), d) {
+			errs = append(errs, b.cfg.Objects.Delete(ctx, objectsPrefix+d))
+		}
+	}
+	return errors.Join(errs...)
+}

@@ -1,0 +1,229 @@
+// Package backup writes and reads backups. A backup is a tar stream of all objects in the blob store, or those
+// added since an earlier backup, followed by the control state and an end marker with the counts, so that
+// truncation is detected. Objects are immutable, so a backup of a running node is consistent: an object that
+// arrives during the backup is either included completely or not at all.
+package backup
+
+import (
+	"archive/tar"
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"path"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob"
+)
+
+// Names in the stream. They are part of the data format.
+const (
+	objectsPrefix = "objects/"
+	controlName   = "control.snapshot"
+	endName       = "end.json"
+	maxControl    = 256 << 20 // bytes; the control state is kilobytes
+)
+
+// maxClockSkew is how far the clocks of nodes may differ. An incremental backup starts that much earlier; objects
+// that end up in both backups do no harm.
+const maxClockSkew = time.Hour
+
+// Source identifies the node that is backed up and provides the function that writes its control state.
+type Source struct {
+	Version string // of the program
+	Node    string
+	Control func(io.Writer) error
+}
+
+// Write writes all objects of store and the control state to w. If after is not zero, the backup is incremental:
+// it contains only the objects added since a backup that started at that time.
+//
+// If ctx was made by blob.AllowGaps, Write leaves out damaged objects and those that only unreachable nodes hold.
+// It then finishes the backup, marks it as incomplete, and returns ErrIncomplete.
+func Write(ctx context.Context, w io.Writer, store blob.Store, from Source, after time.Time) error {
+	tw := tar.NewWriter(w)
+	mark := Manifest{Format: 1, Version: from.Version, Node: from.Node, At: time.Now().UTC(), After: after}
+	since := after
+	if !after.IsZero() {
+		since = after.Add(-maxClockSkew)
+	}
+	err := blob.Since(ctx, store, since, func(i blob.Info) error {
+		if strings.HasPrefix(i.Key, "check/") { // a temporary health check object
+			return nil
+		}
+		f, err := store.Open(ctx, i.Key)
+		if gaps := blob.GapsOf(ctx); gaps != nil && errors.Is(err, blob.ErrDamaged) {
+			gaps.Add(i.Key + " is damaged and was left out")
+			return nil
+		}
+		if err != nil {
+			return fmt.Errorf("back up %s: %w", i.Key, err)
+		}
+		defer f.Close()
+		mark.Objects++
+		if err := tw.WriteHeader(&tar.Header{Name: objectsPrefix + i.Key, Size: f.Size(), Mode: 0o600, ModTime: i.Modified}); err != nil {
+			return err
+		}
+		_, err = io.Copy(tw, blob.Reader(f))
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	var control bytes.Buffer
+	if err := from.Control(&control); err != nil {
+		return fmt.Errorf("back up control state: %w", err)
+	}
+	mark.Incomplete = blob.GapsOf(ctx).Reasons()
+	last, err := json.Marshal(mark)
+	if err != nil {
+		return err
+	}
+	for _, e := range []struct {
+		name string
+		body []byte
+	}{{controlName, control.Bytes()}, {endName, last}} {
+		if err := tw.WriteHeader(&tar.Header{Name: e.name, Size: int64(len(e.body)), Mode: 0o600, ModTime: mark.At}); err != nil {
+			return err
+		}
+		if _, err := tw.Write(e.body); err != nil {
+			return err
+		}
+	}
+	if err := tw.Close(); err != nil || len(mark.Incomplete) == 0 {
+		return err
+	}
+	return fmt.Errorf("%w: %s", ErrIncomplete, strings.Join(mark.Incomplete, "; "))
+}
+
+// ErrIncomplete reports a backup that was written to its end but may lack objects.
+var ErrIncomplete = errors.New("the backup may be incomplete")
+
+// Objects is the subset of blob.Store that is needed to restore a backup.
+type Objects interface {
+	Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sha256.Size]byte, size int64, existed bool, err error)
+	Put(ctx context.Context, key string, r io.Reader, size int64) error
+}
+
+// Check returns nil if the backup in r could be restored. It performs all the checks of Read but stores nothing.
+func Check(ctx context.Context, r io.Reader) error {
+	_, err := Verify(ctx, r)
+	return err
+}
+
+// Verify reads a whole backup and checks its objects against their digests without storing them.
+func Verify(ctx context.Context, r io.Reader) (Contents, error) {
+	return Scan(ctx, r, restoreInto(discardStore{}))
+}
+
+// discardStore implements Objects by checking each object against the digest in its key and then discarding it.
+type discardStore struct{}
+
+// Ingest implements Objects.
+func (discardStore) Ingest(ctx context.Context, r io.Reader, limit int64) (sum [sha256.Size]byte, size int64, existed bool, err error) {
+	sum, size, err = blob.Spool(ctx, io.Discard, r, limit)
+	return sum, size, false, err
+}
+
+// Put implements Objects.
+func (discardStore) Put(ctx context.Context, key string, r io.Reader, size int64) error {
+	body, err := blob.ReadExactly(ctx, key, r, size)
+	if err != nil {
+		return err
+	}
+	return blob.CheckName(key, sha256.Sum256(body))
+}
+
+// Read restores the objects of a backup into store, leaving existing objects unchanged, and returns their number
+// and the control state. A truncated backup is rejected only at its end; the objects restored until then remain
+// and do no harm.
+func Read(ctx context.Context, r io.Reader, store Objects) (objects int, control []byte, err error) {
+	contents, err := Scan(ctx, r, restoreInto(store))
+	return contents.Objects, contents.Control, err
+}
+
+// Contents is what a backup holds besides its objects.
+type Contents struct {
+	Manifest
+	Control []byte // snapshot of the control state
+}
+
+// ObjectFunc receives one object of a backup. It need not read r.
+type ObjectFunc func(ctx context.Context, key string, size int64, r io.Reader) error
+
+// restoreInto returns an ObjectFunc that stores each object in store.
+func restoreInto(store Objects) ObjectFunc {
+	return func(ctx context.Context, key string, size int64, r io.Reader) error {
+		return StoreObject(ctx, store, key, size, r)
+	}
+}
+
+// Scan calls fn for each object of a backup. A truncated backup is Invalid,
+// which shows only after fn has received the objects before the cut.
+func Scan(ctx context.Context, r io.Reader, fn ObjectFunc) (Contents, error) {
+	tr := tar.NewReader(r)
+	var out Contents
+	objects, ended := 0, false
+	for {
+		h, err := tr.Next()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
+			return Contents{}, doc.Errorf(doc.Invalid, "this is not a whole backup: %w", err)
+		}
+		switch key, isObject := strings.CutPrefix(h.Name, objectsPrefix); {
+		case isObject && isFolder(key, h.Size):
+			objects++
+		case isObject:
+			err := fn(ctx, key, h.Size, tr)
+			if errors.Is(err, io.ErrUnexpectedEOF) {
+				return Contents{}, doc.Errorf(doc.Invalid, "the backup was cut: it ends in the middle of %s", key)
+			}
+			if err != nil {
+				return Contents{}, fmt.Errorf("restore %s: %w", key, err)
+			}
+			objects++
+		case h.Name == controlName && h.Size <= maxControl:
+			if out.Control, err = io.ReadAll(tr); err != nil {
+				return Contents{}, doc.Errorf(doc.Invalid, "this is not a whole backup: %w", err)
+			}
+		case h.Name == endName:
+			ended = true
+			if err := json.NewDecoder(tr).Decode(&out.Manifest); err != nil {
+				return Contents{}, doc.Errorf(doc.Invalid, "this is not a whole backup: %w", err)
+			}
+		default:
+			return Contents{}, doc.Errorf(doc.Invalid, "this is not a backup of Recto: it holds %q", h.Name)
+		}
+	}
+	if !ended || out.Control == nil || out.Objects != objects {
+		return Contents{}, doc.Errorf(doc.Invalid, "the backup was cut: its end is missing after %d originals and records", objects)
+	}
+	return out, nil
+}
+
+// isFolder reports whether an entry stands for a folder. Earlier releases backed
+// up the folders of Azure Data Lake accounts as empty objects. The key of a real
+// object has an extension or is a digest.
+func isFolder(key string, size int64) bool {
+	_, hasDigest := blob.DigestOf(key)
+	return size == 0 && !hasDigest && path.Ext(key) == ""
+}
+
+// StoreObject stores one object of a backup. An object that the store already has stays as it is.
+func StoreObject(ctx context.Context, store Objects, key string, size int64, r io.Reader) error {
+	if !strings.HasPrefix(key, "originals/") {
+		return store.Put(ctx, key, r, size)
+	}
+	sum, _, _, err := store.Ingest(ctx, r, 0)
+	if err == nil && blob.OriginalKey(sum) != key {
+		return doc.Errorf(doc.Invalid, "the bytes are not those of its name: the backup is damaged")
+	}
+	return err
+}

@@ -1,0 +1,179 @@
+package copies
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/recto-edge/recto/node/store/blob"
+)
+
+// Extent is the replication status of the objects on one node. The zero value means unknown, which counts as not
+// replicated.
+type Extent struct {
+	Set    string `json:"set"`    // identifies the set of replica nodes, as this node sees it
+	Whole  bool   `json:"whole"`  // every object is on every node that should hold it
+	Spare  bool   `json:"spare"`  // every object is also on another node, so this node may fail
+	Due    int    `json:"due"`    // objects that lack replicas or are not yet compared; above 0 unless Whole
+	Bytes  int64  `json:"bytes"`  // of all objects; 0: not counted yet
+	Copied int64  `json:"copied"` // bytes of the fully replicated objects
+
+	// Unconfirmed lists the other members whose objects this member has not yet recorded as
+	// replicated. If one of them fails, this member cannot list objects.
+	Unconfirmed []string `json:"unconfirmed,omitempty"`
+}
+
+// objectTotals is a number of objects and their total size.
+type objectTotals struct {
+	Objects int   `json:"objects"`
+	Bytes   int64 `json:"bytes"`
+}
+
+// replicationProgress is what a node has established about the replicas of its objects.
+type replicationProgress struct {
+	set    string       // node set for which all objects were compared; those lacking replicas are due
+	spare  []string     // nodes among which every object had two replicas, as have all newer objects
+	all    objectTotals // objects on this node, counted after the last membership change
+	passed objectTotals // of those, the objects compared since
+}
+
+// Extent returns the replication status of this node's objects.
+func (c *Copies) Extent() Extent {
+	v, s := c.now.Load(), &c.repair
+	unconfirmed := c.strangers()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	e := Extent{Set: v.set, Spare: s.spread.isRedundant(v), Bytes: s.spread.all.Bytes, Unconfirmed: unconfirmed}
+	if len(v.members) == 0 {
+		return e // the membership is not known yet
+	}
+	if len(v.members) == 1 {
+		e.Whole = true
+		return e
+	}
+	due := int64(0)
+	for _, size := range s.due {
+		due += size
+	}
+	if s.spread.set == v.set && !s.more {
+		e.Whole, e.Due, e.Copied = len(s.due) == 0, len(s.due), max(0, e.Bytes-due)
+		return e
+	}
+	e.Due = max(1, s.spread.all.Objects-s.spread.passed.Objects+len(s.due))
+	e.Copied = min(e.Bytes, max(0, s.spread.passed.Bytes-due))
+	return e
+}
+
+// Confirm durably records that the objects of member id are replicated, if the extent
+// that the member reported shows that.
+func (c *Copies) Confirm(id string, reported Extent) error {
+	v := c.now.Load()
+	if !reported.Spare || reported.Set != v.set || c.placed(id) {
+		return nil
+	}
+	s := &c.repair
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if _, member := v.members[id]; !member || c.now.Load().set != v.set {
+		return nil
+	}
+	s.placedBy[id] = true
+	if err := c.keepNote(placedFile, slices.Sorted(maps.Keys(s.placedBy))); err != nil {
+		delete(s.placedBy, id) // so that the next report is recorded again
+		return fmt.Errorf("record that the objects of %s are replicated: %w", v.name(id), err)
+	}
+	return nil
+}
+
+// isRedundant reports whether all nodes among which every object was replicated are to remain members. While one
+// of them is leaving, a new object may be on a single disk.
+func (s *replicationProgress) isRedundant(v *view) bool {
+	return len(s.spare) >= mostSynced && !slices.ContainsFunc(s.spare, func(id string) bool { return !slices.Contains(v.goal, id) })
+}
+
+// countLocalObjects counts this node's objects and resets the comparison progress. It does nothing if replication
+// was already checked for the node set of v, or if there are no other nodes.
+func (c *Copies) countLocalObjects(ctx context.Context, v *view) error {
+	s := &c.repair
+	s.mu.Lock()
+	known := s.spread.set == v.set
+	s.mu.Unlock()
+	if known || len(v.others()) == 0 {
+		return nil
+	}
+	var all objectTotals
+	err := c.local.List(ctx, "", "", func(i blob.Info) error {
+		all.Objects++
+		all.Bytes += i.Size
+		return nil
+	})
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.spread.all, s.spread.passed = all, objectTotals{}
+	return err
+}
+
+// recordCompared adds an object of the given size to the comparison progress.
+func (s *repairState) recordCompared(size int64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.spread.passed.Objects++
+	s.spread.passed.Bytes += size
+}
+
+// Local files that persist the replication status. spareFile is valid as long as its nodes remain members.
+// wholeFile is valid only from a clean shutdown to the next start, because the set of due objects changes
+// constantly.
+const (
+	spareFile = ".spare"
+	wholeFile = ".whole"
+)
+
+// maxSavedDue is the maximum number of due objects with which the status is still saved at shutdown.
+const maxSavedDue = 1000
+
+// savedProgress is the JSON content of wholeFile.
+type savedProgress struct {
+	Set string           `json:"set"`
+	All objectTotals     `json:"all"`
+	Due map[string]int64 `json:"due"`
+}
+
+// loadProgress restores the replication status that was saved before the last shutdown, and deletes wholeFile.
+func (c *Copies) loadProgress() error {
+	s := &c.repair
+	raw, err := c.local.ReadNote(spareFile)
+	if err != nil {
+		return err
+	}
+	if raw != nil && json.Unmarshal(raw, &s.spread.spare) != nil {
+		s.spread.spare = nil // the next repair round rebuilds it
+	}
+	if raw, err = c.local.ReadNote(wholeFile); err != nil || raw == nil {
+		return err
+	}
+	var n savedProgress
+	if json.Unmarshal(raw, &n) == nil {
+		s.spread.set, s.spread.all = n.Set, n.All
+		maps.Copy(s.due, n.Due)
+	}
+	return c.local.DropNote(wholeFile)
+}
+
+// saveProgress writes the replication status to wholeFile at shutdown, when it can no longer change. It writes
+// nothing if the status is incomplete or too many objects are due.
+func (c *Copies) saveProgress() error {
+	s := &c.repair
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.spread.set == "" || s.spread.set != c.now.Load().set || s.more || len(s.due) > maxSavedDue {
+		return nil
+	}
+	raw, err := json.Marshal(savedProgress{s.spread.set, s.spread.all, s.due})
+	if err != nil {
+		return err
+	}
+	return c.local.WriteNote(wholeFile, string(raw))
+}

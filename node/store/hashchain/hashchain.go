@@ -1,0 +1,251 @@
+// Package hashchain implements per-node hash chains, so that no log entry can be modified, removed or inserted
+// undetected.
+//
+// Each entry contains the digest of the previous entry. The last entry is written to the node's own disk before it
+// goes to the store, so its number is never reused after a crash. Each node publishes the end of its chain to the
+// others, so truncation is detected too. The package does not interpret the entries.
+package hashchain
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/node/store/blob"
+)
+
+// Link is the header that chains an entry to the previous entry of the same node.
+type Link struct {
+	Member string    `json:"member"`
+	Number uint64    `json:"number"` // 1 for the first
+	Prev   string    `json:"prev"`   // SHA-256 of the previous entry as stored; empty for the first
+	At     time.Time `json:"at"`
+}
+
+// Digest returns the hex SHA-256 of a stored entry, which the next entry records as Prev.
+func Digest(entry []byte) string {
+	sum := sha256.Sum256(entry)
+	return hex.EncodeToString(sum[:])
+}
+
+// State is the replicated state that all nodes share.
+type State interface {
+	Get(kind, key string) (value []byte, version uint64, ok bool)
+	List(kind string) map[string][]byte
+	Put(ctx context.Context, kind, key string, value []byte, expect uint64) error
+}
+
+// Last is the most recent entry of a chain, as stored on the node's own disk.
+type Last struct {
+	Number  uint64          `json:"number"`
+	Key     string          `json:"key"`
+	Entry   json.RawMessage `json:"entry"`
+	Account json.RawMessage `json:"account,omitempty"` // caller state saved with the entry
+}
+
+// digest returns the digest of the entry, or "" if the chain is empty.
+func (l Last) digest() string {
+	if l.Number == 0 {
+		return ""
+	}
+	return Digest(l.Entry)
+}
+
+// Config identifies the writing node and where its chain is stored.
+type Config struct {
+	Member string
+	File   string // local file for the last entry
+	Store  blob.Store
+	State  State
+	Ends   Ends
+	Name   string // name of the log in messages, such as "the egress log"
+	// Later returns this node's last entry in the store if it is newer than behind, the last entry on disk, and
+	// nil otherwise.
+	Later func(ctx context.Context, behind Last) (*Last, error)
+	// Account returns caller state to save with the last entry, and Resume restores it after a restart. Both may
+	// be nil.
+	Account func() []byte
+	Resume  func([]byte) error
+	Logger  *slog.Logger
+}
+
+// Writer appends entries to this node's hash chain. It is safe for concurrent use.
+type Writer struct {
+	cfg Config
+
+	mu        sync.Mutex
+	ready     bool
+	last      Last
+	pending   bool   // last may not have reached the store
+	published uint64 // last entry number published to the shared state
+}
+
+// New returns a Writer. It performs no I/O.
+func New(cfg Config) *Writer { return &Writer{cfg: cfg} }
+
+// Begin finds the end of this node's chain from the local file and the store. After it has succeeded once, it does
+// nothing.
+func (w *Writer) Begin(ctx context.Context) error {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.loadLocked(ctx)
+}
+
+// loadLocked implements Load. The caller must hold w.mu.
+func (w *Writer) loadLocked(ctx context.Context) error {
+	if w.ready {
+		return nil
+	}
+	raw, err := os.ReadFile(w.cfg.File)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+	case err != nil:
+		return fmt.Errorf("read the end of %s: %w", w.cfg.Name, err)
+	default:
+		if err := json.Unmarshal(raw, &w.last); err != nil {
+			return fmt.Errorf("read the end of %s in %s: %w", w.cfg.Name, w.cfg.File, err)
+		}
+	}
+	later, err := w.cfg.Later(ctx, w.last)
+	if err != nil {
+		return err
+	}
+	if later != nil { // the local file is lost or out of date
+		w.last, w.ready = *later, true
+		return nil
+	}
+	if w.last.Number > 0 {
+		w.pending = true
+		if w.cfg.Resume != nil {
+			if err := w.cfg.Resume(w.last.Account); err != nil {
+				return err
+			}
+		}
+	}
+	w.ready = true
+	return nil
+}
+
+// Append calls make to build the next entry and its key, stores the entry and returns its number. After an error
+// the entry may exist nevertheless; it is then written again before the next entry.
+func (w *Writer) Append(ctx context.Context, make func(Link) (key string, entry []byte, err error)) (uint64, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if err := w.flushLocked(ctx); err != nil {
+		return 0, err
+	}
+	next := Last{Number: w.last.Number + 1}
+	key, entry, err := make(Link{Member: w.cfg.Member, Number: next.Number, Prev: w.last.digest(), At: time.Now().UTC()})
+	if err != nil {
+		return 0, err
+	}
+	next.Key, next.Entry = key, entry
+	if w.cfg.Account != nil {
+		next.Account = w.cfg.Account()
+	}
+	own, err := json.Marshal(next)
+	if err != nil {
+		return 0, err
+	}
+	if err := durable.MkdirAll(filepath.Dir(w.cfg.File)); err != nil {
+		return 0, err
+	}
+	w.last, w.pending = next, true
+	if err := durable.WriteFile(w.cfg.File, bytes.NewReader(own)); err != nil {
+		return 0, err
+	}
+	return next.Number, w.storeLast(ctx)
+}
+
+// Settle writes the last entry to the store if it may not be there yet.
+func (w *Writer) Settle(ctx context.Context) error {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.flushLocked(ctx)
+}
+
+// flushLocked implements Flush. The caller must hold w.mu.
+func (w *Writer) flushLocked(ctx context.Context) error {
+	if err := w.loadLocked(ctx); err != nil || !w.pending {
+		return err
+	}
+	return w.storeLast(ctx)
+}
+
+// storeLast writes the last entry to the store and records whether it is still pending. The caller must hold w.mu.
+func (w *Writer) storeLast(ctx context.Context) error {
+	err := w.cfg.Store.Put(ctx, w.last.Key, bytes.NewReader(w.last.Entry), int64(len(w.last.Entry)))
+	w.pending = err != nil
+	return err
+}
+
+// End returns the end of this node's chain. Its Number is 0 until the chain is loaded.
+func (w *Writer) End() End {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return End{Number: w.last.Number, Digest: w.last.digest(), At: time.Now().UTC()}
+}
+
+// End identifies the last entry of a node's chain at the time it was published.
+type End struct {
+	Number uint64    `json:"number"`
+	Digest string    `json:"digest"`
+	At     time.Time `json:"at"`
+}
+
+// Ends locates the published chain ends in the shared state: the kind, and the key prefix before each node's ID.
+type Ends struct{ Kind, Prefix string }
+
+// Of returns the published chain ends by node ID.
+func (e Ends) Of(s State) (map[string]End, error) {
+	out := map[string]End{}
+	for key, raw := range s.List(e.Kind) {
+		member, ok := strings.CutPrefix(key, e.Prefix)
+		if !ok {
+			continue
+		}
+		var end End
+		if err := json.Unmarshal(raw, &end); err != nil {
+			return nil, fmt.Errorf("read where the entries of %s end: %w", member, err)
+		}
+		out[member] = end
+	}
+	return out, nil
+}
+
+// PublishEnd writes the end of this node's chain to the shared state, if it has changed and the last entry is
+// stored. A failure is only logged.
+func (w *Writer) PublishEnd(ctx context.Context) {
+	end := w.End()
+	w.mu.Lock()
+	known := end.Number == w.published || w.pending
+	w.mu.Unlock()
+	if known {
+		return
+	}
+	raw, err := json.Marshal(end)
+	if err == nil {
+		key := w.cfg.Ends.Prefix + w.cfg.Member
+		_, version, _ := w.cfg.State.Get(w.cfg.Ends.Kind, key)
+		err = w.cfg.State.Put(ctx, w.cfg.Ends.Kind, key, raw, version)
+	}
+	if err != nil {
+		w.cfg.Logger.Warn("the other members do not know yet where the entries of this one end", "of", w.cfg.Name, "error", err)
+		return
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.published = end.Number
+}

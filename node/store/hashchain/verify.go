@@ -1,0 +1,55 @@
+package hashchain
+
+import "fmt"
+
+// Verifier checks the entries of one node's hash chain in order and collects the problems that it finds.
+type Verifier struct {
+	Member string
+	Told   End // the published end of the chain; Number 0: unknown
+
+	Problems []string
+
+	next uint64
+	prev string
+	seen bool
+}
+
+// addProblem records a formatted problem, prefixed with the node's ID.
+func (f *Verifier) addProblem(format string, args ...any) {
+	f.Problems = append(f.Problems, f.Member+": "+fmt.Sprintf(format, args...))
+}
+
+// Expects reports whether number is the next entry number in sequence.
+func (f *Verifier) Expects(number uint64) bool { return number == max(f.next, 1) }
+
+// Entry verifies the next entry, given its link and its stored bytes.
+func (f *Verifier) Entry(l Link, raw []byte) { f.AddDigest(l, Digest(raw)) }
+
+// AddDigest verifies the next entry, given its link and digest: its node, its number and its reference to the
+// previous entry.
+func (f *Verifier) AddDigest(l Link, digest string) {
+	f.next = max(f.next, 1)
+	if l.Member != f.Member {
+		f.addProblem("entry %d says that it is of %q", l.Number, l.Member)
+	}
+	if l.Number != f.next {
+		f.addProblem("entry %d comes where %d should", l.Number, f.next)
+	} else if (f.prev != "" || l.Number == 1) && l.Prev != f.prev {
+		f.addProblem("entry %d does not follow the one before it", l.Number)
+	}
+	f.next, f.prev = l.Number+1, digest
+	f.seen = f.seen || l.Number == f.Told.Number && digest == f.Told.Digest
+}
+
+// Changed records that the next entry, with the given name, exists but has been modified and cannot be read.
+func (f *Verifier) Changed(name string) {
+	f.addProblem("an entry was changed: %s", name)
+	f.next, f.prev = max(f.next, 1)+1, ""
+}
+
+// End ends the verification. It records a problem if the published last entry was not seen.
+func (f *Verifier) End() {
+	if f.Told.Number > 0 && !f.seen {
+		f.addProblem("entry %d of %s is missing or was changed", f.Told.Number, f.Told.At.Format("2006-01-02 15:04 MST"))
+	}
+}

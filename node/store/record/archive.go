@@ -1,0 +1,261 @@
+package record
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/blob"
+)
+
+// archive keeps every revision of a record as an immutable object: the truth
+// from which log, index and results can be rebuilt. The key carries the
+// revision's number and a digest of its content, so that two histories (a log
+// that was cut and went on) never overwrite each other.
+type archive struct{ store blob.Store }
+
+const (
+	recordsPrefix  = "records/"
+	arrivalsPrefix = "intake/"
+	maxRecord      = 8 << 20 // bytes; the broker's largest message is half of it
+)
+
+// Name implements Sink.
+func (a archive) Name() string { return "archive" }
+
+// Check implements Sink.
+func (a archive) Check(ctx context.Context) error { return blob.Check(ctx, a.store) }
+
+// Write implements Sink.
+func (a archive) Write(ctx context.Context, b Batch) error {
+	for _, r := range b.Revisions {
+		if err := a.put(ctx, r.Record); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (a archive) put(ctx context.Context, r doc.Record) error {
+	b, err := json.Marshal(r)
+	if err != nil {
+		return fmt.Errorf("archive revision: %w", err)
+	}
+	sum := sha256.Sum256(b)
+	key := fmt.Sprintf("%s%s/%010d-%s.json", recordsPrefix, r.ID, r.Revision, hex.EncodeToString(sum[:6]))
+	if err := a.store.Put(ctx, key, bytes.NewReader(b), int64(len(b))); err != nil {
+		return fmt.Errorf("archive revision: %w", err)
+	}
+	return nil
+}
+
+// revisions gives all archived revisions of a document, oldest first. Of two
+// with one number the later written comes last.
+func (a archive) revisions(ctx context.Context, id doc.ID) ([]doc.Record, error) {
+	var out []doc.Record
+	err := a.store.List(ctx, recordsPrefix+string(id)+"/", "", func(i blob.Info) error {
+		r, err := a.read(ctx, i.Key)
+		if errors.Is(err, blob.ErrDamaged) {
+			return nil
+		}
+		if err == nil {
+			out = append(out, r)
+		}
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read revisions: %w", err)
+	}
+	slices.SortStableFunc(out, func(x, y doc.Record) int {
+		return cmp.Or(cmp.Compare(x.Revision, y.Revision), x.UpdatedAt.Compare(y.UpdatedAt))
+	})
+	return out, nil
+}
+
+func (a archive) read(ctx context.Context, key string) (doc.Record, error) {
+	b, err := blob.ReadAll(ctx, a.store, key, maxRecord)
+	if err != nil {
+		return doc.Record{}, err
+	}
+	var r doc.Record
+	if err := json.Unmarshal(b, &r); err != nil {
+		return doc.Record{}, fmt.Errorf("archived revision %s: %w", key, err)
+	}
+	return r, nil
+}
+
+// empty says whether nothing was ever archived.
+func (a archive) empty(ctx context.Context) (bool, error) {
+	none := true
+	err := a.store.List(ctx, recordsPrefix, "", func(blob.Info) error {
+		none = false
+		return blob.Stop
+	})
+	return none, err
+}
+
+// Each implements Sink. It reads the names of objects only.
+func (a archive) Each(ctx context.Context, part string, fn func(Held) error) error {
+	return a.held(ctx, recordsPrefix+part, fn)
+}
+
+// Held implements Sink.
+func (a archive) Held(ctx context.Context, id doc.ID) (Held, error) {
+	var out Held
+	err := a.held(ctx, recordsPrefix+string(id)+"/", func(h Held) error { out = h; return nil })
+	return out, err
+}
+
+// missingMost is how many missing revisions of a document are named: when those are
+// there, a further look finds the next ones.
+const missingMost = 1000
+
+// held calls fn with what is there of the documents below prefix.
+func (a archive) held(ctx context.Context, prefix string, fn func(Held) error) error {
+	var now Held
+	err := blob.Names(ctx, a.store, prefix, func(key string) error {
+		number, ok := revisionOf(key)
+		if !ok {
+			return nil
+		}
+		if id := doc.ID(documentOf(key)); id != now.ID {
+			if now.ID != "" {
+				if err := fn(now); err != nil {
+					return err
+				}
+			}
+			now = Held{ID: id}
+		}
+		// Keys are in order; of two histories both have the number.
+		for n := now.Last + 1; n < number && len(now.Missing) < missingMost; n++ {
+			now.Missing = append(now.Missing, n)
+		}
+		now.Last = number
+		return nil
+	})
+	if err == nil && now.ID != "" {
+		err = fn(now)
+	}
+	if err != nil {
+		return fmt.Errorf("list archive: %w", err)
+	}
+	return nil
+}
+
+// revisionOf gives the number in the key of a revision.
+func revisionOf(key string) (uint64, bool) {
+	digits, _, ok := strings.Cut(path.Base(key), "-")
+	number, err := strconv.ParseUint(digits, 10, 64)
+	return number, ok && err == nil && number > 0
+}
+
+// latest calls fn with the last archived revision of every document.
+func (a archive) latest(ctx context.Context, fn func(doc.Record) error) error {
+	var last []string // keys of one document with its highest revision
+	flush := func() error {
+		var best doc.Record
+		for _, key := range last {
+			r, err := a.read(ctx, key)
+			if errors.Is(err, blob.ErrDamaged) {
+				r, err = a.before(ctx, key)
+			}
+			if err != nil {
+				return err
+			}
+			if best.ID == "" || r.UpdatedAt.After(best.UpdatedAt) {
+				best = r
+			}
+		}
+		last = last[:0]
+		if best.ID == "" {
+			return nil
+		}
+		return fn(best)
+	}
+	err := a.store.List(ctx, recordsPrefix, "", func(i blob.Info) error {
+		// Same document and same revision: same key up to the digest.
+		stem := i.Key[:strings.LastIndexByte(i.Key, '-')+1]
+		if len(last) > 0 && !strings.HasPrefix(last[0], stem) {
+			if documentOf(last[0]) != documentOf(i.Key) {
+				if err := flush(); err != nil {
+					return err
+				}
+			}
+			last = last[:0]
+		}
+		last = append(last, i.Key)
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return flush()
+}
+
+// before gives the newest revision that can be read of the document that key, which
+// is damaged, belongs to; the zero record when there is none, and then its intake
+// record brings it back.
+func (a archive) before(ctx context.Context, key string) (doc.Record, error) {
+	revs, err := a.revisions(ctx, doc.ID(documentOf(key)))
+	if err != nil || len(revs) == 0 {
+		return doc.Record{}, err
+	}
+	return revs[len(revs)-1], nil
+}
+
+func documentOf(key string) string {
+	id, _, _ := strings.Cut(strings.TrimPrefix(key, recordsPrefix), "/")
+	return id
+}
+
+// Forget implements Sink. With the revisions go the intake records of around the days when
+// the document came first, and of today; forgetRepeated has the others.
+func (a archive) Forget(ctx context.Context, r doc.Record) error {
+	var gone []string
+	last := fmt.Sprintf("%s%s/%010d-", recordsPrefix, r.ID, r.Revision)
+	note := func(key string) error {
+		if !strings.HasPrefix(key, last) {
+			gone = append(gone, key)
+		}
+		return nil
+	}
+	errs := []error{blob.Names(ctx, a.store, recordsPrefix+string(r.ID)+"/", note)}
+	for _, at := range []time.Time{r.ReceivedAt, time.Now()} {
+		for _, around := range []int{-1, 0, 1} { // clocks of members differ
+			day := at.UTC().AddDate(0, 0, around).Format(time.DateOnly)
+			errs = append(errs, blob.Names(ctx, a.store, arrivalsPrefix+day+"/"+string(r.ID)+"-", note))
+		}
+	}
+	for _, key := range gone {
+		errs = append(errs, a.store.Delete(ctx, key))
+	}
+	return errors.Join(errs...)
+}
+
+// forgetRepeated removes all intake records of erased documents. Earlier versions kept one of each
+// delivery, and the same bytes may have come on any day; so all are looked at, once for all
+// documents that are erased together.
+func (a archive) forgetRepeated(ctx context.Context, erased map[string]bool) error {
+	var gone []string
+	err := blob.Names(ctx, a.store, arrivalsPrefix, func(key string) error {
+		if id, _, _ := strings.Cut(path.Base(key), "-"); erased[id] {
+			gone = append(gone, key)
+		}
+		return nil
+	})
+	for _, key := range gone {
+		err = errors.Join(err, a.store.Delete(ctx, key))
+	}
+	return err
+}

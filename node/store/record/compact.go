@@ -1,0 +1,162 @@
+package record
+
+import (
+	"context"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/queue"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// The log must keep the latest revision of each document: the next revision is appended after it, and the index is
+// rebuilt from it. Older revisions without values are dropped once the document has been settled for a day and
+// every sink is up to date. They would otherwise take two thirds of the log's disk space and half of its memory.
+// In a cluster the log keeps them, because missing messages are how a damaged replica is detected.
+
+const (
+	compactPeriod       = time.Minute
+	compactMinAge       = 24 * time.Hour
+	compactMaxRevisions = 1000 // revisions per run, since a log that was never compacted is long
+	// compactSinkTimeout is how much longer compaction waits for a sink that lacks a document. After that, the log
+	// keeps all revisions of the document until it changes.
+	compactSinkTimeout = 7 * 24 * time.Hour
+)
+
+// compactLoop drops some old revisions from the log every minute, until ctx is done.
+func (l *Log) compactLoop(ctx context.Context) {
+	for background.Pause(ctx, compactPeriod) {
+		l.compactOnce(ctx)
+	}
+}
+
+// compactOnce scans about compactMaxRevisions revisions and drops the superseded ones. It does nothing in a
+// cluster or while the index is incomplete.
+func (l *Log) compactOnce(ctx context.Context) {
+	q, err := l.currentQueue()
+	if err != nil || !l.cfg.Members.Alone() || !l.indexComplete() {
+		return
+	}
+	for n := 0; n < compactMaxRevisions; {
+		more, err := l.compactBatch(ctx, q, time.Now().Add(-compactMinAge))
+		if err != nil && ctx.Err() == nil {
+			l.log.Warn("cannot drop old revisions from the log; retrying", "error", err)
+		}
+		if err != nil || more == 0 {
+			return
+		}
+		n += more
+		background.Pause(ctx, time.Millisecond*time.Duration(more)) // yield to other users of the log
+	}
+}
+
+// compactBatch compacts the next revisions of the log, up to the first that is newer than before, and returns how
+// many it scanned.
+func (l *Log) compactBatch(ctx context.Context, q *queue.Queue, before time.Time) (looked int, err error) {
+	l.erasing.Lock() // serialises changes to the mark
+	defer l.erasing.Unlock()
+	m, err := l.readMark()
+	if err != nil {
+		return 0, err
+	}
+	now, err := currentMark(ctx, q)
+	if err != nil {
+		return 0, err
+	}
+	gone, err := q.Gone(ctx)
+	if err != nil {
+		return 0, err
+	}
+	if m.ID != now.ID || m.Gaps != now.Gaps && !m.Dropping.accountsFor(gone) {
+		return 0, nil // damaged: the next start repairs it
+	}
+	revs, err := q.Read(ctx, m.Looked+1)
+	if err != nil {
+		return 0, err
+	}
+	now.Looked, now.Dropping = m.Looked, &pendingCompaction{Gone: gone}
+	var last []Revision
+	for _, r := range revs {
+		if r.Record.UpdatedAt.After(before) {
+			break
+		}
+		if l.isCompactable(r.Record) {
+			copied, err := l.allSinksHave(ctx, r.Record)
+			if err != nil {
+				return 0, err
+			}
+			if !copied && r.Record.UpdatedAt.After(before.Add(-compactSinkTimeout)) {
+				break
+			}
+			if copied {
+				last = append(last, r)
+				now.Dropping.Most += r.Record.Revision - 1
+			}
+		}
+		looked++
+	}
+	if looked == 0 {
+		return 0, nil
+	}
+	if len(last) > 0 {
+		if m, err = l.dropSuperseded(ctx, q, now, last); err != nil {
+			return 0, err
+		}
+	}
+	m.Looked = revs[looked-1].Seq
+	return looked, l.saveMark(m)
+}
+
+// isCompactable reports whether r is the latest revision of a settled document that is not erased and has earlier
+// revisions.
+func (l *Log) isCompactable(r doc.Record) bool {
+	now, known := l.index().Get(r.ID)
+	return known && r.Revision > 1 && r.Revision == now.Revision && now.State.Settled() && now.State != doc.StateErased
+}
+
+// allSinksHave reports whether every enabled sink is up to date with the document whose latest revision is r.
+func (l *Log) allSinksHave(ctx context.Context, r doc.Record) (bool, error) {
+	for _, f := range l.feeds {
+		_, done, on := f.on(ctx)
+		done()
+		if !on {
+			continue
+		}
+		held, err := f.sink.Held(ctx, r.ID)
+		if err != nil && f != l.archiveFeed && ctx.Err() == nil {
+			return false, nil // unreachable: treated like a lagging sink, with the same timeout
+		}
+		if err != nil || held.lacks(r) {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+// dropSuperseded removes from the log the revisions that precede those in last, and returns the updated mark. It
+// first saves m, which records how many messages may be removed, so that a crash midway is not mistaken for
+// damage, nor concurrent damage for compaction.
+func (l *Log) dropSuperseded(ctx context.Context, q *queue.Queue, m logMark, last []Revision) (logMark, error) {
+	if err := l.saveMark(m); err != nil {
+		return m, err
+	}
+	gone := m.Dropping.Gone
+	for _, r := range last {
+		n, err := q.Drop(ctx, r.Record.ID, r.Seq)
+		if err != nil {
+			return m, err
+		}
+		gone += uint64(n)
+	}
+	now, err := q.Gone(ctx)
+	if err != nil {
+		return m, err
+	}
+	m.Dropping = nil
+	if now == gone {
+		if m.Gaps, err = q.Gaps(ctx); err != nil {
+			return m, err
+		}
+	}
+	return m, l.saveMark(m)
+}

@@ -1,0 +1,124 @@
+package record
+
+import (
+	"context"
+	"errors"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/recto-edge/recto/embedded/durable"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/intake"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/store/blob/copies"
+)
+
+// intakeConfig returns the intake configuration, wired to the blob store, the log and the index.
+func (l *Log) intakeConfig() intake.Config {
+	c := l.cfg.Intake
+	c.Store = intakeStore{blob.Plain{Store: l.cfg.Store}, l.cfg.Copies, l.cfg.Dir}
+	c.Log, c.Marks = intakeLog{l}, l.index()
+	return c
+}
+
+// Submit accepts a document from any channel and returns once its bytes are durable. It rejects a file that is
+// identical to an erased document.
+func (l *Log) Submit(ctx context.Context, r io.Reader, d doc.Delivery) (doc.Receipt, error) {
+	receipt, err := l.intake.Submit(ctx, r, d)
+	if err != nil {
+		return receipt, err
+	}
+	if receipt.State == doc.StateErased {
+		return doc.Receipt{}, l.refuseErased(ctx, receipt.ID)
+	}
+	l.trackAccepted(receipt, d)
+	return receipt, nil
+}
+
+// trackAccepted keeps a provisional record of an accepted document that is not indexed yet, so that an immediate
+// lookup does not return NotFound.
+func (l *Log) trackAccepted(receipt doc.Receipt, d doc.Delivery) {
+	known := func() bool { _, ok := l.index().Get(receipt.ID); return ok }
+	if known() {
+		return
+	}
+	now := time.Now().UTC()
+	l.accepted.Store(receipt.ID, doc.Record{
+		Arrival: doc.Arrival{
+			ID: receipt.ID, SHA256: receipt.SHA256, Size: receipt.Size, Name: receipt.Name, Channel: d.Channel,
+			Sender: d.Sender, Type: d.Type, Priority: d.Priority, Parent: d.Parent, ReceivedAt: now,
+		},
+		State: doc.StateReceived, UpdatedAt: now, By: "intake",
+	})
+	if known() { // indexed between the check and the store
+		l.accepted.Delete(receipt.ID)
+	}
+}
+
+// refuseErased returns the error for resubmitting an erased document, and deletes the data that the submission
+// stored.
+func (l *Log) refuseErased(ctx context.Context, id doc.ID) error {
+	refused := doc.Errorf(doc.Conflict, "these bytes were erased as document %s: they are not taken in again", id)
+	if !l.Up() {
+		return refused
+	}
+	rec, seq, err := l.Latest(ctx, id)
+	if err == nil {
+		err = l.purgeErased(ctx, seq, rec)
+	}
+	return errors.Join(refused, err)
+}
+
+// Stored is called when another node has stored an object on this node. An intake record is passed to the sweep,
+// because its node may die before appending it to the log.
+func (l *Log) Stored(key string) {
+	if strings.HasPrefix(key, arrivalsPrefix) {
+		l.intake.Heard(key)
+	}
+}
+
+// sweepIntake appends to the log the documents that were accepted while the log was unavailable.
+func (l *Log) sweepIntake(ctx context.Context) {
+	if found, err := l.intake.Sweep(ctx); err != nil && ctx.Err() == nil {
+		l.log.Warn("cannot compare intake records with the log; retrying", "error", err)
+	} else if found > 0 {
+		l.log.Info("documents added to the log from their intake records", "documents", found)
+	}
+}
+
+// intakeLog adapts Log to the log interface of package intake.
+type intakeLog struct{ l *Log }
+
+// Append appends r and waits until it is indexed, so that an immediate lookup finds the document.
+func (i intakeLog) Append(ctx context.Context, r doc.Record) (uint64, error) {
+	seq, err := i.l.Append(ctx, r)
+	if err == nil && i.l.Wait(ctx, seq) != nil {
+		return seq, nil // appended, but the index lags
+	}
+	return seq, err
+}
+
+// Known returns the latest revision of a document in this node's index.
+func (i intakeLog) Known(id doc.ID) (doc.Record, bool) { return i.l.index().Get(id) }
+
+// intakeStore adapts the blob store to the store interface of package intake.
+type intakeStore struct {
+	blob.Plain
+	copies *copies.Copies // nil if all nodes share the store
+	dir    string         // on the disk that buffers uploads, including those bound for a bucket
+}
+
+// Keys calls fn for each key with the given prefix. With replicated storage it lists only local objects: each node
+// sweeps its own, and every record is on two nodes.
+func (s intakeStore) Keys(ctx context.Context, prefix, after string, fn func(key string, stored time.Time) error) error {
+	if s.copies == nil {
+		return s.Plain.Keys(ctx, prefix, after, fn)
+	}
+	return s.copies.ListLocal(ctx, prefix, after, func(i blob.Info) error { return fn(i.Key, i.Modified) })
+}
+
+// Free returns the free space on the disk in bytes.
+func (s intakeStore) Free() (int64, error) {
+	return durable.Free(s.dir)
+}

@@ -1,0 +1,103 @@
+package record
+
+import (
+	"context"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/queue"
+)
+
+// currentQueue returns the underlying queue, or an Unavailable error until the log is up. The methods in this file
+// delegate to that queue.
+func (l *Log) currentQueue() (*queue.Queue, error) {
+	if q := l.queue.Load(); q != nil {
+		return q, nil
+	}
+	return nil, errNotUp
+}
+
+// Up reports whether the log can be read and appended to.
+func (l *Log) Up() bool { return l.queue.Load() != nil }
+
+// Work calls handle for each queued document until ctx is done.
+func (l *Log) Work(ctx context.Context, cfg queue.WorkConfig, handle func(context.Context, queue.Job) error) error {
+	q, err := l.currentQueue()
+	if err != nil {
+		return err
+	}
+	return q.Work(ctx, cfg, handle)
+}
+
+// Progress publishes a document's processing progress to the watchers on all nodes. Delivery is best effort.
+func (l *Log) Progress(e doc.Event) {
+	if q := l.queue.Load(); q != nil && q.PublishEvent(e) == nil {
+		return
+	}
+	l.watchers.publish(e)
+}
+
+// Healthy returns nil if this node can write to the log, and the cause otherwise.
+func (l *Log) Healthy(ctx context.Context) error {
+	q, err := l.currentQueue()
+	if err != nil {
+		return err
+	}
+	return q.Healthy(ctx)
+}
+
+// Depth returns the number of queued and in-progress documents per priority.
+func (l *Log) Depth(ctx context.Context) (map[doc.Priority]int, error) {
+	q, err := l.currentQueue()
+	if err != nil {
+		return nil, err
+	}
+	return q.Depth(ctx)
+}
+
+// Reach blocks until this node has applied the log up to seq, or to its end if that comes first.
+func (l *Log) Reach(ctx context.Context, seq uint64) error {
+	q := l.queue.Load()
+	if seq <= l.index().Applied() || q == nil {
+		return nil
+	}
+	_, last, err := q.Bounds(ctx)
+	if err != nil {
+		return err
+	}
+	return l.Wait(ctx, min(seq, last))
+}
+
+// SetMaxBytes limits the size of the log. The limit must fit the smallest disk that holds a replica.
+func (l *Log) SetMaxBytes(ctx context.Context, limit int64) error {
+	q, err := l.currentQueue()
+	if err != nil {
+		return err
+	}
+	return q.SetMaxBytes(ctx, limit)
+}
+
+// SetReplicas scales the log to n replicas and waits until they are current. It first moves leadership away from
+// the leaving nodes, if possible, so that none of them keeps the last replica.
+func (l *Log) SetReplicas(ctx context.Context, n int, leaving []string) error {
+	q, err := l.currentQueue()
+	if err != nil {
+		return err
+	}
+	if len(leaving) > 0 {
+		if err := q.LeadElsewhere(ctx, leaving); err != nil {
+			return err
+		}
+	}
+	return q.SetReplicas(ctx, n, nil)
+}
+
+// Recall redelivers everything that consumers received from seq onwards. A replica that had lost messages may have
+// caused the consumers to skip them.
+func (l *Log) Recall(ctx context.Context, seq uint64) error {
+	q, err := l.currentQueue()
+	if err != nil {
+		return err
+	}
+	l.scheduleFullComparison()
+	return q.Recall(ctx, seq)
+}

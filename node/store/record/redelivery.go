@@ -1,0 +1,75 @@
+package record
+
+import (
+	"context"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/queue"
+)
+
+// The broker redelivers an unacknowledged job after a timeout, measured by the wall clock of the node that led the
+// consumer at delivery. If that clock was ahead and its node has since restarted, no node sees a clock go
+// backwards, and the document would not be processed until the time to which the clock had jumped.
+
+const (
+	redeliveryPeriod = 5 * time.Second
+	// redeliverAfter is how long a job may go without a node working on it. It exceeds the longest delay between
+	// attempts, which is a minute.
+	redeliverAfter = 90 * time.Second
+)
+
+// orphanedJobs tracks since when each delivered job has had no node working on it.
+type orphanedJobs struct{ since map[queue.HandedOut]time.Time }
+
+// overdueConsumers records the currently delivered jobs and returns the consumers of those that no node has worked
+// on for redeliverAfter. Other shared consumers acknowledge within moments, so their deliveries always count as
+// orphaned; redelivering them is harmless.
+func (d *orphanedJobs) overdueConsumers(now time.Time, out []queue.HandedOut, reads func(doc.ID) bool) (late []string) {
+	since := map[queue.HandedOut]time.Time{}
+	for _, h := range out {
+		if h.Work && reads(h.ID) {
+			continue
+		}
+		from, known := d.since[h]
+		if !known {
+			from = now
+		}
+		if now.Sub(from) >= redeliverAfter {
+			late, from = append(late, h.Consumer), now
+		}
+		since[h] = from
+	}
+	d.since = since
+	return late
+}
+
+// redeliverOrphanedJobs redelivers jobs that no node is working on. It is a leader task and is safe to run twice.
+func (l *Log) redeliverOrphanedJobs(ctx context.Context) {
+	q := l.queue.Load()
+	if q == nil {
+		return
+	}
+	ctx, done, mine := l.cfg.Members.OnDuty(ctx)
+	if !mine {
+		l.redelivery.since = nil
+		return
+	}
+	defer done()
+	ctx, cancel := context.WithTimeout(ctx, redeliveryPeriod)
+	defer cancel()
+	out, err := q.HandedOut(ctx)
+	if err != nil {
+		return // the broker is unreachable, so it could not redeliver either
+	}
+	late := l.redelivery.overdueConsumers(time.Now(), out, l.cfg.Members.Reading())
+	if len(late) == 0 {
+		return
+	}
+	if err := q.Again(ctx, late...); err != nil {
+		l.log.Warn("cannot redeliver jobs that no member is working on; retrying", "consumers", late, "error", err)
+		return
+	}
+	l.scheduleFullComparison()
+	l.log.Warn("redelivered jobs that no member was working on", "consumers", late)
+}

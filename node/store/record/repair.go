@@ -1,0 +1,100 @@
+package record
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/queue"
+)
+
+const restoreBatchSize = 200 // revisions that share one fsync
+
+// Report summarises a rebuild or repair.
+type Report struct {
+	Documents int `json:"documents"` // in the archive
+	Restored  int `json:"restored"`  // documents whose latest revision the log had lost
+}
+
+// repairFromArchive restores to the log the latest archived revision of every document that the log lacks or has
+// an older revision of, and then resets the index. It is idempotent and leaves a healthy log unchanged. Nothing
+// may follow the log while it runs.
+func (l *Log) repairFromArchive(ctx context.Context, q *queue.Queue, progress func(stage string, done, of int)) (Report, error) {
+	var rep Report
+	var some []doc.Record
+	restore := func() error {
+		restored, err := q.RestoreAll(ctx, some)
+		rep.Restored += restored
+		some = some[:0]
+		return err
+	}
+	err := l.archive.latest(ctx, func(r doc.Record) error {
+		rep.Documents++
+		if progress != nil {
+			progress("documents", rep.Documents, 0)
+		}
+		if some = append(some, r); len(some) < restoreBatchSize {
+			return nil
+		}
+		return restore()
+	})
+	if err == nil {
+		err = restore()
+	}
+	if err != nil {
+		return rep, fmt.Errorf("repair log: %w", err)
+	}
+	if err := l.resetIndex(ctx, q); err != nil {
+		return rep, err
+	}
+	if err := l.intake.Forget(); err != nil { // documents never archived are restored from the intake records
+		return rep, fmt.Errorf("begin the sweep anew: %w", err)
+	}
+	m, err := currentMark(ctx, q)
+	if err != nil {
+		return rep, err
+	}
+	return rep, l.saveMark(m)
+}
+
+// Rebuild takes ownership of q and rebuilds the log and the index from the archive, whether or not they appear
+// damaged. Documents with an archived revision are restored at that revision; those with only an intake record are
+// queued for processing. The caller must call Stop even if Rebuild fails.
+func (l *Log) Rebuild(ctx context.Context, q *queue.Queue, progress func(stage string, done, of int)) (Report, error) {
+	rep, err := l.repairFromArchive(ctx, q, progress)
+	if err != nil {
+		return rep, errors.Join(err, q.Close())
+	}
+	if err := l.startConsumers(ctx, q); err != nil {
+		return rep, err
+	}
+	found, err := l.intake.Sweep(ctx)
+	rep.Documents += found
+	rep.Restored += found
+	return rep, err
+}
+
+// Reload picks up records that were added to the archive externally, such as from a backup: it restores what the
+// log lacks and rebuilds the index. Documents that were erased, here or in the backup, stay erased.
+func (l *Log) Reload(ctx context.Context) (rep Report, err error) {
+	q, err := l.currentQueue()
+	if err != nil {
+		return rep, err
+	}
+	err = l.withIndexPaused(ctx, func() (err error) {
+		rep, err = l.repairFromArchive(ctx, q, nil)
+		return err
+	})
+	if err != nil {
+		return rep, err
+	}
+	_, last, err := q.Bounds(ctx)
+	if err == nil {
+		err = l.Wait(ctx, last)
+	}
+	if err == nil {
+		err = l.purgeAllErased(ctx)
+	}
+	return rep, err
+}

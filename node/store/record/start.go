@@ -1,0 +1,109 @@
+package record
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/recto-edge/recto/node/cache"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/queue"
+)
+
+// sweepPeriod is how often intake is checked for accepted documents that are not in the log yet. The check is free
+// if there are none.
+const sweepPeriod = 2 * time.Second
+
+// Start takes ownership of q, repairs the log from the archive if it is damaged, and only then allows appends. It
+// returns once the index has caught up with the log. The caller must call Stop even if Start fails.
+func (l *Log) Start(ctx context.Context, q *queue.Queue) error {
+	why, err := l.repairReason(ctx, q)
+	if err != nil {
+		return errors.Join(err, q.Close())
+	}
+	l.consumeCheckpoint()
+	if why != "" {
+		l.scheduleFullComparison()
+		l.log.Warn("the log is not the one this member knew; repairing it from the archive", "why", why)
+		l.cfg.Report(PartLog, Starting, "repairing from the archive")
+		var rep Report
+		if rep, err = l.repairFromArchive(ctx, q, nil); err == nil {
+			l.log.Info("log repaired", "documents", rep.Documents, "restored", rep.Restored)
+		}
+	} else {
+		err = l.markConsistent(ctx, q)
+	}
+	if err == nil {
+		err = l.setRebuildTarget(ctx, q)
+	}
+	if err != nil {
+		return errors.Join(err, q.Close())
+	}
+	if err := l.startConsumers(ctx, q); err != nil {
+		return err
+	}
+	l.readers.Every(sweepPeriod, l.sweepIntake)
+	for _, f := range l.feeds {
+		f.startRepairTasks()
+	}
+	l.readers.Every(stalledCheckPeriod, l.requeueStalled)
+	l.readers.Every(refillPeriod, l.refillIfRecreated)
+	l.readers.Every(redeliveryPeriod, l.redeliverOrphanedJobs)
+	l.readers.Every(clockPeriod, l.watchClock)
+	l.readers.Go(l.compactLoop)
+	l.readers.Go(l.intake.RunAppender)
+	l.readers.Every(releaseMemoryPeriod, func(context.Context) {
+		if err := l.cfg.Cache.GiveBack(); err != nil && !errors.Is(err, cache.ErrDamaged) { // damage is reported elsewhere
+			l.log.Debug("the index keeps its memory", "error", err)
+		}
+	})
+	return nil
+}
+
+// releaseMemoryPeriod is how often the memory that holds pages of the index file is released.
+const releaseMemoryPeriod = 30 * time.Second
+
+// Stop stops all log consumers and subscriptions, and closes the log. Workers must be stopped first.
+func (l *Log) Stop() error {
+	l.readers.Stop()
+	l.watchers.stop()
+	q := l.queue.Swap(nil)
+	if q == nil {
+		return nil
+	}
+	l.writeCheckpoint()
+	return q.Close()
+}
+
+// startConsumers makes the log available, starts this node's consumers (index, sinks and progress relay), and
+// waits until the index has caught up.
+func (l *Log) startConsumers(ctx context.Context, q *queue.Queue) error {
+	l.queue.Store(q)
+	l.cfg.Report(PartLog, Works, "")
+	for _, state := range []doc.State{doc.StateReceived, doc.StateQueued, doc.StateReading} {
+		err := l.forEachInState(state, func(id doc.ID) error {
+			if r, ok := l.index().Get(id); ok {
+				l.cfg.Listener.Waiting(r)
+				l.waiting.observe(r, time.Now())
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	l.readers.Go(func(ctx context.Context) { l.followLog(ctx, q) })
+	l.readers.Go(func(ctx context.Context) { l.relayEvents(ctx, q) })
+	for _, f := range l.feeds { // a repaired log is copied again, which is idempotent
+		f.start(q)
+	}
+	_, last, err := q.Bounds(ctx)
+	if err == nil {
+		err = l.Wait(ctx, last)
+	}
+	if err != nil {
+		return err
+	}
+	l.cfg.Report(PartIndex, Works, "")
+	return nil
+}

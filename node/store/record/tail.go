@@ -1,0 +1,39 @@
+package record
+
+import (
+	"context"
+	"errors"
+
+	"github.com/recto-edge/recto/node/store/queue"
+)
+
+// End returns the position after the last revision in the log.
+func (l *Log) End(ctx context.Context) (Position, error) {
+	q, err := l.currentQueue()
+	if err != nil {
+		return Position{}, err
+	}
+	_, last, err := q.Bounds(ctx)
+	return Position{Log: q.LogID(), Seq: last}, err
+}
+
+// Behind returns the next revisions after position at, or none at the end of the log. If the log has since been
+// replaced or truncated, it reads from the start. from is the position that the returned revisions follow.
+func (l *Log) Behind(ctx context.Context, at Position) (revs []Revision, from Position, err error) {
+	q, err := l.currentQueue()
+	if err != nil {
+		return nil, at, err
+	}
+	if at.Log != q.LogID() {
+		at = Position{Log: q.LogID()}
+	}
+	revs, err = q.Read(ctx, at.Seq+1)
+	if errors.Is(err, queue.ErrCut) {
+		at.Seq = 0
+		revs, err = q.Read(ctx, 1)
+	}
+	if len(revs) > 0 { // the next call reports the unreadable revision
+		err = nil
+	}
+	return revs, at, err
+}

@@ -1,0 +1,138 @@
+package restore
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/recto-edge/recto/cluster"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/doc/recovery"
+	"github.com/recto-edge/recto/node/store/backup"
+)
+
+// lineage identifies the history of a control state by the sorted IDs of all
+// API keys that it ever had. Every node creates a key with a random ID when it
+// first starts, and deleted keys leave a record, so the set is never empty and
+// only grows. Backups of every release contain it, and it is the same whichever
+// node of a cluster wrote the backup.
+type lineage []string
+
+func lineageOf(entries []cluster.Entry) lineage {
+	var ids lineage
+	for _, e := range entries {
+		if e.Kind == auth.KindKey || e.Kind == auth.KindFormerKey {
+			ids = append(ids, e.Key)
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
+// shared returns the keys that are in both lineages.
+func (l lineage) shared(other lineage) lineage {
+	return slices.DeleteFunc(slices.Clone(l), func(id string) bool {
+		_, found := slices.BinarySearch(other, id)
+		return !found
+	})
+}
+
+// includes reports whether l has every key of other.
+func (l lineage) includes(other lineage) bool { return len(other.shared(l)) == len(other) }
+
+// source describes where and when a backup was made.
+type source struct {
+	backup.Manifest
+	lineage lineage
+	// extendsChain is set if the backup is of another cluster and all earlier objects are here.
+	extendsChain bool
+}
+
+// progress records up to when the objects of another cluster have been
+// restored. It is stored under the ID of the node that wrote the backup.
+type progress struct {
+	Lineage lineage   `json:"lineage"`
+	Until   time.Time `json:"until"`
+}
+
+// checkSource identifies the source of a backup, and refuses a backup whose
+// settings are unreadable or whose base is missing.
+func (t Target) checkSource(contents backup.Contents, opts recovery.RestoreOptions) (source, error) {
+	state, err := cluster.ReadState(bytes.NewReader(contents.Control))
+	if err != nil {
+		return source{}, doc.Errorf(doc.Invalid, "the settings in this backup cannot be read: %w", err)
+	}
+	from := source{Manifest: contents.Manifest, lineage: lineageOf(state.Entries())}
+	if _, own := t.Control.Member(from.Node); own {
+		return from, nil // the base was made from this cluster's own objects
+	}
+	var until time.Time
+	for node, raw := range t.State.List(kindProgress) {
+		var p progress
+		if err := json.Unmarshal(raw, &p); err != nil {
+			continue // restoring the base again replaces the damaged record
+		}
+		sameCluster := node == from.Node || from.lineage.includes(p.Lineage) || p.Lineage.includes(from.lineage)
+		if sameCluster && p.Until.After(until) {
+			until = p.Until
+		}
+	}
+	err = from.CheckBase(until)
+	from.extendsChain = err == nil && from.At.After(until)
+	if opts.WithoutBase {
+		return from, nil
+	}
+	return from, err
+}
+
+// recordProgress lets the next incremental backup find its base.
+func (t Target) recordProgress(ctx context.Context, from source) error {
+	if !from.extendsChain {
+		return nil
+	}
+	raw, err := json.Marshal(progress{Lineage: from.lineage, Until: from.At})
+	if err == nil {
+		_, version, _ := t.State.Get(kindProgress, from.Node)
+		err = t.State.Put(ctx, kindProgress, from.Node, raw, version)
+	}
+	if err != nil {
+		return fmt.Errorf("record the restored backup: %w", err)
+	}
+	return nil
+}
+
+// baseline records the settings of the newest restored backup of another
+// cluster. Comparing a setting with the baseline shows whether the setting was
+// changed here since.
+type baseline struct {
+	Lineage lineage           `json:"lineage"`
+	At      time.Time         `json:"at"`
+	Digests map[string]string `json:"digests"` // by setting
+}
+
+// findBaseline returns the baseline that a backup succeeds, and its key in the
+// control state. A backup of an unknown cluster succeeds the empty baseline.
+// The result is nil if the node's own state is the more recent one: the backup
+// is of this cluster, or no newer than one that was restored before.
+func findBaseline(present []cluster.Entry, from source) (*baseline, string) {
+	shared := lineageOf(present).shared(from.lineage)
+	if len(shared) == 0 {
+		return &baseline{}, from.Node
+	}
+	for _, e := range present {
+		var b baseline
+		if e.Kind != kindBaseline || json.Unmarshal(e.Value, &b) != nil {
+			continue
+		}
+		// A shared key that the baseline lacks was created here, so the backup
+		// was made from this cluster after the baseline was restored.
+		if from.At.After(b.At) && from.lineage.includes(b.Lineage) && b.Lineage.includes(shared) {
+			return &b, e.Key
+		}
+	}
+	return nil, ""
+}

@@ -1,0 +1,372 @@
+package pages
+
+import (
+	"context"
+	"hash/crc32"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/search"
+	"github.com/recto-edge/recto/node/sys/background"
+)
+
+// Documents provides the documents in this node's index.
+type Documents interface {
+	Get(ctx context.Context, id doc.ID) (doc.Record, error)
+	List(ctx context.Context, q doc.Query) (doc.List, error)
+}
+
+// Reader provides the text of documents' pages.
+type Reader interface {
+	// Remembered returns a document's text if this node has it cached. The text of a password-protected file must
+	// not be stored, so for such a file it returns an empty reading and true.
+	Remembered(r doc.Record) (doc.Reading, bool)
+	// ReadAgain reads a document's pages again. Errors: Unavailable while there is other work.
+	ReadAgain(ctx context.Context, r doc.Record) (doc.Reading, error)
+}
+
+// Members provides access to the other nodes.
+type Members interface {
+	Up() []string // IDs of the reachable nodes
+	// Post sends body as JSON to the node id and decodes a response of at most limit bytes.
+	Post(ctx context.Context, id, path string, body any, limit int64, into any) error
+}
+
+// Config holds the sources from which a Store is kept up to date.
+type Config struct {
+	Documents Documents
+	Reader    Reader
+	Members   Members
+	Self      string // ID of this node
+}
+
+// The route on which nodes fetch page text from each other, and its limits. The path must stay the same across
+// versions.
+const (
+	PathText        = "/text"
+	maxText         = 64 << 20 // bytes per response
+	peerTextTimeout = 20 * time.Second
+)
+
+// TextRequest is a request to another node for the text of a document.
+type TextRequest struct {
+	ID doc.ID `json:"id"`
+}
+
+// Answer is the response to a TextRequest. Found is false if the node does not have the text.
+type Answer struct {
+	Text  string `json:"text"`
+	Found bool   `json:"found"`
+}
+
+const (
+	maxChanged     = 10_000          // changed documents tracked individually; more trigger a full scan
+	batchDelay     = time.Second / 4 // delay to batch documents that arrive together
+	busyRetryDelay = 5 * time.Second // before checking again for spare capacity to read
+	rescanInterval = time.Hour       // before retrying documents that could not be indexed
+	scanPageSize   = 500
+	byWorker       = "worker" // author of a revision that results from processing
+)
+
+// backlog holds the pending indexing work.
+type backlog struct {
+	mu       sync.Mutex
+	changed  map[doc.ID]bool
+	all      bool // a full scan is needed: texts may be missing or left over
+	missed   bool // a full scan is needed, but not urgently
+	toReread []doc.ID
+	wake     chan struct{}
+}
+
+func newBacklog() *backlog { return &backlog{changed: map[doc.ID]bool{}, wake: make(chan struct{}, 1)} }
+
+// isEmpty reports whether no work is pending.
+func (w *backlog) isEmpty() bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return !w.all && !w.missed && len(w.changed)+len(w.toReread) == 0
+}
+
+func (w *backlog) requestFullScan() { w.updateAndWake(func() { w.all = true }) }
+
+// updateAndWake calls what with the lock held and wakes the indexer.
+func (w *backlog) updateAndWake(what func()) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	what()
+	select {
+	case w.wake <- struct{}{}:
+	default:
+	}
+}
+
+// takePending returns and clears the changed documents and the request for a full scan.
+func (w *backlog) takePending() (changed []doc.ID, all bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	changed = slices.Collect(maps.Keys(w.changed))
+	clear(w.changed)
+	all, w.all = w.all, false
+	return changed, all
+}
+
+// deferFullScan requests a full scan after rescanInterval.
+func (w *backlog) deferFullScan() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.missed = true
+}
+
+// queueReread queues documents to be read again, at the front if next is true and at the back otherwise.
+func (w *backlog) queueReread(next bool, ids ...doc.ID) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if next {
+		w.toReread = append(ids, w.toReread...)
+	} else {
+		w.toReread = append(w.toReread, ids...)
+	}
+}
+
+// popReread removes and returns the next document to be read again.
+func (w *backlog) popReread() (doc.ID, bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if len(w.toReread) == 0 {
+		return "", false
+	}
+	id := w.toReread[0]
+	w.toReread = w.toReread[1:]
+	return id, true
+}
+
+// Changed queues a document for indexing after a new revision. It does not block.
+func (s *Store) Changed(r doc.Record) {
+	if r.Result == nil && r.Listed() != doc.StateErased {
+		return
+	}
+	s.backlog.updateAndWake(func() {
+		if len(s.backlog.changed) < maxChanged {
+			s.backlog.changed[r.ID] = true
+		} else {
+			s.backlog.all = true
+		}
+	})
+}
+
+// Waiting returns the number of documents whose pages are not searchable yet because they must be read again.
+func (s *Store) Waiting() int {
+	if s == nil {
+		return 0
+	}
+	s.backlog.mu.Lock()
+	defer s.backlog.mu.Unlock()
+	return len(s.backlog.toReread)
+}
+
+// StartIndexer indexes the text of all documents until stop is called: new documents as they are processed, and
+// existing documents that have no text yet. Documents whose text no node has cached are read again, one at a time,
+// by otherwise idle nodes.
+func (s *Store) StartIndexer(c Config) (stop func()) {
+	k := &indexer{s, c}
+	g := background.New()
+	g.Go(k.indexLoop)
+	g.Go(k.rereadLoop)
+	return g.Stop
+}
+
+// indexer keeps a Store up to date in the background.
+type indexer struct {
+	*Store
+	Config
+}
+
+// indexLoop indexes changed documents, runs full scans and builds segments until ctx is done.
+func (k *indexer) indexLoop(ctx context.Context) {
+	for ctx.Err() == nil {
+		changed, all := k.backlog.takePending()
+		k.backlog.queueReread(true, k.indexDocuments(ctx, changed)...)
+		rest := rescanInterval
+		if all && !k.scanAll(ctx) {
+			rest = busyRetryDelay
+			k.backlog.mu.Lock()
+			k.backlog.all = true
+			k.backlog.mu.Unlock()
+		}
+		if more, err := k.maintainSegments(); err != nil && ctx.Err() == nil {
+			k.log.Warn("the words of pages cannot be put in order, so searches take longer; trying again later", "error", err)
+		} else if more {
+			rest = 0
+		}
+		select {
+		case <-ctx.Done():
+		case <-k.backlog.wake:
+			background.Pause(ctx, batchDelay)
+		case <-time.After(rest):
+			k.backlog.mu.Lock()
+			k.backlog.all, k.backlog.missed = k.backlog.all || k.backlog.missed, false
+			k.backlog.mu.Unlock()
+		}
+	}
+}
+
+// scanAll checks all documents, newest first, adding missing texts and deleting those of erased documents. It
+// returns false if the scan could not be completed, for example while the document index is being rebuilt.
+func (k *indexer) scanAll(ctx context.Context) bool {
+	for q := (doc.Query{Limit: scanPageSize}); ; {
+		list, err := k.Documents.List(ctx, q)
+		if err != nil {
+			return false
+		}
+		var keys []string
+		for _, d := range list.Documents {
+			keys = append(keys, string(search.Key(d.ReceivedAt, d.ID)))
+		}
+		have, err := k.hasTexts(keys)
+		if err != nil {
+			return false
+		}
+		var look []doc.ID
+		for i, d := range list.Documents {
+			if gone := d.State == doc.StateErased; gone == have[i] && (gone || d.Pages > 0) {
+				look = append(look, d.ID)
+			}
+		}
+		k.backlog.queueReread(false, k.indexDocuments(ctx, look)...)
+		if ctx.Err() != nil {
+			return false
+		}
+		if q.Cursor = list.Next; q.Cursor == "" {
+			return true
+		}
+	}
+}
+
+// indexDocuments updates the stored texts of the given documents, and returns those whose text no node has cached.
+func (k *indexer) indexDocuments(ctx context.Context, ids []doc.ID) (lost []doc.ID) {
+	texts := map[string]string{}
+	var drop []string
+	for _, id := range ids {
+		r, err := k.Documents.Get(ctx, id)
+		if err != nil || ctx.Err() != nil {
+			k.backlog.deferFullScan()
+			continue
+		}
+		key := string(search.Key(r.ReceivedAt, r.ID))
+		have, err := k.hasTexts([]string{key})
+		switch {
+		case err != nil:
+			k.backlog.deferFullScan()
+		case r.Listed() == doc.StateErased:
+			drop = append(drop, key)
+		case have[0] && r.By != byWorker: // a reviewer changed values, not the text
+		default:
+			if text, ok := k.lookupText(ctx, r, !have[0]); ok {
+				texts[key] = text
+			} else if !have[0] {
+				lost = append(lost, id)
+			}
+		}
+	}
+	if err := k.updateTexts(texts, drop); err != nil && ctx.Err() == nil {
+		k.log.Warn("the words of some documents cannot be kept; trying again later", "documents", len(ids), "error", err)
+		k.backlog.deferFullScan()
+	}
+	return lost
+}
+
+// lookupText returns a document's text from this node's cache or, if elsewhere is true, from another node.
+func (k *indexer) lookupText(ctx context.Context, r doc.Record, elsewhere bool) (string, bool) {
+	if len(r.Children) > 0 {
+		return "", true // a split file is found through its parts
+	}
+	if words, ok := k.Reader.Remembered(r); ok {
+		return search.Text(words.Pages), true
+	}
+	if !elsewhere {
+		return "", false
+	}
+	ctx, cancel := context.WithTimeout(ctx, peerTextTimeout)
+	defer cancel()
+	for _, id := range k.Members.Up() {
+		var a Answer
+		if err := k.Members.Post(ctx, id, PathText, TextRequest{r.ID}, maxText, &a); err == nil && a.Found {
+			return a.Text, true
+		}
+	}
+	return "", false
+}
+
+// rereadLoop reads again the documents whose text no node has, one at a time, until ctx is done.
+func (k *indexer) rereadLoop(ctx context.Context) {
+	for rest := time.Duration(0); background.Pause(ctx, rest); {
+		rest = busyRetryDelay
+		id, some := k.backlog.popReread()
+		if some && k.rereadDocument(ctx, id) {
+			rest = 0
+		} else if some {
+			k.backlog.queueReread(true, id)
+		}
+	}
+}
+
+// rereadDocument obtains and stores the text of one document, reading it again if necessary. It returns false if
+// the attempt should be repeated later, for example because the node is busy.
+func (k *indexer) rereadDocument(ctx context.Context, id doc.ID) bool {
+	r, err := k.Documents.Get(ctx, id)
+	if err != nil {
+		return doc.CodeOf(err) == doc.NotFound
+	}
+	key := string(search.Key(r.ReceivedAt, r.ID))
+	if have, err := k.hasTexts([]string{key}); err != nil || have[0] || r.Result == nil || r.Listed() == doc.StateErased {
+		return err == nil
+	}
+	text, ok := k.lookupText(ctx, r, true)
+	if !ok && k.isAssignedHere(id) {
+		words, err := k.Reader.ReadAgain(ctx, r)
+		switch code := doc.CodeOf(err); {
+		case code == doc.Unavailable || ctx.Err() != nil:
+			return false
+		case err == nil || code == doc.Invalid: // Invalid: it needs its password and is not searchable
+			text, ok = search.Text(words.Pages), true
+		default:
+			k.log.Warn("a document cannot be read again to be searched; trying again later", "id", id, "error", err)
+		}
+	}
+	if ok {
+		err = k.updateTexts(map[string]string{key: text}, nil)
+	}
+	if !ok || err != nil {
+		k.backlog.deferFullScan()
+	}
+	if now, err := k.Documents.Get(ctx, id); err == nil && now.Listed() == doc.StateErased {
+		k.Changed(now)
+	}
+	return true
+}
+
+// isAssignedHere reports whether this node is the one to read again a document whose text no node has. The ID's
+// hash selects one of the reachable nodes.
+func (k *indexer) isAssignedHere(id doc.ID) bool {
+	all := append(k.Members.Up(), k.Self)
+	slices.Sort(all)
+	return all[crc32.ChecksumIEEE([]byte(id))%uint32(len(all))] == k.Self
+}
+
+// Answers returns the function that serves other nodes' requests for a document's text.
+func (s *Store) Answers(documents Documents, reader Reader) func(context.Context, TextRequest) (Answer, error) {
+	return func(ctx context.Context, ask TextRequest) (Answer, error) {
+		r, err := documents.Get(ctx, ask.ID)
+		if err != nil || r.Listed() == doc.StateErased {
+			return Answer{}, err
+		}
+		if text, ok := s.getText(string(search.Key(r.ReceivedAt, r.ID))); ok {
+			return Answer{text, true}, nil
+		}
+		words, ok := reader.Remembered(r)
+		return Answer{search.Text(words.Pages), ok}, nil
+	}
+}

@@ -1,0 +1,208 @@
+package pages
+
+import (
+	"bytes"
+	"slices"
+
+	"go.etcd.io/bbolt"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/store/search"
+)
+
+// Found is the set of documents whose pages contain all terms of a query. A nil *Matches is empty.
+type Found struct {
+	store      *Store
+	query      search.Query
+	queryTerms []queryTerm
+	exact      bool // a hit in a segment's index needs no check against the text
+	terms      *bbolt.Bucket
+	marks      *bbolt.Bucket
+	texts      *bbolt.Bucket
+	parts      []*segment // the segment with the newest document first
+
+	begun  bool
+	left   []*segment // segments that Next has not exhausted
+	cursor *bbolt.Cursor
+	single []byte // the next candidate that is in no segment
+
+	unpacked, folded []byte // buffers for the text being checked
+}
+
+// queryTerm holds the index words and the n-grams of each variant of a search term.
+type queryTerm struct {
+	words  [][]termLookup
+	ngrams [][]uint32
+}
+
+// Find calls fn with the documents that match q, as a snapshot that is valid until fn returns. A query with only
+// words of fewer than two characters matches no pages.
+func (s *Store) Find(q search.Query, fn func(*Found) error) error {
+	f := &Found{store: s, query: q, exact: true}
+	for _, t := range q {
+		var a queryTerm
+		for _, form := range t.Pages {
+			if len(form) < gramSize {
+				a = queryTerm{}
+				break
+			}
+			var words []termLookup
+			forEachTerm(form, func(term []byte, whole bool) { words = append(words, termLookup{term, whole}) })
+			slices.SortFunc(words, func(a, b termLookup) int { return len(b.term) - len(a.term) }) // the rarest first
+			a.words = append(a.words, words)
+			f.exact = f.exact && len(words) == 1 && len(words[0].term) < maxTermBytes
+			var grams []uint32
+			for i := range len(form) - gramSize + 1 {
+				grams = append(grams, trigramHash(form[i:]))
+			}
+			a.ngrams = append(a.ngrams, grams)
+		}
+		if a.words != nil {
+			f.queryTerms = append(f.queryTerms, a)
+		} else if len(t.Pages) > 0 {
+			f.exact = false
+		}
+	}
+	if s == nil || len(f.queryTerms) == 0 {
+		return fn(nil)
+	}
+	return s.withDB(func(db *bbolt.DB) error {
+		return db.View(func(tx *bbolt.Tx) (err error) {
+			f.terms, f.marks, f.texts = tx.Bucket(bucketTerms), tx.Bucket(bucketBits), tx.Bucket(bucketTexts)
+			if f.parts, err = loadSegments(tx); err != nil {
+				return err
+			}
+			return fn(f)
+		})
+	})
+}
+
+// candidatesIn returns the documents of a segment that may match, caching the result in p.
+func (f *Found) candidatesIn(p *segment) *docSet {
+	if p.found != nil {
+		return p.found
+	}
+	p.found = new(docSet)
+	c := f.terms.Cursor()
+	for i, a := range f.queryTerms {
+		var some docSet // documents with any of the variants
+		for _, form := range a.words {
+			all := form[0].docsInSegment(c, p.number)
+			for _, w := range form[1:] {
+				if all == (docSet{}) {
+					break
+				}
+				all.intersect(w.docsInSegment(c, p.number))
+			}
+			some.union(all)
+		}
+		if i == 0 {
+			*p.found = some
+		} else {
+			p.found.intersect(some)
+		}
+		if *p.found == (docSet{}) {
+			break
+		}
+	}
+	return p.found
+}
+
+// Next returns the key of the next candidate document, newest first, or nil at the end. Use Has to confirm a
+// match.
+func (f *Found) Next() []byte {
+	if f == nil {
+		return nil
+	}
+	if !f.begun {
+		f.begun, f.left, f.cursor = true, slices.Clone(f.parts), f.marks.Cursor()
+		for _, p := range f.left {
+			p.next = p.size()
+		}
+		f.nextUnmerged(f.cursor.Last())
+	}
+	best := f.single
+	for i := 0; i < len(f.left) && bytes.Compare(f.left[i].last(), best) > 0; {
+		p := f.left[i]
+		at := f.candidatesIn(p).lastBefore(p.next)
+		if at < 0 {
+			f.left = slices.Delete(f.left, i, i+1)
+			continue
+		}
+		if p.next = at + 1; bytes.Compare(p.key(at), best) > 0 {
+			best = p.key(at)
+		}
+		i++
+	}
+	if best == nil {
+		return nil
+	}
+	for _, p := range f.left { // a document whose text changed may be in several segments
+		if p.next > 0 && bytes.Equal(p.key(p.next-1), best) {
+			p.next--
+		}
+	}
+	if bytes.Equal(f.single, best) {
+		f.nextUnmerged(f.cursor.Prev())
+	}
+	return best
+}
+
+// nextUnmerged moves backwards from key to the next candidate among the documents that are in no segment.
+func (f *Found) nextUnmerged(key, marks []byte) {
+	for key != nil && !f.bitmapMayMatch(marks) {
+		key, marks = f.cursor.Prev()
+	}
+	f.single = key
+}
+
+// Has reports whether the document with the given key matches.
+func (f *Found) Has(key []byte) bool {
+	if f == nil {
+		return false
+	}
+	may, sure := f.checkIndex(key)
+	if !may || sure {
+		return may && f.texts.Get(key) != nil
+	}
+	if !f.loadText(key) {
+		return false
+	}
+	f.folded = search.AppendFold(f.folded[:0], f.unpacked)
+	return f.query.OnPages(f.folded)
+}
+
+// checkIndex reports whether the index allows a document to match, and whether the match is certain without
+// checking its text.
+func (f *Found) checkIndex(key []byte) (may, sure bool) {
+	if marks := f.marks.Get(key); marks != nil {
+		return f.bitmapMayMatch(marks), false
+	}
+	var in *segment // the newest segment; earlier ones index outdated text
+	at := 0
+	for _, p := range f.parts {
+		if i, there := p.indexOf(key); there && (in == nil || bytes.Compare(p.number, in.number) > 0) {
+			in, at = p, i
+		}
+	}
+	return in != nil && f.candidatesIn(in).has(at), f.exact
+}
+
+// Excerpt returns the excerpt in which a document matches, or nil if its pages do not match.
+func (f *Found) Excerpt(key []byte) *doc.Excerpt {
+	if !f.Has(key) || !f.loadText(key) {
+		return nil
+	}
+	return f.query.Excerpt(f.unpacked)
+}
+
+// loadText decompresses a document's page text into f.unpacked and reports whether there is any.
+func (f *Found) loadText(key []byte) bool {
+	text, err := f.store.dec.DecodeAll(f.texts.Get(key), f.unpacked[:0])
+	if err != nil {
+		f.store.log.Warn("the words of a document cannot be searched", "error", err)
+		return false
+	}
+	f.unpacked = text
+	return len(text) > 0
+}

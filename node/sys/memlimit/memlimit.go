@@ -1,0 +1,84 @@
+// Package memlimit adjusts the Go runtime's soft memory limit to keep the process small without making the garbage
+// collector run continuously.
+package memlimit
+
+import (
+	"context"
+	"runtime/debug"
+	"runtime/metrics"
+	"time"
+)
+
+const (
+	// baseLimit is the heap size at which the collector starts to work harder. Page images come and go by tens of
+	// megabytes, and the appliance shares its machine. The limit is soft: a larger page may still allocate what it
+	// needs.
+	baseLimit = 104 << 20 // bytes
+	// baseLiveHeap is how much of baseLimit may stay in use permanently. The log keeps a few hundred bytes per
+	// document, so large installations exceed it. The limit then rises, or the collector would run continuously.
+	baseLiveHeap = 40 << 20
+	// headroom is the minimum gap between the current live heap and the limit. Without it the collector would run
+	// continuously until growth counts as permanent, for example while a long log loads at start.
+	headroom = 48 << 20
+)
+
+// Period is how often Limiter.Adjust should be called.
+const Period = 5 * time.Second
+
+// An idle process runs no collections, so it would keep unused memory, about half as much again as it uses, until
+// there is work.
+const (
+	idleSamples     = 6        // samples without work after which the process is idle
+	idleAllocBytes  = 4 << 20  // bytes allocated between two samples that still count as idle
+	minReleaseBytes = 12 << 20 // minimum bytes to release for a collection to be worthwhile
+)
+
+// Limiter sets the soft memory limit from the heap that stays in use, ignoring peaks while a page is processed.
+type Limiter struct {
+	seen      [6]uint64 // live heap bytes at the most recent samples
+	next      int
+	allocated uint64 // cumulative bytes allocated at the last sample
+	quiet     int    // consecutive samples without work
+}
+
+// nextLimit records the current live heap size and returns the memory limit, based on the minimum of the recent
+// samples.
+func (w *Limiter) nextLimit(used uint64) int64 {
+	w.seen[w.next%len(w.seen)] = used
+	w.next++
+	stays := used
+	for _, s := range w.seen[:min(w.next, len(w.seen))] {
+		stays = min(stays, s)
+	}
+	limit := int64(baseLimit)
+	if stays > baseLiveHeap {
+		limit += int64(stays-baseLiveHeap) * 2
+	}
+	return max(limit, int64(used)+headroom)
+}
+
+// shouldRelease reports whether to return memory to the OS: the process has been idle for a while and enough
+// memory is unused. made is the cumulative bytes allocated, and spare is the bytes held but not in use.
+func (w *Limiter) shouldRelease(made, spare uint64) bool {
+	worked := made-w.allocated > idleAllocBytes
+	w.allocated = made
+	if w.quiet++; worked {
+		w.quiet = 0
+	}
+	return w.quiet >= idleSamples && spare >= minReleaseBytes
+}
+
+// Look samples the heap, updates the soft memory limit and, if the process is idle, returns unused memory to the
+// OS.
+func (w *Limiter) Look(context.Context) {
+	now := []metrics.Sample{
+		{Name: "/gc/heap/live:bytes"}, {Name: "/gc/heap/allocs:bytes"},
+		{Name: "/memory/classes/heap/objects:bytes"}, {Name: "/memory/classes/heap/free:bytes"},
+	}
+	metrics.Read(now)
+	live, made, objects, free := now[0].Value.Uint64(), now[1].Value.Uint64(), now[2].Value.Uint64(), now[3].Value.Uint64()
+	debug.SetMemoryLimit(w.nextLimit(live))
+	if w.shouldRelease(made, free+objects-min(objects, live)) {
+		debug.FreeOSMemory()
+	}
+}

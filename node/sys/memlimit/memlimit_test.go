@@ -1,0 +1,47 @@
+package memlimit
+
+import "testing"
+
+func TestHeapWatch(t *testing.T) {
+	t.Parallel()
+	const mb = 1 << 20
+	var w Limiter
+	for i, step := range []struct{ used, want int64 }{
+		{20, 104},
+		{250, 298}, // a page is being read: it fits, with some air
+		{30, 104},
+		{100, 148}, {100, 148}, {100, 148}, {100, 148}, {100, 148}, // for long, but not for a minute
+		{100, 224}, // it stays
+		{400, 448},
+		{60, 144}, // the log was begun anew
+	} {
+		if got := w.nextLimit(uint64(step.used * mb)); got != step.want*mb {
+			t.Errorf("look %d: the limit is %d MB with %d in use, want %d", i, got/mb, step.used, step.want)
+		}
+	}
+}
+
+// Memory is given back when nothing has been done for a while, and only when there is some.
+func TestRests(t *testing.T) {
+	t.Parallel()
+	const mb = 1 << 20
+	var w Limiter
+	made := uint64(0)
+	for i, step := range []struct {
+		made, spare uint64
+		want        bool
+	}{
+		{300, 80, false}, // it was just started
+		{1, 80, false}, {1, 80, false}, {1, 80, false}, {1, 80, false}, {1, 80, false},
+		{1, 80, true},
+		{1, 2, false}, // it was given back
+		{1, 13, true},
+		{50, 60, false}, // a page is being read
+		{1, 60, false},
+	} {
+		made += step.made * mb
+		if got := w.shouldRelease(made, step.spare*mb); got != step.want {
+			t.Errorf("look %d: rests is %v, want %v", i, got, step.want)
+		}
+	}
+}

@@ -1,0 +1,148 @@
+package remote
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/cluster"
+	"github.com/recto-edge/recto/node/doc"
+)
+
+const (
+	dialTimeout      = 5 * time.Second
+	idleConnTimeout  = 90 * time.Second
+	maxResponseBytes = 1 << 20 // limit on a JSON or error response
+)
+
+// nodeClient is the HTTP client with which a remote worker calls the nodes of a cluster.
+type nodeClient struct {
+	key  string
+	http *http.Client
+
+	mu      sync.Mutex
+	seeds   []string // addresses given when the worker was started
+	members []string // addresses last reported by a node
+}
+
+// newNodeClient returns a client for the comma-separated node addresses in join. It trusts only the cluster
+// authority whose hash is pin and authenticates with the API key key.
+func newNodeClient(join, pin, key string, slots int) *nodeClient {
+	c := &nodeClient{key: key, http: &http.Client{Transport: &http.Transport{
+		DialContext: (&net.Dialer{Timeout: dialTimeout}).DialContext, TLSClientConfig: cluster.Pinned(pin, "", join),
+		TLSHandshakeTimeout: dialTimeout, IdleConnTimeout: idleConnTimeout, MaxIdleConnsPerHost: 2 * slots, DisableCompression: true,
+	}}}
+	for one := range strings.SplitSeq(join, ",") {
+		c.seeds = append(c.seeds, strings.TrimSpace(one))
+	}
+	c.members = c.seeds
+	return c
+}
+
+// nodeURL returns the base URL of node n, modulo the number of known nodes.
+func (c *nodeClient) nodeURL(n int) string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return "https://" + c.members[n%len(c.members)]
+}
+
+// fetchSetup requests the cluster's Setup from each known node in turn and updates the node list. It returns the
+// address of the node that responded, and stops early if the key is rejected.
+func (c *nodeClient) fetchSetup(ctx context.Context) (s Setup, at string, err error) {
+	c.mu.Lock()
+	all := slices.Clone(c.members)
+	for _, one := range c.seeds { // a seed may be a floating address or a name that resolves differently now
+		if !slices.Contains(all, one) {
+			all = append(all, one)
+		}
+	}
+	c.mu.Unlock()
+	for _, at = range all {
+		ask, cancel := context.WithTimeout(ctx, 2*dialTimeout)
+		err = c.do(ask, http.MethodGet, "https://"+at+pathWorker, nil, &s)
+		cancel()
+		if err == nil {
+			c.mu.Lock()
+			defer c.mu.Unlock()
+			if len(s.Members) > 0 {
+				c.members = s.Members
+			}
+			return s, at, nil
+		}
+		if code := doc.CodeOf(err); code == doc.Unauthorized || code == doc.Forbidden {
+			return s, at, err
+		}
+	}
+	return s, at, err
+}
+
+// post sends body as JSON to url and decodes the response into into, unless that is nil.
+func (c *nodeClient) post(ctx context.Context, url string, body, into any) error {
+	raw, err := json.Marshal(body)
+	if err != nil {
+		return fmt.Errorf("ask a member: %w", err)
+	}
+	return c.do(ctx, http.MethodPost, url, raw, into)
+}
+
+// send makes a request without a body and discards the response.
+func (c *nodeClient) send(ctx context.Context, method, url string) error {
+	return c.do(ctx, method, url, nil, nil)
+}
+
+// do sends a request and decodes the JSON response into into, unless into is nil or the response is empty.
+func (c *nodeClient) do(ctx context.Context, method, url string, body []byte, into any) error {
+	res, err := c.roundTrip(ctx, method, url, body)
+	if err != nil {
+		return err
+	}
+	defer res.Body.Close()
+	if res.StatusCode == http.StatusNoContent || into == nil {
+		return nil
+	}
+	if err := json.NewDecoder(io.LimitReader(res.Body, maxResponseBytes)).Decode(into); err != nil {
+		return fmt.Errorf("read the answer of a member: %w", err)
+	}
+	return nil
+}
+
+// download returns the body of a GET request. The caller must close it.
+func (c *nodeClient) download(ctx context.Context, url string) (io.ReadCloser, error) {
+	res, err := c.roundTrip(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return nil, err
+	}
+	return res.Body, nil
+}
+
+// roundTrip sends an authenticated request and returns the response. It converts an error response to a
+// *doc.Error.
+func (c *nodeClient) roundTrip(ctx context.Context, method, url string, body []byte) (*http.Response, error) {
+	req, err := http.NewRequestWithContext(ctx, method, url, bytes.NewReader(body))
+	if err != nil {
+		return nil, fmt.Errorf("ask a member: %w", err)
+	}
+	req.Header.Set("Authorization", "Bearer "+c.key)
+	res, err := c.http.Do(req)
+	if err != nil {
+		return nil, doc.Errorf(doc.Unavailable, "a member does not answer: %w", err)
+	}
+	if res.StatusCode < http.StatusMultipleChoices {
+		return res, nil
+	}
+	defer res.Body.Close()
+	raw, _ := io.ReadAll(io.LimitReader(res.Body, maxResponseBytes))
+	var e doc.Error
+	if json.Unmarshal(raw, &e) != nil || e.Code == "" {
+		e = doc.Error{Code: doc.Unavailable, Message: "a member answered " + res.Status}
+	}
+	return nil, &e
+}

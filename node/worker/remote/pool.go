@@ -1,0 +1,270 @@
+// Package remote leases documents to remote workers, which only run OCR and text extraction. Workers are not members
+// of the cluster, store neither the log nor originals, and may join and leave at any time.
+//
+// The package guarantees that a document is leased to one worker at a time, that a document whose worker died or
+// left is soon processed elsewhere, that late results are ignored, and that files are served only to holders of a
+// worker key.
+package remote
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/worker"
+)
+
+const (
+	pollTimeout      = 20 * time.Second // how long a worker's poll waits for a document
+	startTimeout     = 5 * time.Second  // for a worker to fetch the file it was assigned
+	heartbeatTimeout = 10 * time.Second // without a heartbeat, after which a worker is considered lost
+	maxPollGap       = 3 * time.Second  // maximum gap between two polls of a live worker
+)
+
+// Pool tracks the remote workers that poll this node and leases documents to them. It is safe for concurrent use.
+type Pool struct {
+	cfg Config
+
+	mu       sync.Mutex
+	wake     chan struct{} // closed and replaced when a worker polls or a reservation ends
+	idle     []*idleWorker // longest waiting first
+	reserved int           // slots reserved for documents about to be leased
+	leases   map[string]*lease
+	seen     map[string]workerStatus // by worker name
+}
+
+// idleWorker is a pending poll by a worker that is waiting for a document.
+type idleWorker struct {
+	name string
+	got  chan *lease // buffered, capacity 1
+}
+
+// workerStatus is a worker's description and the time it was last seen.
+type workerStatus struct {
+	doc.WorkerMachine
+	at time.Time
+}
+
+// lease is the assignment of one document to a worker.
+type lease struct {
+	id, worker  string
+	request     worker.PagesRequest
+	answer      chan leaseResult // capacity 1; only the first result counts
+	lastContact time.Time        // last contact; guarded by Pool.mu
+	began       bool             // the worker has made contact; guarded by Pool.mu
+}
+
+// leaseResult is the outcome of a lease: the pages read, or an error.
+type leaseResult struct {
+	read doc.Reading
+	err  error
+}
+
+var (
+	errNoWorker   = doc.Errorf(doc.Unavailable, "no worker has begun to read the document")
+	errWorkerLost = errors.New("the worker that read the document does not answer any more")
+)
+
+// New returns an empty Pool. Workers can connect once Serve has been called.
+func New(c Config) *Pool {
+	return &Pool{cfg: c, wake: make(chan struct{}), leases: map[string]*lease{}, seen: map[string]workerStatus{}}
+}
+
+// wakeWaiters wakes all goroutines that wait for a worker. The caller must hold p.mu.
+func (p *Pool) wakeWaiters() {
+	close(p.wake)
+	p.wake = make(chan struct{})
+}
+
+// Slot blocks until a worker is idle or ctx ends, and reserves that worker. The returned function releases the
+// reservation.
+func (p *Pool) Slot(ctx context.Context) (free func()) {
+	for {
+		p.mu.Lock()
+		news := p.wake
+		if len(p.idle) > p.reserved {
+			p.reserved++
+			p.mu.Unlock()
+			return func() {
+				p.mu.Lock()
+				defer p.mu.Unlock()
+				p.reserved--
+				p.wakeWaiters()
+			}
+		}
+		p.mu.Unlock()
+		select {
+		case <-news:
+		case <-ctx.Done():
+			return func() {}
+		}
+	}
+}
+
+// Read implements worker.Away. It leases the document to an idle worker, calls begun, and waits for the result. It
+// fails if no worker starts or the worker stops responding.
+func (p *Pool) Read(ctx context.Context, ask worker.PagesRequest, begun func()) (doc.Reading, error) {
+	l, err := p.assignLease(ctx, ask)
+	if err != nil {
+		return doc.Reading{}, err
+	}
+	begun()
+	defer p.removeLease(l)
+	look := time.NewTicker(time.Second)
+	defer look.Stop()
+	for {
+		select {
+		case a := <-l.answer:
+			return a.read, a.err
+		case <-ctx.Done():
+			return doc.Reading{}, context.Cause(ctx)
+		case <-look.C:
+			if err := p.checkLiveness(l); err != nil {
+				return doc.Reading{}, err
+			}
+		}
+	}
+}
+
+// assignLease leases a document to the worker that has waited longest. It returns errNoWorker if no worker polls
+// within maxPollGap.
+func (p *Pool) assignLease(ctx context.Context, ask worker.PagesRequest) (*lease, error) {
+	late := time.NewTimer(maxPollGap)
+	defer late.Stop()
+	for {
+		p.mu.Lock()
+		news := p.wake
+		if len(p.idle) > 0 {
+			to := p.idle[0]
+			p.idle = p.idle[1:]
+			l := &lease{id: strings.ToLower(rand.Text()), worker: to.name, request: ask, answer: make(chan leaseResult, 1), lastContact: time.Now()}
+			p.leases[l.id] = l
+			to.got <- l
+			p.mu.Unlock()
+			return l, nil
+		}
+		p.mu.Unlock()
+		select {
+		case <-news:
+		case <-late.C:
+			return nil, errNoWorker
+		case <-ctx.Done():
+			return nil, context.Cause(ctx)
+		}
+	}
+}
+
+// removeLease ends a lease, so that later requests for it fail.
+func (p *Pool) removeLease(l *lease) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	delete(p.leases, l.id)
+}
+
+// checkLiveness returns an error if the worker did not start on the lease in time or has stopped sending
+// heartbeats.
+func (p *Pool) checkLiveness(l *lease) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	switch quiet := time.Since(l.lastContact); {
+	case !l.began && quiet > startTimeout:
+		return errNoWorker
+	case l.began && quiet > heartbeatTimeout:
+		return fmt.Errorf("%w: %s", errWorkerLost, l.worker)
+	}
+	return nil
+}
+
+// awaitLease registers the worker as idle and blocks until it is assigned a document. It returns nil if
+// pollTimeout passes or ctx ends first.
+func (p *Pool) awaitLease(ctx context.Context, who doc.WorkerMachine) *lease {
+	a := &idleWorker{name: who.Name, got: make(chan *lease, 1)}
+	p.mu.Lock()
+	p.markSeen(who)
+	p.idle = append(p.idle, a)
+	p.wakeWaiters()
+	p.mu.Unlock()
+	wait := time.NewTimer(pollTimeout)
+	defer wait.Stop()
+	select {
+	case l := <-a.got:
+		return l
+	case <-ctx.Done():
+	case <-wait.C:
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.markSeen(who)
+	p.idle = slices.DeleteFunc(p.idle, func(x *idleWorker) bool { return x == a })
+	select {
+	case l := <-a.got: // assigned just as the wait ended
+		if ctx.Err() == nil {
+			return l
+		}
+		l.answer <- leaseResult{err: errNoWorker} // the worker has disconnected
+	default:
+	}
+	return nil
+}
+
+// markSeen records contact with a worker and removes workers not seen recently. The caller must hold p.mu.
+func (p *Pool) markSeen(who doc.WorkerMachine) {
+	now := time.Now()
+	for name, s := range p.seen {
+		if now.Sub(s.at) > pollTimeout+maxPollGap {
+			delete(p.seen, name)
+		}
+	}
+	p.seen[who.Name] = workerStatus{who, now}
+}
+
+// renewLease records a sign of life for the lease id and returns the lease. It returns a NotFound error if the
+// lease has ended.
+func (p *Pool) renewLease(id string) (*lease, error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	l, ok := p.leases[id]
+	if !ok {
+		return nil, doc.Errorf(doc.NotFound, "this document was given to somebody else")
+	}
+	l.lastContact, l.began = time.Now(), true
+	return l, nil
+}
+
+// deliverResult passes the result of the lease to the waiting Read. Only the first result counts.
+func (l *lease) deliverResult(a leaseResult) {
+	select {
+	case l.answer <- a:
+	default:
+	}
+}
+
+// Machines returns the currently connected workers, sorted by name.
+func (p *Pool) Machines() []doc.WorkerMachine {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	busy, here := map[string]int{}, map[string]bool{}
+	for _, l := range p.leases {
+		busy[l.worker]++
+		here[l.worker] = true
+	}
+	for _, a := range p.idle {
+		here[a.name] = true
+	}
+	out := []doc.WorkerMachine{}
+	for name, s := range p.seen {
+		if here[name] || time.Since(s.at) < maxPollGap {
+			s.Busy = busy[name]
+			out = append(out, s.WorkerMachine)
+		}
+	}
+	slices.SortFunc(out, func(a, b doc.WorkerMachine) int { return cmp.Compare(a.Name, b.Name) })
+	return out
+}

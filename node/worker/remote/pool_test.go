@@ -1,0 +1,71 @@
+package remote
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"testing/synctest"
+
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/worker"
+)
+
+// TestPool_GivesUpWorkers: a document whose worker never began is offered again, one whose worker fell silent counts as
+// an attempt, and what such a worker says later is nobody's.
+func TestPool_GivesUpWorkers(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		p := New(Config{})
+		for _, began := range []bool{false, true} {
+			got := make(chan *lease, 1)
+			go func() { got <- p.awaitLease(t.Context(), doc.WorkerMachine{Name: "w", Slots: 1}) }()
+			free := p.Slot(t.Context())
+			_, err := p.Read(t.Context(), worker.PagesRequest{SHA256: "a"}, func() {
+				free()
+				if l := <-got; began {
+					if _, err := p.renewLease(l.id); err != nil {
+						t.Error(err)
+					}
+					got <- l
+				}
+			})
+			if again := doc.CodeOf(err) == doc.Unavailable; again == began || errors.Is(err, errWorkerLost) != began {
+				t.Errorf("began %v: %v", began, err)
+			}
+			if began {
+				if _, err := p.renewLease((<-got).id); doc.CodeOf(err) != doc.NotFound {
+					t.Errorf("a worker that was given up may go on: %v", err)
+				}
+			}
+		}
+	})
+}
+
+// TestPool_TakesNoMoreThanThereAreWorkers: one worker that waits is one slot, until the document has found it.
+func TestPool_TakesNoMoreThanThereAreWorkers(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		p := New(Config{})
+		ctx, leave := context.WithCancel(t.Context())
+		go p.awaitLease(ctx, doc.WorkerMachine{Name: "w", Slots: 1})
+		p.Slot(t.Context())
+		more := make(chan bool)
+		waiting, stop := context.WithCancel(t.Context())
+		go func() { p.Slot(waiting); more <- waiting.Err() == nil }()
+		synctest.Wait()
+		select {
+		case <-more:
+			t.Error("a second document was taken for one worker")
+		default:
+		}
+		stop()
+		if <-more {
+			t.Error("a slot was given when the wait for it had ended")
+		}
+		leave()
+		synctest.Wait()
+		if _, err := p.Read(t.Context(), worker.PagesRequest{}, func() {}); doc.CodeOf(err) != doc.Unavailable {
+			t.Errorf("a document for a worker that left: %v", err)
+		}
+	})
+}

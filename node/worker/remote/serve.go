@@ -1,0 +1,193 @@
+package remote
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"io"
+	"net/http"
+	"strings"
+
+	"github.com/recto-edge/recto/cluster"
+	"github.com/recto-edge/recto/node/auth"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/members"
+	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/store/blob"
+)
+
+// Paths of the worker API on the peer port. They must stay compatible between versions.
+const (
+	pathWorker     = "/worker"
+	pathJob        = "/worker/job"
+	maxResultBytes = 256 << 20 // limit on the result that a worker uploads
+)
+
+// Config holds the dependencies and settings of a Pool.
+type Config struct {
+	Control *cluster.Cluster
+	Auth    *auth.Auth
+	Open    func(ctx context.Context, key string) (blob.File, error) // opens an original
+	Takes   func() bool                                              // reports whether this node accepts documents
+	Version string
+	Reader  *reader.Reader
+	Reading reader.Config // Languages and Limits
+}
+
+// Setup is the reader configuration that workers must use so that their results match those of the nodes.
+type Setup struct {
+	Version   string        `json:"version"`
+	Models    []string      `json:"models"`
+	Languages []string      `json:"languages"`
+	Limits    reader.Limits `json:"limits"`
+	Members   []string      `json:"members"` // host:port of all active nodes
+}
+
+// fingerprint returns a hash of the settings in s that affect the result of reading.
+func (s Setup) fingerprint() string {
+	s.Version, s.Members = "", nil
+	raw, _ := json.Marshal(s) // cannot fail for strings and numbers
+	sum := sha256.Sum256(raw)
+	return hex.EncodeToString(sum[:])
+}
+
+// currentSetup returns this node's reader configuration and the peer addresses of the active nodes.
+func (p *Pool) currentSetup() Setup {
+	s := Setup{Version: p.cfg.Version, Models: p.cfg.Reader.Models(), Languages: p.cfg.Reading.Languages, Limits: p.cfg.Reading.Limits}
+	for _, m := range p.cfg.Control.Members() {
+		if m.State == cluster.Active && m.Peer != "" {
+			s.Members = append(s.Members, m.Peer)
+		}
+	}
+	return s
+}
+
+// pollRequest is the body of a worker's request for a document.
+type pollRequest struct {
+	doc.WorkerMachine
+	Setup string `json:"setup"`
+}
+
+// jobOffer is the response to a poll: a document leased to the worker.
+type jobOffer struct {
+	Job    string `json:"job"`
+	Name   string `json:"name"`
+	SHA256 string `json:"sha256"`
+	Whole  bool   `json:"whole,omitempty"`
+}
+
+// Serve registers the worker API on the peer port.
+func (p *Pool) Serve() {
+	for pattern, handle := range map[string]http.HandlerFunc{
+		"GET " + pathWorker:            func(w http.ResponseWriter, _ *http.Request) { members.Answer(w, p.currentSetup()) },
+		"POST " + pathWorker:           p.handlePoll,
+		"GET " + pathJob + "/{job}":    p.handleDownload,
+		"PUT " + pathJob + "/{job}":    p.handleHeartbeat,
+		"POST " + pathJob + "/{job}":   p.handleResult,
+		"DELETE " + pathJob + "/{job}": p.handleRelease,
+	} {
+		p.cfg.Control.HandleGuests(pattern, p.requireWorkerKey(handle))
+	}
+}
+
+// requireWorkerKey wraps h so that it rejects requests without a worker's API key.
+func (p *Pool) requireWorkerKey(h http.HandlerFunc) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		secret, _ := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
+		who, err := p.cfg.Auth.CheckKey(secret)
+		if err == nil && !who.May(auth.Work) {
+			err = doc.Errorf(doc.Forbidden, "this is not the key of a worker")
+		}
+		if err != nil {
+			members.Refuse(w, err)
+			return
+		}
+		h(w, r)
+	}
+}
+
+// handlePoll serves a worker's long poll with a jobOffer, or with 204 if no document arrives in time. It responds
+// with a conflict if the worker's Setup is outdated.
+func (p *Pool) handlePoll(w http.ResponseWriter, r *http.Request) {
+	var q pollRequest
+	err := json.NewDecoder(io.LimitReader(r.Body, 1<<16)).Decode(&q)
+	switch {
+	case err != nil || q.Name == "" || len(q.Name) > 255:
+		err = doc.Errorf(doc.Invalid, "not a request of a worker")
+	case !p.cfg.Takes():
+		err = doc.Errorf(doc.Unavailable, "this member takes no documents")
+	case q.Setup != p.currentSetup().fingerprint():
+		err = doc.Errorf(doc.Conflict, "documents are read in another way now")
+	}
+	if err != nil {
+		members.Refuse(w, err)
+		return
+	}
+	l := p.awaitLease(r.Context(), q.WorkerMachine)
+	if l == nil {
+		w.WriteHeader(http.StatusNoContent)
+		return
+	}
+	members.Answer(w, jobOffer{Job: l.id, Name: l.request.Name, SHA256: l.request.SHA256, Whole: l.request.Whole})
+}
+
+// leaseForRequest renews and returns the lease named in the request path. If the lease has ended, it writes an
+// error response and returns false.
+func (p *Pool) leaseForRequest(w http.ResponseWriter, r *http.Request) (*lease, bool) {
+	l, err := p.renewLease(r.PathValue("job"))
+	if err != nil {
+		members.Refuse(w, err)
+	}
+	return l, err == nil
+}
+
+// handleDownload streams the original file of a leased document to the worker.
+func (p *Pool) handleDownload(w http.ResponseWriter, r *http.Request) {
+	l, ok := p.leaseForRequest(w, r)
+	if !ok {
+		return
+	}
+	key, err := blob.OriginalKeyHex(l.request.SHA256)
+	if err != nil {
+		members.Refuse(w, err)
+		return
+	}
+	f, err := p.cfg.Open(r.Context(), key)
+	if err != nil {
+		members.Refuse(w, err)
+		return
+	}
+	defer f.Close()
+	_, _ = io.Copy(w, blob.Reader(f)) // the worker detects truncation by the digest
+}
+
+// handleHeartbeat renews a lease.
+func (p *Pool) handleHeartbeat(w http.ResponseWriter, r *http.Request) {
+	if _, ok := p.leaseForRequest(w, r); ok {
+		w.WriteHeader(http.StatusNoContent)
+	}
+}
+
+// handleResult receives the pages that a worker read and completes the lease.
+func (p *Pool) handleResult(w http.ResponseWriter, r *http.Request) {
+	l, ok := p.leaseForRequest(w, r)
+	if !ok {
+		return
+	}
+	var read doc.Reading
+	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxResultBytes)).Decode(&read); err != nil {
+		members.Refuse(w, doc.Errorf(doc.Invalid, "not the pages of a document: %w", err))
+		return
+	}
+	l.deliverResult(leaseResult{read: read})
+	w.WriteHeader(http.StatusNoContent)
+}
+
+// handleRelease takes back a document from a worker that is shutting down before it has finished.
+func (p *Pool) handleRelease(w http.ResponseWriter, r *http.Request) {
+	if l, ok := p.leaseForRequest(w, r); ok {
+		l.deliverResult(leaseResult{err: errNoWorker})
+		w.WriteHeader(http.StatusNoContent)
+	}
+}

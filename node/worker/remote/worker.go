@@ -1,0 +1,226 @@
+package remote
+
+import (
+	"cmp"
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/recto-edge/recto/cluster"
+	"github.com/recto-edge/recto/node/doc"
+	"github.com/recto-edge/recto/node/extract"
+	"github.com/recto-edge/recto/node/reader"
+	"github.com/recto-edge/recto/node/store/blob"
+	"github.com/recto-edge/recto/node/sys/background"
+	"github.com/recto-edge/recto/node/sys/memlimit"
+)
+
+const (
+	heartbeatPeriod = heartbeatTimeout / 4
+	maxBackoff      = 10 * time.Second // longest wait before retrying unreachable nodes
+)
+
+// Worker is the configuration of a remote worker. Run starts the worker.
+type Worker struct {
+	Join    string // comma-separated host:port of one or more nodes' peer ports
+	Token   string
+	Name    string                // display name; defaults to the host name
+	Slots   int                   // number of documents read concurrently
+	Drain   time.Duration         // time allowed to finish documents on shutdown
+	Dir     string                // for compiled engines and temporary files
+	Version string                // of the program
+	Before  func(context.Context) // optional hook before each document is read, for fault injection
+	Logger  *slog.Logger
+}
+
+// Run reads documents for the cluster until ctx ends, reconnecting as needed. It then finishes the documents in
+// progress within w.Drain, or gives them back.
+func (w Worker) Run(ctx context.Context) error {
+	pin, key, err := splitToken(w.Token)
+	if err != nil {
+		return err
+	}
+	if w.Name == "" {
+		w.Name, _ = os.Hostname() // only a display name, so errors are ignored
+	}
+	w.Name = cmp.Or(w.Name, "worker")
+	if err := os.MkdirAll(w.Dir, 0o700); err != nil {
+		return fmt.Errorf("make folder for the engines: %w", err)
+	}
+	heap := background.New()
+	defer heap.Stop()
+	if os.Getenv("GOMEMLIMIT") == "" {
+		heap.Every(memlimit.Period, new(memlimit.Limiter).Look)
+	}
+	c := newNodeClient(w.Join, pin, key, w.Slots)
+	defer c.http.CloseIdleConnections()
+	for pause := time.Second; ctx.Err() == nil; pause = min(2*pause, maxBackoff) {
+		setup, at, err := c.fetchSetup(ctx)
+		if err == nil {
+			w.Logger.Info("reading documents for a cluster", "member", at, "members", len(setup.Members), "slots", w.Slots)
+			pause = time.Second
+			err = w.runSession(ctx, c, setup)
+		}
+		switch code := doc.CodeOf(err); {
+		case ctx.Err() != nil:
+			return nil
+		case code == doc.Unauthorized || code == doc.Forbidden || code == doc.Invalid || errors.Is(err, cluster.ErrOtherCluster):
+			return err
+		case err != nil:
+			w.Logger.Warn("no documents for now; trying again", "error", err)
+		}
+		background.Pause(ctx, pause)
+	}
+	return nil
+}
+
+// session is the state of a worker while one Setup is in effect.
+type session struct {
+	Worker
+	c      *nodeClient
+	reader *reader.Reader
+	setup  Setup
+	busy   atomic.Int32 // slots in use
+}
+
+// runSession opens a reader for setup and processes documents in w.Slots goroutines until ctx ends, the cluster's
+// Setup changes or a node rejects the key.
+func (w Worker) runSession(ctx context.Context, c *nodeClient, setup Setup) error {
+	r, err := reader.Open(reader.Config{EngineDir: filepath.Join(w.Dir, "engines"), Limits: setup.Limits, Languages: setup.Languages, Parallel: w.Slots + 1, Logger: w.Logger})
+	if err != nil {
+		return err
+	}
+	if !slices.Equal(r.Models(), setup.Models) {
+		return errors.Join(doc.Errorf(doc.Conflict, "this worker (version %s) reads with other models than the cluster (version %s): install the same version", w.Version, setup.Version), r.Close())
+	}
+	s := &session{Worker: w, c: c, reader: r, setup: setup}
+	asking, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	reading, end := context.WithCancel(context.WithoutCancel(ctx))
+	defer end()
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(w.Drain, end) })()
+	var slots sync.WaitGroup
+	for i := range w.Slots {
+		slots.Go(func() {
+			for at := i; asking.Err() == nil; {
+				if err := s.pollAndProcess(asking, reading, &at); err != nil && asking.Err() == nil {
+					stop(err)
+				}
+			}
+		})
+	}
+	slots.Wait()
+	if err := context.Cause(asking); ctx.Err() == nil && doc.CodeOf(err) != doc.Conflict {
+		return errors.Join(err, r.Close())
+	}
+	return r.Close()
+}
+
+// pollAndProcess polls node *at for one document and processes it, advancing *at if that node has none. It returns
+// only errors that would affect all slots.
+func (s *session) pollAndProcess(asking, reading context.Context, at *int) error {
+	member := s.c.nodeURL(*at)
+	var job jobOffer
+	q := pollRequest{Setup: s.setup.fingerprint(), WorkerMachine: doc.WorkerMachine{Name: s.Name, Version: s.Version, Slots: s.Slots}}
+	ask, cancel := context.WithTimeout(asking, pollTimeout+heartbeatTimeout)
+	defer cancel()
+	err := s.c.post(ask, member+pathWorker, q, &job)
+	switch code := doc.CodeOf(err); {
+	case asking.Err() != nil && job.Job == "":
+		return nil
+	case code == doc.Unauthorized || code == doc.Forbidden || code == doc.Conflict:
+		return err
+	case err != nil:
+		s.Logger.Debug("a member gives no documents: asking another one", "member", member, "error", err)
+		*at++
+		background.Pause(asking, time.Second)
+	case job.Job == "": // no document was available
+		*at++
+	default:
+		s.processJob(reading, member+pathJob+"/"+job.Job, job)
+	}
+	return nil
+}
+
+// processJob reads a leased document, sending heartbeats meanwhile, and posts the result to the job URL at. If ctx
+// ends first, it gives the document back.
+func (s *session) processJob(ctx context.Context, at string, job jobOffer) {
+	s.busy.Add(1)
+	defer s.busy.Add(-1)
+	began := time.Now()
+	work, cancel := context.WithTimeout(ctx, s.setup.Limits.FileTimeout)
+	defer cancel()
+	beat, heard := background.New(), time.Now()
+	beat.Every(heartbeatPeriod, func(ctx context.Context) {
+		ctx, stop := context.WithTimeout(ctx, heartbeatPeriod)
+		defer stop()
+		err := s.c.send(ctx, http.MethodPut, at)
+		if err == nil {
+			heard = time.Now()
+		}
+		if doc.CodeOf(err) == doc.NotFound || time.Since(heard) > heartbeatTimeout {
+			cancel() // the lease has ended
+		}
+	})
+	defer beat.Stop()
+	pages, err := s.downloadAndRead(work, at, job)
+	reply, stop := context.WithTimeout(context.WithoutCancel(ctx), heartbeatTimeout)
+	defer stop()
+	if ctx.Err() != nil { // shutting down
+		err = errors.Join(err, s.c.send(reply, http.MethodDelete, at))
+		s.Logger.Info("a document was given back unread", "error", err)
+		return
+	}
+	if err != nil {
+		s.Logger.Info("a document could not be read here: the member that lent it reads it", "error", err)
+	}
+	if err := s.c.post(reply, at, pages, nil); err != nil {
+		s.Logger.Warn("what was read did not arrive: the document is read again", "error", err)
+		return
+	}
+	s.Logger.Debug("read a document", "pages", len(pages.Pages), "took", time.Since(began))
+}
+
+// downloadAndRead downloads a job's file to a temporary file, verifies its digest and returns its pages.
+func (s *session) downloadAndRead(ctx context.Context, at string, job jobOffer) (doc.Reading, error) {
+	body, err := s.c.download(ctx, at)
+	if err != nil {
+		return doc.Reading{}, err
+	}
+	defer body.Close()
+	f, err := blob.NewSpoolFile(s.Dir)
+	if err != nil {
+		return doc.Reading{}, err
+	}
+	defer f.Close()
+	sum, size, err := blob.Spool(ctx, f, body, s.setup.Limits.MaxBytes)
+	if err == nil && hex.EncodeToString(sum[:]) != job.SHA256 {
+		err = doc.Errorf(doc.Unavailable, "the file did not arrive whole")
+	}
+	if err != nil {
+		return doc.Reading{}, err
+	}
+	if s.Before != nil {
+		s.Before(ctx)
+	}
+	words, err := s.reader.Words(ctx, extract.Input{Name: job.Name, R: f, Size: size, Whole: job.Whole, Spare: s.acquireSpareSlot})
+	return words.Reading, err
+}
+
+// acquireSpareSlot takes a slot that no document is using, if there is one. done releases the slot.
+func (s *session) acquireSpareSlot() (done func(), ok bool) {
+	if int(s.busy.Add(1)) > s.Slots {
+		s.busy.Add(-1)
+		return nil, false
+	}
+	return func() { s.busy.Add(-1) }, true
+}
