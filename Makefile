@@ -128,6 +128,11 @@ test: test-deps lint-deps minio azurite signon build ## Run all tests (installs 
 	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -p 3 -timeout 40m ./ui ./node/e2e ./node/store/blob/copies ./node/store/queue ./...; tests=$$?; \
 	wait $$lint; lint=$$?; cat $(CACHE)/lint.log; exit $$((tests | lint))
 
+SEEDS ?= 100
+.PHONY: safeguards
+safeguards: build ## SEEDS=100 random request sequences against approvals, access scopes and legal holds
+	RECTO_SEEDS=$(SEEDS) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run HoldUnderRandomActions -v ./node/e2e
+
 .PHONY: race
 race: test-deps minio azurite signon build ## The tests under the race detector
 	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -race -p 1 -timeout 60m ./...
@@ -259,12 +264,13 @@ growth: build ## A site in its third year beside a new one (GROWTH=1000000 docum
 
 # Linted is what is new since this commit; packaging/lint.sh says what new means.
 LINT_SINCE   := 6101a9e0121ac9030035031f8c16badab316b448
+LINT_SCRIPTS_SINCE := 8239bf1f
 LINT_VERSION := v2.15.0
 LINT_BIN     := $(CACHE)/golangci-lint/$(LINT_VERSION)/golangci-lint
 .PHONY: lint
 lint: lint-deps $(LINT_BIN) ## golangci-lint on new Go code; ESLint, ruff, mypy and shellcheck on new scripts
 	@packaging/lint.sh $(LINT_BIN) $(LINT_SINCE)
-	@packaging/lint-scripts.sh $(CACHE)/lint $(LAST_RELEASE)
+	@packaging/lint-scripts.sh $(CACHE)/lint $(LINT_SCRIPTS_SINCE)
 
 .PHONY: lint-deps
 lint-deps:
