@@ -38,6 +38,9 @@ func start(ctx context.Context, cfg Config, creds credentials, gate *gate, peers
 			return nil, err
 		}
 	}
+	if err := finishErasures(cfg.Dir); err != nil {
+		cfg.Logger.Warn("the content of an erased message may remain on the disk", "error", err)
+	}
 	fresh := opts.Clone() // the server changes what it is given
 	s, err := server.NewServer(opts)
 	if err != nil {
