@@ -17,6 +17,7 @@ import (
 	"github.com/recto-edge/recto/node/extract/fields"
 	"github.com/recto-edge/recto/node/extract/lesson"
 	"github.com/recto-edge/recto/node/review"
+	"github.com/recto-edge/recto/node/review/decision"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -211,11 +212,25 @@ func (s *site) review(t *testing.T, l *Learner, rec doc.Record, c doc.Correction
 	if err != nil {
 		t.Fatal(err)
 	}
+	decide(t, &next)
 	s.put(next)
 	if l != nil {
 		l.Reviewed(t.Context(), rec, next, slipType, s.pages[rec.ID])
 	}
 	return next
+}
+
+// slipTypes is a catalogue of the one type in these tests.
+type slipTypes struct{}
+
+func (slipTypes) Get(context.Context, string) (doc.Type, error) { return slipType, nil }
+
+// decide sets the state of a corrected revision, as the review service does.
+func decide(t *testing.T, next *doc.Record) {
+	t.Helper()
+	if err := (&decision.Decider{Types: slipTypes{}}).Decide(t.Context(), *next, next, decision.Request{}); err != nil {
+		t.Fatal(err)
+	}
 }
 
 func (s *site) put(r doc.Record) {
