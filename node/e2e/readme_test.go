@@ -1,4 +1,4 @@
-package node_test
+package e2e_test
 
 import (
 	"context"
@@ -10,7 +10,7 @@ import (
 )
 
 // readmeRoot is the repository root, relative to this package.
-const readmeRoot = ".."
+const readmeRoot = "../.."
 
 // TestManualCommands runs the shell commands of each introductory page against a new node.
 func TestManualCommands(t *testing.T) {
