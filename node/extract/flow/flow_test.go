@@ -114,9 +114,10 @@ func TestExcel(t *testing.T) {
 		"xl/worksheets/sheet1.xml": `<worksheet><cols><col min="1" max="1" width="30"/></cols><sheetData>
 			<row r="1"><c r="A1" t="s"><v>0</v></c><c r="B1" t="inlineStr"/><c r="C1" s="2"><v>45365</v></c></row>
 			<row r="2"><c r="A2" t="inlineStr"><is><t>VAT</t></is></c><c r="B2" s="3"><v>0.19</v></c><c r="C2" s="1"><v>76.000000001</v></c></row>
-			<row r="3"><c r="A3" t="s"><v>1</v></c><c r="C3" s="1"><f>SUM(C1:C2)</f><v>1476</v></c></row></sheetData></worksheet>`,
+			<row r="3"><c r="A3" t="s"><v>1</v></c><c r="C3" s="1"><f>SUM(C1:C2)</f><v>1476</v></c></row>
+			<row r="4"><c r="A4" s="2"><v>2958465</v></c></row></sheetData></worksheet>`,
 	})
-	same(t, lines, "Invoice date 2024-03-14", "VAT 19 % 76.00 €", "Total 1476.00 €")
+	same(t, lines, "Invoice date 2024-03-14", "VAT 19 % 76.00 €", "Total 1476.00 €", "9999-12-31")
 }
 
 func TestOpenDocument(t *testing.T) {

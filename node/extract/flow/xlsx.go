@@ -163,7 +163,7 @@ func (b *Workbook) formatDate(x float64, code string) string {
 	if x < 0 || x > 3e6 {
 		return strconv.FormatFloat(x, 'f', -1, 64)
 	}
-	at := b.epoch.Add(time.Duration(math.Round(x*86400)) * time.Second)
+	at := time.Unix(b.epoch.Unix()+int64(math.Round(x*86400)), 0).UTC() // a time.Duration ends after 292 years
 	switch {
 	case !strings.ContainsAny(code, "yd"):
 		return at.Format("15:04")
