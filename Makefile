@@ -128,6 +128,16 @@ test: test-deps lint-deps minio azurite signon build ## Run all tests (installs 
 	RECTO_BIN=$(CURDIR)/$(BIN) $(GO) test $(TEST_LDFLAGS) -p 3 -timeout 40m ./ui ./node/e2e ./node/store/blob/copies ./node/store/queue ./...; tests=$$?; \
 	wait $$lint; lint=$$?; cat $(CACHE)/lint.log; exit $$((tests | lint))
 
+# The packages whose tests need no root, download, browser or server, and take a few seconds at most.
+SHORT := ./embedded/durable ./node ./node/auth/... ./node/compliance/... ./node/config ./node/doc/... ./node/doctypes ./node/export/datev ./node/export/ubl \
+	./node/connect ./node/connect/dial ./node/connect/oidc ./node/connect/webhook ./node/intake ./node/members/... ./node/review/... ./node/sys/... \
+	$(addprefix ./node/llm/,budget egress redact) $(addprefix ./node/store/,backup restore search/... wipe) \
+	$(addprefix ./node/extract/,check fields finding flow forms items kind layout lesson locale page party site/... sums taxes ticks types value)
+.PHONY: test-short
+test-short: ## Unit tests and the repository's rules, without root, downloads or a browser
+	$(GO) test $(TEST_LDFLAGS) -short $(SHORT)
+	$(GO) test $(TEST_LDFLAGS) -short -run 'TestImports|TestLibraries|TestPackages|TestFiles|TestForbidden|TestOnly|TestConnectionsStandAlone' ./node/e2e
+
 SEEDS ?= 100
 .PHONY: safeguards
 safeguards: build ## SEEDS=100 random request sequences against approvals, access scopes and legal holds
