@@ -30,6 +30,10 @@ status=0
 for package in "${supported[@]}" "${exposed[@]}"; do
 	changes=$("$apidiff" -incompatible "$cache/${package//\//-}" "$module/$package")
 	changes=$(grep -v '^- Revision: value changed' <<<"$changes" || true) # the version of extraction, which is meant to change
+	if [[ " ${exposed[*]} " == *" $package "* ]]; then
+		# Here a name has to stay, but it may use a type that moved to node/store: no supported package exposes those.
+		changes=$(sed -E 's|/node/store/|/node/|g; /: changed from (.+) to \1$/d' <<<"$changes")
+	fi
 	if [ -n "$changes" ]; then
 		printf 'apidiff: %s is incompatible with %s:\n%s\n' "$package" "$release" "$changes"
 		status=1
