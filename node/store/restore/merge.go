@@ -99,7 +99,7 @@ func (m *merger) ruleFor(kind, key string) (r rule, name string) {
 		return r, ""
 	}
 	if slices.Contains(m.connections, kind) {
-		return rule{label: kind}, key
+		return rule{policy: preferNode, label: kind}, key
 	}
 	return rules[kind], key
 }
