@@ -116,6 +116,8 @@ func (b *Service) Refresh(ctx context.Context, r *doc.Record) (rejection *doc.Er
 	if r.Result.Type == doc.TypeNotice {
 		return nil, b.linkNotice(r)
 	}
+	// A link from the time when the document was a notice is no answer to the duplicate question.
+	r.Twins = slices.DeleteFunc(r.Twins, func(t doc.Twin) bool { return t.Answer == doc.TwinBeside })
 	if r.Result.Type != doc.TypeBooked {
 		return nil, nil
 	}

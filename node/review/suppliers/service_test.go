@@ -372,3 +372,14 @@ func TestReminderBeforeItsInvoice(t *testing.T) {
 		t.Errorf("after its invoice it is %s, %+v", r.State, r.Twins)
 	}
 }
+
+func TestFormerNoticeIsCheckedForDuplicates(t *testing.T) {
+	t.Parallel()
+	b, m := booksOf(newShelf())
+	original := settle(t, b, m, invoice(1, "Brise", "17", "2026-03-11", "5.00"))
+	reminder := invoice(2, "Brise", "17", "2026-03-11", "5.00")
+	reminder.Twins = []doc.Twin{{ID: original.ID, Answer: doc.TwinBeside}}
+	if got := settle(t, b, m, reminder); !got.HasReason(doc.ReasonDuplicate) {
+		t.Errorf("a reminder that is reprocessed as an invoice is %s with reasons %v; want duplicate", got.State, got.ReviewReasons)
+	}
+}
