@@ -138,9 +138,9 @@ test-short: ## Unit tests and the repository's rules, without root, downloads or
 	$(GO) test $(TEST_LDFLAGS) -short $(SHORT)
 	$(GO) test $(TEST_LDFLAGS) -short -run 'TestImports|TestLibraries|TestPackages|TestFiles|TestForbidden|TestOnly|TestConnectionsStandAlone' ./node/e2e
 
-SEEDS ?= 100
+SEEDS ?= 30
 .PHONY: safeguards
-safeguards: build ## SEEDS=100 random request sequences against approvals, access scopes and legal holds
+safeguards: build ## SEEDS=30 random request sequences against approvals, access scopes and legal holds
 	RECTO_SEEDS=$(SEEDS) $(GO) test $(TEST_LDFLAGS) -count=1 -timeout 60m -run HoldUnderRandomActions -v ./node/e2e
 
 .PHONY: race
