@@ -75,11 +75,11 @@ func (c *capabilities) sourceNames() (out []string) {
 	return out
 }
 
-// firstSource returns the first paper source that satisfies says, or empty capabilities. Some scanners describe
+// firstSource returns the first paper source that matches, or empty capabilities. Some scanners describe
 // one source and only refer to it for the others.
-func (c *capabilities) firstSource(says func(*inputCaps) bool) *inputCaps {
+func (c *capabilities) firstSource(matches func(*inputCaps) bool) *inputCaps {
 	for _, name := range c.sourceNames() {
-		if in := c.sourceCaps(name); says(in) {
+		if in := c.sourceCaps(name); matches(in) {
 			return in
 		}
 	}
